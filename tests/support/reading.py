@@ -5,7 +5,7 @@ from __future__ import annotations
 from prerequisites import EVIDENCE
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.read import gather
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, GroupName
@@ -23,7 +23,7 @@ def said(module: str, data: str | bytes, name: str = "file") -> dict[str, object
 def table(found) -> dict[str, object]:
     """Return observations as a dict, and fail the test if two of them disagree on a field."""
     made: dict[str, object] = {}
-    for entry in resolve_hints(Findings(found)):
+    for entry in resolve_hints(EvidenceRecords(found)):
         if isinstance(entry, UnclearInput | GroupName):
             continue
         key = f"all {entry.listing}" if isinstance(entry, NameList) else f"{entry.field} of {entry.item}" if entry.item else entry.field

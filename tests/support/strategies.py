@@ -23,7 +23,7 @@ from supportable.facts.conditions import (
     Same,
     Some,
 )
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absent, Known, Source, Unknown
 from supportable.facts.fields import FIELDS
@@ -233,9 +233,9 @@ def completions(deployment):
 DAYS = ("2020-01-01", "2021-06-30", "2022-02-28", "2024-12-31")
 
 
-def _dates(choose: Choices) -> Dates:
+def _dates(choose: Choices) -> ValidityPeriod:
     found = [choose.of([None] * len(DAYS) + list(DAYS)) for _ in range(4)]
-    return Dates(*sorted(found[:2]), *sorted(found[2:])) if None not in found else Dates(*found)
+    return ValidityPeriod(*sorted(found[:2]), *sorted(found[2:])) if None not in found else ValidityPeriod(*found)
 
 
 def dates():

@@ -12,7 +12,7 @@ from supportable.evidence.concluding.server_options import with_option_facts
 from supportable.evidence.concluding.validations import with_last_validation
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import DevicesFound, FencingShown, Interface, LinkAddresses, NodeEntry
 from supportable.facts.fact import NameList, Observation, UnclearInput
@@ -84,7 +84,7 @@ def texts(*, documents: bool = False) -> list[tuple[str, str, str]]:
 def facts(name: str, data: bytes, without_line: int = 0) -> set[tuple[object, ...]]:
     """Return all reported facts, including the names in a complete list, except those that cite `without_line`."""
     result, _ = read_file(as_evidence(name, data)).split_names()
-    found = [entry for entry in with_last_validation(with_option_facts(Findings(result.found))) if entry.source.line != without_line]
+    found = [entry for entry in with_last_validation(with_option_facts(EvidenceRecords(result.found))) if entry.source.line != without_line]
     reported = {
         (observation.field, observation.value)
         for observation in found

@@ -258,7 +258,7 @@ def test_explain_agrees_with_the_tables_about_rows():
         for matrix in (matrix for matrix in pack.matrices if matrix.dated):
             as_of, known = (f"{chance.randint(2003, 2036)}-{chance.randint(1, 12):02}-14" for _ in range(2))
             table = matrix.on(as_of, known)
-            there = {row.id: row.over for row in (*table.rows, *table.ended)}
+            there = {row.id: row.has_expired for row in (*table.rows, *table.ended)}
             for row in matrix.rows:
                 word = row_status(row, as_of, known).split(":")[0].split(" until ")[0]
                 if word == "ended" and not row.listed:  # a row that ruled something out until then is gone

@@ -73,9 +73,9 @@ def _restore_tables(compiled: Compiled, last_days: Collection[str]) -> Compiled:
 
 def _restore_rows(table: Matrix, last_days: Collection[str]) -> Matrix:
     """List again the rows that lapsed together with a life cycle."""
-    lapsed = [row for row in (*table.rows, *table.ended) if row.over and row.dates.until in last_days]
+    lapsed = [row for row in (*table.rows, *table.ended) if row.has_expired and row.dates.until in last_days]
     if not lapsed:
         return table
     others = [row for row in table.rows if row not in lapsed]
-    restored = [row._replace(listed=True, over=False) for row in lapsed]
+    restored = [row._replace(listed=True, has_expired=False) for row in lapsed]
     return table._replace(rows=(*others, *restored))

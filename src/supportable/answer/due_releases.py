@@ -32,7 +32,7 @@ from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known, atoms_of
+from supportable.facts.scopes import KnownValues, atoms_of
 from supportable.facts.single_server import is_machine, is_single_server
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.relevance import reopened
@@ -54,7 +54,7 @@ class _DueRelease(NamedTuple):
     product: str
     day: str | None
     ended: bool
-    nodes: list[Known]
+    nodes: list[KnownValues]
     rule: ClauseOutcome
     is_extended: bool = False
 

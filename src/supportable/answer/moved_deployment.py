@@ -10,7 +10,7 @@ from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Source
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.facts.truth import FALSE, TRUE
 from supportable.facts.updating import derive_again
 from supportable.facts.vocabulary import per_catalogue, table
@@ -22,7 +22,7 @@ from supportable.upgrades.outdated import carries_over, outdated_by_upgrade
 _PROPOSED = Source("the proposed release")
 
 
-def moved(deployment: Deployment, facts: Known) -> Deployment:
+def moved(deployment: Deployment, facts: KnownValues) -> Deployment:
     """Return the deployment with other releases, and without what belonged to the old ones. Editions stay if they still exist."""
     outdated_fields = set(facts)
     for node in deployment.node_views():

@@ -27,7 +27,7 @@ from supportable.facts.field_names import (
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.upgrades.catching_up import list_levels
 from supportable.upgrades.pairs import Pair, look_up_pair
 from supportable.upgrades.parts import Method, State, Way
@@ -39,7 +39,7 @@ _RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *UPDATES_OF, "workload.version", W
 
 
 def describe_target(
-    trial: Trial, nodes: Sequence[Known], *, today: Assessment, application_first: Move | None, on_present_hosts: Trials | None
+    trial: Trial, nodes: Sequence[KnownValues], *, today: Assessment, application_first: Move | None, on_present_hosts: Trials | None
 ) -> Target:
     """Describe a trial as the target of some nodes.
 
@@ -83,7 +83,7 @@ def describe_target(
     )
 
 
-def _find_path_of_each_move(trial: Trial, nodes: Sequence[Known], *, new_cluster: bool = False) -> list[Way]:
+def _find_path_of_each_move(trial: Trial, nodes: Sequence[KnownValues], *, new_cluster: bool = False) -> list[Way]:
     """Return an upgrade path for each move, that of the main move first. Each has the other moves as its goal."""
     moves = trial.proposal.moves
     paths = []
@@ -93,7 +93,7 @@ def _find_path_of_each_move(trial: Trial, nodes: Sequence[Known], *, new_cluster
     return paths
 
 
-def _choose_method(trial: Trial, paths: Sequence[Way], node: Known, application_first: Move | None) -> Method:
+def _choose_method(trial: Trial, paths: Sequence[Way], node: KnownValues, application_first: Move | None) -> Method:
     """Return the method of the hardest hop on the paths, or a new cluster if no order in place is known to work."""
     proposal = trial.proposal
     hardest = max((hop.method for path in paths for hop in path.hops), key=BY_EFFORT.index, default=Method.UNKNOWN)
@@ -109,7 +109,7 @@ def _choose_method(trial: Trial, paths: Sequence[Way], node: Known, application_
     return hardest
 
 
-def _passes_omitted_pair(path: Way, node: Known, before: Assessment) -> bool:
+def _passes_omitted_pair(path: Way, node: KnownValues, before: Assessment) -> bool:
     """Return whether an upgrade path leads through an operating system that the application's table omits."""
     stops = [{**node, **hop.change} for hop in path.through if OS_RELEASE in hop.change]
     if WORKLOAD_RELEASE not in node:
@@ -124,7 +124,7 @@ def _is_fixed_anyway(conflict: Failure, before: Assessment) -> bool:
     return bool(settings) and any(settings == old.judged.clause.general_fix.effects.sets for old in before.failures)
 
 
-def _list_legs(path: Way, node: Known) -> list[Leg]:
+def _list_legs(path: Way, node: KnownValues) -> list[Leg]:
     legs = []
     for hop in path.hops:
         node = view_after(node, hop.change)

@@ -16,7 +16,7 @@ from supportable.answer.next_step import BY_EFFORT, NOTICE_DAYS
 from supportable.answer.target_trials import CLUSTER_VERSION, IN_PLACE, PRODUCT_FIELDS, Move, Proposal, Trial, Trials, facts_of, find_way
 from supportable.facts.dates import add_days
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.upgrades.catching_up import is_behind
 from supportable.upgrades.parts import Method, State, Way
 from supportable.upgrades.releases import UPDATES_OF
@@ -40,7 +40,7 @@ class Search:
     `application_first` is a move of the application that can be made in place before any other, if there is one.
     """
 
-    def __init__(self, trials: Trials, field: str, nodes: Sequence[Known], *, as_of: str, application_first: Move | None) -> None:
+    def __init__(self, trials: Trials, field: str, nodes: Sequence[KnownValues], *, as_of: str, application_first: Move | None) -> None:
         self._trials = trials
         self._field = field
         self._nodes = nodes
@@ -64,7 +64,7 @@ class Search:
         direct = [candidate for candidate in candidates if _is_direct(paths[candidate])]
         return Choice(easiest, self._find_longer_lasting(direct, easiest))
 
-    def _list_moves(self, field: str, node: Known, needed_until: str) -> list[Move]:
+    def _list_moves(self, field: str, node: KnownValues, needed_until: str) -> list[Move]:
         """Return the moves to the releases that are out, may last long enough, and take no node back."""
         moves = []
         for successor in list_advisable(field, node, self._as_of):
@@ -160,7 +160,7 @@ class Search:
                     return best
         return best
 
-    def _keep_best_prepared(self, companions: Sequence[Move], node: Known, proposal: Proposal) -> list[Move]:
+    def _keep_best_prepared(self, companions: Sequence[Move], node: KnownValues, proposal: Proposal) -> list[Move]:
         """Return the companions after which the fewest prerequisites of the proposal's path are unmet."""
         unmet = {}
         for companion in companions:

@@ -19,7 +19,7 @@ from supportable.answer.problems.findings import Failure
 from supportable.answer.steps.assume import Assumed
 from supportable.facts.fact import Value
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.policy.engine.clauses import Clause
 from supportable.upgrades.pairs import Pair, look_up_pair
 from supportable.upgrades.parts import Method, Way
@@ -163,7 +163,7 @@ def facts_of(moves: Sequence[Move]) -> dict[str, Value]:
     return {field: value for move in moves for field, value in move.successor.facts}
 
 
-def find_way(start: Assessment, nodes: Sequence[Known], proposal: Proposal, *, new_cluster: bool = False) -> Way:
+def find_way(start: Assessment, nodes: Sequence[KnownValues], proposal: Proposal, *, new_cluster: bool = False) -> Way:
     """Return the chain of upgrades (hops) that takes nodes to the release of the main move, with the companions as its goal."""
     node_list = start.stated.node_list
     node_count = len(node_list.items) if node_list.complete else 0
@@ -173,7 +173,7 @@ def find_way(start: Assessment, nodes: Sequence[Known], proposal: Proposal, *, n
     return way_between(nodes, change, goal=goal, new_cluster=new_cluster, node_count=node_count, any_source=has_begun)
 
 
-def _find_cluster_software_needed(start: Assessment, proposal: Proposal) -> Known:
+def _find_cluster_software_needed(start: Assessment, proposal: Proposal) -> KnownValues:
     """Return the version of the cluster software that the upgrade path to a new application installs first, if it does."""
     known = start.context.known
     application = next((move for move in proposal.moves if move.field == WORKLOAD_RELEASE), None)

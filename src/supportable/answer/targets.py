@@ -20,7 +20,7 @@ from supportable.answer.target_search import Search
 from supportable.answer.target_trials import IN_PLACE, Move, Proposal, Trial, Trials, find_way
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.upgrades.successors import Successor
 from supportable.upgrades.way import view_after, way_between
 
@@ -58,7 +58,7 @@ class Targets:
         """The system from which the next targets are reached."""
         return self._trials.start
 
-    def finish_upgrade(self, field: str, nodes: Sequence[Known], reached: Successor, deadline: str) -> tuple[Target, ...]:
+    def finish_upgrade(self, field: str, nodes: Sequence[KnownValues], reached: Successor, deadline: str) -> tuple[Target, ...]:
         """Return the release that other nodes have `reached` as the only target, if it outlasts the deadline and fits these nodes.
 
         Later targets then start from there, as a plan does.
@@ -75,7 +75,7 @@ class Targets:
         """Note that the release in a field has to change once more."""
         self._trials.due |= {field}
 
-    def start_after_first_stop(self, target: Target, nodes: Sequence[Known]) -> None:
+    def start_after_first_stop(self, target: Target, nodes: Sequence[KnownValues]) -> None:
         """Let later targets start from the first release on the path to the hosts' target, if that takes several upgrades.
 
         The reason is that tables say little about guests on hosts that have ended.
@@ -90,7 +90,7 @@ class Targets:
         self._trials = Trials(on_newer_hosts, self._context_for, self._trials.due)
         self._upgrades_done.update(facts)
 
-    def choose(self, field: str, nodes: Sequence[Known], deadline: str) -> tuple[Target, ...]:
+    def choose(self, field: str, nodes: Sequence[KnownValues], deadline: str) -> tuple[Target, ...]:
         """Return the release that is easiest to reach from that of some nodes, and one that lasts longer if there is one."""
         if self._upgrades_done:
             nodes = [view_after(node, self._upgrades_done) for node in nodes]
@@ -122,13 +122,13 @@ class Targets:
                 return Proposal(companion, tuple(move for move in proposal.moves if move.field != field))
         return None
 
-    def _describe(self, trial: Trial, nodes: Sequence[Known]) -> Target:
+    def _describe(self, trial: Trial, nodes: Sequence[KnownValues]) -> Target:
         return describe_target(
             trial, nodes, today=self._today, application_first=self._application_first, on_present_hosts=self._on_present_hosts
         )
 
 
-def _can_go_first(application: Trial, nodes: Sequence[Known]) -> bool:
+def _can_go_first(application: Trial, nodes: Sequence[KnownValues]) -> bool:
     """Return whether the application can be upgraded in place, on the present operating system and with no other product."""
     if application.proposal.companions or application.new_gaps or application.is_hindered_by(OS_RELEASE):
         return False

@@ -27,7 +27,7 @@ from supportable.case.log.ledger import Environment
 from supportable.case.log.timeline import order_of
 from supportable.case.printed_commands import case_command
 from supportable.evidence.names import issuer_name
-from supportable.evidence.output.formatting import slot_name
+from supportable.evidence.output.formatting import describe_fact_ref
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import UNKNOWN
 from supportable.pages.words import counted, printable
@@ -364,7 +364,7 @@ def missing_for(verdict: Verdict) -> dict[str, tuple[str, ...]]:
     missing = {}
     for finding in verdict.findings:
         if finding.outcome == "unknown":
-            missing[finding.clause.id] = tuple(slot_name(read.field, read.item) for read in finding.missing)
+            missing[finding.clause.id] = tuple(describe_fact_ref(read.field, read.item) for read in finding.missing)
     return missing
 
 

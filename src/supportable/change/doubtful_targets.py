@@ -16,7 +16,7 @@ from supportable.change.wording import DENIAL, WISH, is_aimed_at, is_asked_for, 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.language.moves import names_move
 from supportable.language.words import forms_of, word_list
 from supportable.upgrades.releases import releases_between
@@ -34,7 +34,7 @@ class DoubtfulTarget(NamedTuple):
     options_by_meaning: dict[str, list[str]]
 
 
-def _options_to_avoid(field: str, release: Value, node: Known) -> list[str]:
+def _options_to_avoid(field: str, release: Value, node: KnownValues) -> list[str]:
     """Return the options of `plan` that allow only the releases before one."""
     earlier = ",".join(map(str, releases_between(field, node, release))) if field in FIELDS else ""
     return ["--allow", f"{field}={earlier}"] if earlier else ["--keep", field]

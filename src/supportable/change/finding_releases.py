@@ -22,7 +22,7 @@ from supportable.evidence.names import name_of, understand
 from supportable.evidence.names.parsing import mentions_in
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, family_of
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 
 NAMES_MAX = 24
 """The most names and numbers of a text that are tried."""
@@ -60,7 +60,7 @@ def find_releases(text: str, today: str) -> list[NamedRelease]:
     return sorted(releases, key=lambda release: release.start)
 
 
-def _find_named_products(text: str, node: Known) -> Iterator[NamedRelease]:
+def _find_named_products(text: str, node: KnownValues) -> Iterator[NamedRelease]:
     """Yield the products that a text names, with any release that is part of the name."""
     for mention in mentions_in(text).mentions[:NAMES_MAX]:
         start, end = mention.start, _skip_suffixes(text, mention.end)
@@ -80,9 +80,9 @@ def _find_named_products(text: str, node: Known) -> Iterator[NamedRelease]:
             yield NamedRelease(start, end, part, product, typed, read_levels(typed, part) or stated)
 
 
-def _list_implied_products(text: str, parsed: Parsed, node: Known) -> Iterator[NamedRelease]:
+def _list_implied_products(text: str, parsed: Parsed, node: KnownValues) -> Iterator[NamedRelease]:
     """Yield the products that the system has or may have. They have no words, so they are placed at the end of the text."""
-    os_facts: list[Known] = [{OS_RELEASE: family[-1]} for family in parsed.systems[0].candidates.get(OS_RELEASE, ())]
+    os_facts: list[KnownValues] = [{OS_RELEASE: family[-1]} for family in parsed.systems[0].candidates.get(OS_RELEASE, ())]
     release_by_os_name = {name: release for release in FIELDS[OS_RELEASE].values for _, name in _name_products({OS_RELEASE: release})}
     os_facts += [{OS_RELEASE: release} for name, release in release_by_os_name.items() if name.lower() in text.lower()]
     for facts in (node, *os_facts):
@@ -147,7 +147,7 @@ def _find_start_of_long_name(text: str, start: int, end: int) -> int:
     return start
 
 
-def _name_products(facts: Known) -> Iterator[tuple[str, str]]:
+def _name_products(facts: KnownValues) -> Iterator[tuple[str, str]]:
     """Yield each part that some facts name, with the name of its product."""
     if WORKLOAD_RELEASE in facts:
         # A release implies its product.

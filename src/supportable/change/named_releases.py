@@ -21,7 +21,7 @@ from supportable.facts.field_names import (
     SERVICE,
     WORKLOAD_RELEASE,
 )
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import is_later
 
@@ -51,7 +51,7 @@ class NamedRelease(NamedTuple):
     """The product's name without a release: "SQL Server"."""
     name: str = ""
     """The words, with any product that they lack: "SQL Server 2022" for a bare "2022"."""
-    values: Known = {}  # noqa: RUF012 - never changed
+    values: KnownValues = {}  # noqa: RUF012 - never changed
     """The levels that the name states."""
 
     def find_difference(self, other: NamedRelease) -> str:

@@ -19,7 +19,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.main_application import make_main, read_program
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.plan.make import field_named
 from supportable.plan.model.program_limits import find_named_programs, name_product
 from supportable.plan.schedule.limits import ANY_FIELD, Limits, UnreadLimit
@@ -158,7 +158,7 @@ def _as_limit_on_program(product: str, limit: ReadLimit) -> ReadLimit:
     return ReadLimit(quoted._replace(field=product), Limits(allow={product: names}) if names else Limits(keep=(product,)))
 
 
-def _read_highest_release(limit: StatedLimit, bound: Releases, node: Known) -> ReadLimit:
+def _read_highest_release(limit: StatedLimit, bound: Releases, node: KnownValues) -> ReadLimit:
     """Allow the releases between today's and a bound. If there are none, keep today's."""
     field = next((field for field, value in bound.items() if node.get(field) != value), next(iter(bound)))
     allowed = releases_between(field, node, bound[field])
@@ -175,7 +175,7 @@ def _read_highest_release(limit: StatedLimit, bound: Releases, node: Known) -> R
     return ReadLimit(quoted, Limits(allow={name: (value,) for name, value in bound.items()}) if limit.kind is Kind.UP_TO else None)
 
 
-def _names_only_product(words: str, field: str, node: Known) -> bool:
+def _names_only_product(words: str, field: str, node: KnownValues) -> bool:
     """Return whether it is the release that must stay, unlike in "keep the database online"."""
     name = release_name(field, node) or name_of(field, node[field])
     others = set(re.sub(Kind.KEEP.value, "", words.casefold()).split()) - {*name.casefold().split(), *_GENERAL_NAMES}

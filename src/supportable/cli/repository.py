@@ -18,7 +18,7 @@ from supportable.evidence.archives.roots import outermost
 from supportable.evidence.concluding.trento_agents import files_by_system
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.opening.walking import name_paths
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Found
@@ -83,7 +83,7 @@ def systems_in(path: str) -> dict[str, list[str]]:
     except (OSError, SupportableError):
         # Checking the path reports what is wrong with it.
         return {path: [path]}
-    systems = files_by_system(Findings(reader_outputs))
+    systems = files_by_system(EvidenceRecords(reader_outputs))
     if len(systems) < 2:
         return {path: [path]}
     return {f"{path} ({name})": files for name, files in systems.items()} | {file: [file] for file in unread}

@@ -27,11 +27,11 @@ _Other = TypeVar("_Other", bound=Found)
 _AboutField = TypeVar("_AboutField", Observation, Hint, UnclearInput, ParsedPhrase)
 
 
-class Findings:
+class EvidenceRecords:
     """Records in the order in which they were read. They never change: a conclusion returns new ones.
 
     >>> from supportable.facts.fact import Source
-    >>> found = Findings([Observation("cluster.name", "web", Source("a")), NameList("nodes", ("n1", "n2"), Source("b"))])
+    >>> found = EvidenceRecords([Observation("cluster.name", "web", Source("a")), NameList("nodes", ("n1", "n2"), Source("b"))])
     >>> found.values_of("cluster.name"), found.members(), found.without(found.of(NameList)).files()
     ({'web'}, ['n1', 'n2'], {'a'})
     """
@@ -129,16 +129,16 @@ class Findings:
 
     # Changed copies.
 
-    def plus(self, added: Iterable[Found]) -> Findings:
+    def plus(self, added: Iterable[Found]) -> EvidenceRecords:
         """Return these records, followed by further ones."""
         added_entries = tuple(added)
-        return Findings(self._entries + added_entries) if added_entries else self
+        return EvidenceRecords(self._entries + added_entries) if added_entries else self
 
-    def without(self, dropped: Iterable[Found]) -> Findings:
+    def without(self, dropped: Iterable[Found]) -> EvidenceRecords:
         """Return the other records. They are compared by identity, so an equal copy of a dropped one stays."""
         return self.replace((entry, ()) for entry in dropped)
 
-    def replace(self, replacements: Iterable[tuple[Found, Iterable[Found]]]) -> Findings:
+    def replace(self, replacements: Iterable[tuple[Found, Iterable[Found]]]) -> EvidenceRecords:
         """Return a copy in which, for each pair `(old, new)`, the records `new` stand in the place of the record `old`."""
         # The old record is kept here, because an id is unique only while its object lives.
         by_id = {id(old): (old, tuple(new)) for old, new in replacements}
@@ -151,11 +151,11 @@ class Findings:
                 entries += new
             else:
                 entries.append(entry)
-        return Findings(entries)
+        return EvidenceRecords(entries)
 
-    def where(self, is_kept: Callable[[Found], bool]) -> Findings:
+    def where(self, is_kept: Callable[[Found], bool]) -> EvidenceRecords:
         kept = tuple(filter(is_kept, self._entries))
-        return self if len(kept) == len(self._entries) else Findings(kept)
+        return self if len(kept) == len(self._entries) else EvidenceRecords(kept)
 
     @cached_property
     def _by_kind(self) -> dict[type, tuple[Any, ...]]:

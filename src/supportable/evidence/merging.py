@@ -13,7 +13,7 @@ from supportable.evidence.concluding.comparisons import compare_servers
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.concluding.node_versions import move_versions_to_nodes
 from supportable.evidence.concluding.validations import without_older_validations
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.side_applications import find_side_applications, set_aside
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, deployment_of
@@ -29,17 +29,17 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
     """Return one deployment with the facts of all. Where they contradict each other, the fact is unknown and cites each of them."""
     if len(parts) == 1:
         return parts[0]
-    records = Findings(entry for part in without_older_validations(parts) for entry in _list_records(part))
+    records = EvidenceRecords(entry for part in without_older_validations(parts) for entry in _list_records(part))
     phrases = [phrase for part in parts for phrase in part.parsed_phrases]
     programs = [program for part in parts for program in part.programs]
 
     # These steps compare records, so they can conclude more from all parts than they did from each.
     if side_applications := find_side_applications(records.of(Observation)):
-        kept = Findings(set_aside([*records.of(Observation, NameList), *phrases], side_applications))
-        records, phrases = Findings(kept.of(Observation, NameList)), list(kept.of(ParsedPhrase))
+        kept = EvidenceRecords(set_aside([*records.of(Observation, NameList), *phrases], side_applications))
+        records, phrases = EvidenceRecords(kept.of(Observation, NameList)), list(kept.of(ParsedPhrase))
         programs += kept.of(Program)
     if comparisons := list(compare_servers(records, outsiders=())):
-        records = Findings(resolve_hints(records.plus(comparisons)).of(Observation, NameList))
+        records = EvidenceRecords(resolve_hints(records.plus(comparisons)).of(Observation, NameList))
     whole = assemble("", move_versions_to_nodes(records, written_files=()).to_assemble())
 
     for part in parts:

@@ -22,7 +22,7 @@ from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from supportable.evidence.concluding.combining import Gathered, combine_findings, has_output, list_written
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.own_names import with_other_names
 from supportable.evidence.names.side_applications import find_side_applications, set_aside
 from supportable.evidence.opening.file_findings import FileFindings
@@ -208,7 +208,7 @@ def _refuse_as_several_clusters(gathered: Gathered, refusal: UnreadFile) -> Read
 
 def _assemble_reading(gathered: Gathered) -> Reading:
     written_files = list_written(gathered.read)
-    if refusal := several_clusters(Findings(gathered.observations), written_files=written_files):
+    if refusal := several_clusters(EvidenceRecords(gathered.observations), written_files=written_files):
         return _refuse_as_several_clusters(gathered, refusal)
     observations = gathered.observations
     has_outputs = any(entry.source.file not in written_files for entry in observations)
@@ -217,9 +217,9 @@ def _assemble_reading(gathered: Gathered) -> Reading:
         # Imported lazily for fast startup: a deployment file says itself which node has which version.
         from supportable.evidence.concluding.node_versions import move_versions_to_nodes
 
-        if side_applications := find_side_applications(Findings(observations).of(Observation)):
+        if side_applications := find_side_applications(EvidenceRecords(observations).of(Observation)):
             observations = tuple(set_aside(observations, side_applications))
-        observations = tuple(move_versions_to_nodes(Findings(observations), written_files).to_assemble())
+        observations = tuple(move_versions_to_nodes(EvidenceRecords(observations), written_files).to_assemble())
     deployment = assemble(gathered.name, observations + gathered.unrecognised + gathered.unsettled)
     # The name of a deployment file is the user's choice, too.
     if not gathered.is_named and has_outputs:

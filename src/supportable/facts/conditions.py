@@ -12,7 +12,7 @@ from operator import ge, gt, le, lt
 from typing import NamedTuple
 
 from supportable.facts.catalogue import per_catalogue
-from supportable.facts.dates import UNDATED, Dates
+from supportable.facts.dates import UNDATED, ValidityPeriod
 from supportable.facts.fact import ABSENT, Absence, Value, equal_by_type
 from supportable.facts.field_names import BOTH_LAYERS, OS_LAYER, ROLLING_UPGRADE, WORKLOAD_LAYER
 from supportable.facts.fields import FIELDS
@@ -146,8 +146,8 @@ class Row(NamedTuple):
     id: str
     cells: tuple[Is | Order | Present | None, ...]
     listed: bool = True
-    dates: Dates = UNDATED
-    over: bool = False
+    dates: ValidityPeriod = UNDATED
+    has_expired: bool = False
     imported: bool = False
     follows_source: bool = False
     planned_end: str = ""
@@ -187,7 +187,7 @@ class Matrix(NamedTuple):
         ended: list[Row] = []
         upcoming: list[Row] = []
         for row in self.rows:
-            # The three `Dates` checks are inlined because every run applies them to about a thousand rows.
+            # The three `ValidityPeriod` checks are inlined because every run applies them to about a thousand rows.
             since, until, published, withdrawn = row.dates
             if (published and known < published) or (withdrawn and withdrawn <= known):
                 continue
@@ -201,7 +201,7 @@ class Matrix(NamedTuple):
 
     def later_on(self, day: str) -> "Matrix":
         """Return a table that was selected for one date as it will be on a later day, if nothing more is published."""
-        rows = (row._replace(dates=Dates(row.dates.since, row.dates.until)) for row in (*self.rows, *self.upcoming))
+        rows = (row._replace(dates=ValidityPeriod(row.dates.since, row.dates.until)) for row in (*self.rows, *self.upcoming))
         return self._replace(rows=tuple(rows)).on(day, day)
 
 

@@ -7,7 +7,7 @@ The two are independent: `--as-of` is the evaluation date, and `--known` is the 
 from typing import NamedTuple
 
 
-class Dates(NamedTuple):
+class ValidityPeriod(NamedTuple):
     """In effect from `since` to `until`; known from `published` until the day before `withdrawn`. `None` means unbounded."""
 
     since: str | None = None
@@ -33,7 +33,7 @@ class Dates(NamedTuple):
         return f"Dates(since={since!r}, until={until!r}, published={published!r}, withdrawn={withdrawn!r})"
 
 
-UNDATED = Dates()
+UNDATED = ValidityPeriod()
 
 MONTHS = ("January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December")
 

@@ -13,10 +13,10 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, any_of, negate
 
 ALWAYS: Condition = Always(TRUE)
-Known = Mapping[str, Value | Absence]
+KnownValues = Mapping[str, Value | Absence]
 
 
-def fits(condition: Condition, values: Known) -> bool:
+def fits(condition: Condition, values: KnownValues) -> bool:
     """Return whether a condition is definitely true for the known values.
 
     >>> fits(Not(Is("nodes.virtual", (True,))), {"nodes.virtual": False}), fits(Not(Is("nodes.virtual", (True,))), {})
@@ -36,7 +36,7 @@ def fits(condition: Condition, values: Known) -> bool:
     return truth_for(condition, values) is TRUE
 
 
-def is_ruled_out(condition: Condition, values: Known) -> bool:
+def is_ruled_out(condition: Condition, values: KnownValues) -> bool:
     """Return whether a condition needs another value than a known one. It is quicker than `truth_for`, and finds less.
 
     >>> virtual = Is("nodes.virtual", (True,))
@@ -49,7 +49,7 @@ def is_ruled_out(condition: Condition, values: Known) -> bool:
     return False
 
 
-def truth_for(condition: Condition, values: Known) -> Truth:
+def truth_for(condition: Condition, values: KnownValues) -> Truth:
     """Return the truth of a condition for known values."""
     if isinstance(condition, (Is, Order, Present)):
         return holds(condition, values[condition.field]) if condition.field in values else UNKNOWN

@@ -26,7 +26,7 @@ from supportable.answer.problem import Problem
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.fleet.answered import OnHosts
 from supportable.pages.html import sentence
 from supportable.pages.words import day_in_words, printable
@@ -202,7 +202,7 @@ def _list_problems_of_hosts(answer: Answer | None) -> list[Problem]:
     return [problem for problem in answer.findings if not host_fields().isdisjoint(problem.fields)]
 
 
-def _name_release(field: str, facts: Known) -> str:
+def _name_release(field: str, facts: KnownValues) -> str:
     return name_major_release(field, facts) or name_of(field, facts[field])
 
 

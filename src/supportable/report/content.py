@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator
 from supportable.answer.judgement import Judgement, not_judged
 from supportable.answer.problems.findings import describe_failure
 from supportable.evidence.names import issuer_name
-from supportable.evidence.output.formatting import collect, shown, slot_name
+from supportable.evidence.output.formatting import collect, describe_fact_ref, shown
 from supportable.facts.attestations import Age, ages
 from supportable.facts.fact import Known, Source, Unknown
 from supportable.facts.fields import LISTINGS
@@ -392,4 +392,6 @@ def gaps(reads: Iterable[FactUsed]) -> tuple[Gap, ...]:
         if isinstance(fact, Unknown) and fact.sources:
             reasons[field].append(printable(fact.reason))
         assert not isinstance(fact, Known)
-    return tuple(Gap(slot_name(field, None), tuple(items[field]), collect(field), tuple(dict.fromkeys(reasons[field]))) for field in items)
+    return tuple(
+        Gap(describe_fact_ref(field, None), tuple(items[field]), collect(field), tuple(dict.fromkeys(reasons[field]))) for field in items
+    )

@@ -15,7 +15,7 @@ from supportable.facts.conditions import Is, Order
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.facts.versions import version_key
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 from supportable.policy.tables.defaults import is_one_for_each_node
@@ -24,7 +24,7 @@ from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.upgrades.releases import releases_for
 
 
-def find_example_number(field: str, known: Known, day: str) -> Value | None:
+def find_example_number(field: str, known: KnownValues, day: str) -> Value | None:
     """Return a value of a field that is current on a day; `None` if the packs list none for this system."""
     table = builds_by_release().get(str(known.get(WORKLOAD_RELEASE)))
     if table is not None and field in table.levels:
@@ -78,7 +78,7 @@ def _choose_release(numbered_releases: NumberedReleases, day: str) -> Value | No
     return released[-1].value if released else None
 
 
-def _choose_dated_update(field: str, known: Known, day: str) -> int | None:
+def _choose_dated_update(field: str, known: KnownValues, day: str) -> int | None:
     """Return the first update that has not ended. Later ones may only be planned."""
     numbers: list[int] = []
     for dated in dated_releases():

@@ -16,7 +16,7 @@ from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.conditions import Is, Matrix, Order, Row, walk
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.facts.fields import FIELDS
 from supportable.pages.words import day_in_words
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
@@ -35,7 +35,7 @@ class TableRow(NamedTuple):
 
     text: str
     values: dict[str, list[str]]
-    dates: Dates
+    dates: ValidityPeriod
 
 
 class Entry(NamedTuple):
@@ -51,7 +51,7 @@ class Entry(NamedTuple):
     procedure: str
     scope: dict[str, list[str]]
     features: tuple[str, ...]
-    dates: Dates
+    dates: ValidityPeriod
     rows: tuple[TableRow, ...]
     overruled_from: str | None = None
 
@@ -125,7 +125,7 @@ def _make_entry(clause: Clause, pack: Pack, document: Document, matrices: Mappin
         modality=clause.modality or None,
         conditions=_describe_conditions(clause),
     )
-    dates = Dates(
+    dates = ValidityPeriod(
         since=max(filter(None, (document.effective_from, clause.dates.since)), default=None),
         until=min(filter(None, (document.effective_until, clause.dates.until)), default=None),
         published=_earliest_publication(document),

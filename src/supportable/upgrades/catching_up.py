@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.item_names import is_placeholder_name
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.pages.words import joined
 from supportable.upgrades.parts import Hop, Method, Way
 from supportable.upgrades.releases import UPDATES_OF, is_later, is_update, release_name, releases_for
@@ -24,7 +24,7 @@ _NAMES_MAX = 4
 class CatchUp(NamedTuple):
     """The `change` that leads to the newest node's release and updates, and the names of the nodes that are `behind` it or `done`."""
 
-    change: Known
+    change: KnownValues
     behind: tuple[str, ...]
     done: tuple[str, ...]
     hops: tuple[Hop, ...]
@@ -56,7 +56,7 @@ def list_levels(field: str) -> tuple[str, ...]:
     return (field, *(update for update, release in UPDATES_OF.items() if release == field))
 
 
-def find_lag(node: Known, other: Known, field: str) -> str:
+def find_lag(node: KnownValues, other: KnownValues, field: str) -> str:
     """Return the field of the release or update in which a node is behind another; empty if it is not known to be."""
     for level in list_levels(field):
         value, other_value = node.get(level, ABSENT), other.get(level, ABSENT)
@@ -74,12 +74,12 @@ def find_lag(node: Known, other: Known, field: str) -> str:
     return ""
 
 
-def is_behind(node: Known, other: Known, field: str) -> bool:
+def is_behind(node: KnownValues, other: KnownValues, field: str) -> bool:
     """Return whether a node has an earlier release than another, or the same with an earlier service pack."""
     return find_lag(node, other, field) in (field, SERVICE_PACK_OF.get(field))
 
 
-def list_members(deployment: Deployment) -> dict[str, Known]:
+def list_members(deployment: Deployment) -> dict[str, KnownValues]:
     """Return the view of each node, by its name."""
     return dict(zip((node.name for node in deployment.nodes), deployment.member_views(), strict=False))
 
@@ -89,7 +89,7 @@ def find_catch_up(field: str, deployment: Deployment) -> CatchUp | None:
     return find_catch_up_among(field, list_members(deployment))
 
 
-def find_catch_up_among(field: str, members: Mapping[str, Known], *, in_place: bool = False) -> CatchUp | None:
+def find_catch_up_among(field: str, members: Mapping[str, KnownValues], *, in_place: bool = False) -> CatchUp | None:
     """Return what finishes an upgrade among these nodes. With `in_place`, it passes further releases if that avoids new machines."""
     newest = oldest = next((view for view in members.values() if field in view), {})
     for view in members.values():
@@ -133,7 +133,7 @@ def has_rolling_procedure(field: str, deployment: Deployment) -> bool:
     )
 
 
-def _find_successor(field: str, oldest: Known, newest: Known) -> Successor | None:
+def _find_successor(field: str, oldest: KnownValues, newest: KnownValues) -> Successor | None:
     """Return the successor of the oldest node's release that the newest node has."""
     numbered, version = releases_for(field, newest), newest[field]
     for successor in successors_of(field, oldest):

@@ -17,7 +17,7 @@ from supportable.facts.field_names import (
     WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known, truth_for
+from supportable.facts.scopes import KnownValues, truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.updating import DEPENDENT_FIELDS
 from supportable.facts.vocabulary import per_catalogue
@@ -27,7 +27,7 @@ from supportable.policy.tables.products import makers
 _STACK_VERSION = "nodes.cluster_stack_version"
 
 
-def outdated_by_upgrade(node: Known, changed: Iterable[str]) -> set[str]:
+def outdated_by_upgrade(node: KnownValues, changed: Iterable[str]) -> set[str]:
     """Return the fields whose values a node loses when the `changed` fields get new ones."""
     outdated: set[str] = set()
     for field in changed:
@@ -35,7 +35,7 @@ def outdated_by_upgrade(node: Known, changed: Iterable[str]) -> set[str]:
     return outdated.difference(installed_separately(node))
 
 
-def installed_separately(node: Known) -> tuple[str, ...]:
+def installed_separately(node: KnownValues) -> tuple[str, ...]:
     """Return the fields that no new operating system resets, because the node's cluster software does not ship with one."""
     service = node.get(SERVICE)
     return (_STACK_VERSION,) if isinstance(service, str) and not _ships_with_an_os(service) else ()

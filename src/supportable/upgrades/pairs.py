@@ -11,7 +11,7 @@ from enum import Enum, auto
 from supportable.facts.conditions import Condition, Matrix, Row
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known, truth_for
+from supportable.facts.scopes import KnownValues, truth_for
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import Pack, matrices_read
 from supportable.policy.engine.compile import Compiled
@@ -26,7 +26,7 @@ class Pair(Enum):
     NO_TABLE = auto()
 
 
-def look_up_pair(node: Known, packs: Iterable[Compiled]) -> Pair | None:
+def look_up_pair(node: KnownValues, packs: Iterable[Compiled]) -> Pair | None:
     """Return what the tables say about the two releases of a node; `None` if it lacks one."""
     release, os_release = node.get(WORKLOAD_RELEASE), node.get(OS_RELEASE)
     if not isinstance(release, str) or not isinstance(os_release, str):
@@ -35,20 +35,20 @@ def look_up_pair(node: Known, packs: Iterable[Compiled]) -> Pair | None:
     if any(_admits(row, {OS_RELEASE: os_release}) for row in rows):
         return Pair.LISTED
     # Vendors drop a release from their tables when it ends, so expired rows are no complete list.
-    current = [row for row in rows if not row.over]
+    current = [row for row in rows if not row.has_expired]
     family = next((family for family in FIELDS[OS_RELEASE].families if os_release in family), ())
     has_table = any(_admits(row, {OS_RELEASE: other}) for row in current for other in family)
     return Pair.OMITTED if has_table else Pair.NO_TABLE
 
 
-def _rows_for(node: Known, packs: Iterable[Compiled]) -> Iterator[Row]:
+def _rows_for(node: KnownValues, packs: Iterable[Compiled]) -> Iterator[Row]:
     for compiled in packs:
         for applies, table in compiled.derived(_list_os_tables):
             if truth_for(applies, node) is not FALSE:
-                yield from (row for row in (*table.rows, *table.ended) if row.listed or row.over)
+                yield from (row for row in (*table.rows, *table.ended) if row.listed or row.has_expired)
 
 
-def _admits(row: Row, values: Known) -> bool:
+def _admits(row: Row, values: KnownValues) -> bool:
     return all(truth_for(cell, values) is not FALSE for cell in row.cells if cell is not None)
 
 

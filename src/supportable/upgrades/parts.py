@@ -4,7 +4,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from supportable.facts.field_names import OS_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import NoteKind, Part, Procedure, Source, UpgradePath
 
@@ -80,7 +80,7 @@ class Hop(NamedTuple):
     `path` is the upgrade path that requires an intermediate hop.
     """
 
-    change: Known
+    change: KnownValues
     path: UpgradePath | None = None
     procedure: Procedure | None = None
     prerequisites: tuple[Prerequisite, ...] = ()

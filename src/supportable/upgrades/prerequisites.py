@@ -8,7 +8,7 @@ from typing import NamedTuple
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Condition, Order
-from supportable.facts.scopes import Known, atoms_of, fits, truth_for
+from supportable.facts.scopes import KnownValues, atoms_of, fits, truth_for
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, any_of
 from supportable.policy.tables.procedures import Instruction, Note, NoteKind, Part, Procedure, join_instructions, procedure_notes
 from supportable.upgrades.parts import Prerequisite, State
@@ -24,13 +24,13 @@ class Situation(NamedTuple):
     """Whether some nodes have the new release already."""
 
 
-def fit_procedure(procedure: Procedure, nodes: Sequence[Known], situation: Situation) -> Procedure:
+def fit_procedure(procedure: Procedure, nodes: Sequence[KnownValues], situation: Situation) -> Procedure:
     """Return a procedure with the instructions for these nodes."""
     steps = tuple(fitted for step in procedure.steps if (fitted := _fit_instruction(step, nodes, situation)))
     return procedure._replace(steps=steps, how=join_instructions(steps))
 
 
-def _fit_instruction(step: Instruction, nodes: Sequence[Known], situation: Situation) -> Instruction | None:
+def _fit_instruction(step: Instruction, nodes: Sequence[KnownValues], situation: Situation) -> Instruction | None:
     """Return an instruction with the conditions that the facts leave open in its text; `None` if they rule it out on every node."""
     applies = any_of([_evaluate_condition(step, node, situation.assumed) for node in nodes]) if step.when else TRUE
     if applies is FALSE:
@@ -39,14 +39,14 @@ def _fit_instruction(step: Instruction, nodes: Sequence[Known], situation: Situa
     return Instruction(says, step.part)
 
 
-def _evaluate_condition(step: Instruction, node: Known, assumed: Collection[str]) -> Truth:
+def _evaluate_condition(step: Instruction, node: KnownValues, assumed: Collection[str]) -> Truth:
     stated = {field: value for field, value in node.items() if field not in assumed}
     truths = (truth_for(condition, stated) for condition in step.when)
     return next((truth for truth in truths if truth is not UNKNOWN), UNKNOWN)
 
 
 def prerequisites_of(
-    field: str, nodes: Sequence[Known], after: Known, *, new_cluster: bool, node_count: int, situation: Situation
+    field: str, nodes: Sequence[KnownValues], after: KnownValues, *, new_cluster: bool, node_count: int, situation: Situation
 ) -> list[Prerequisite]:
     """Return the lines of the notes on changing a field directly. Of several that say the same, the first that fits counts."""
     by_text: dict[str, Prerequisite] = {}
@@ -63,7 +63,7 @@ def prerequisites_of(
     return list(by_text.values())
 
 
-def _list_lines(note: Note, nodes: Sequence[Known], situation: Situation) -> Iterator[Prerequisite]:
+def _list_lines(note: Note, nodes: Sequence[KnownValues], situation: Situation) -> Iterator[Prerequisite]:
     """Yield the instructions of a note that concern these nodes."""
     state, contradicting = _check(note, nodes)
     for step in note.steps:
@@ -84,7 +84,7 @@ def without_migration_notes(prerequisites: Sequence[Prerequisite]) -> tuple[Prer
     return tuple(note for note in others if note.kind is NoteKind.WARNING or note.state is State.CONTRADICTED)
 
 
-def _check(note: Note, nodes: Sequence[Known]) -> tuple[State, str]:
+def _check(note: Note, nodes: Sequence[KnownValues]) -> tuple[State, str]:
     """Return the state of a note, and the facts that contradict it: one node is enough for that, and all must meet it."""
     if note.requires is None:
         return State.UNCHECKED, ""
@@ -96,7 +96,7 @@ def _check(note: Note, nodes: Sequence[Known]) -> tuple[State, str]:
     return State.MET if is_met else State.UNCHECKED, ""
 
 
-def _precise_enough(node: Known, condition: Condition) -> Known:
+def _precise_enough(node: KnownValues, condition: Condition) -> KnownValues:
     """Return the values of a node without versions that are too short to compare: "8" may be before 8.4 or after it."""
     values = dict(node)
     for atom in atoms_of(condition):
@@ -105,6 +105,6 @@ def _precise_enough(node: Known, condition: Condition) -> Known:
     return values
 
 
-def _describe_facts_read(condition: Condition, node: Known) -> str:
+def _describe_facts_read(condition: Condition, node: KnownValues) -> str:
     fields = dict.fromkeys(atom.field for atom in atoms_of(condition) if atom.field in node)
     return ", ".join(release_name(field, node) or f"{label(field)} {name_of(field, node[field])}" for field in fields)

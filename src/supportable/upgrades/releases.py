@@ -14,7 +14,7 @@ from supportable.facts.conditions import Order, holds
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known, fits
+from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.short_term import short_term_releases
 from supportable.facts.truth import TRUE
 from supportable.facts.vocabulary import per_catalogue
@@ -36,7 +36,7 @@ RELEASE_SPECIFIC = frozenset(
 """Fields whose numbers are meaningful only within one release."""
 
 
-def releases_for(field: str, known: Known) -> NumberedReleases | None:
+def releases_for(field: str, known: KnownValues) -> NumberedReleases | None:
     """Return the releases of the product that has its version in a field of this deployment and node."""
     return next((product for product in numbered_releases(field) if fits(product.when, known)), None)
 
@@ -50,7 +50,7 @@ def is_later(field: str, old: Value | Absence | None, new: Value | Absence) -> b
     return holds(Order(field, "above", old), new) is TRUE
 
 
-def is_next(field: str, known: Known, target: Value | Absence) -> bool:
+def is_next(field: str, known: KnownValues, target: Value | Absence) -> bool:
     """Return whether a release or update is known to follow the installed one directly."""
     installed = known.get(field)
     if isinstance(installed, int):
@@ -70,7 +70,7 @@ def release_of(product: NumberedReleases, value: Value | Absence | None) -> Rele
     return next((listed for listed in reversed(product.releases) if f"{value}.0.".startswith(f"{listed.value}.")), None)
 
 
-def name_major_release(field: str, known: Known) -> str:
+def name_major_release(field: str, known: KnownValues) -> str:
     """Return the name of the release that a node's version belongs to: vSphere 8.0 for 8.0.3."""
     product = releases_for(field, known)
     release = release_of(product, known[field]) if product else None
@@ -104,7 +104,7 @@ def includes(field: str, release: Value | Absence, value: Value | Absence) -> bo
     return not is_later(field, value, release) and is_later(field, value, end)
 
 
-def releases_between(field: str, known: Known, target: Value | Absence, *, with_short_term: bool = False) -> list[Value]:
+def releases_between(field: str, known: KnownValues, target: Value | Absence, *, with_short_term: bool = False) -> list[Value]:
     """Return the releases between the installed one and a target, oldest first."""
     product, installed = releases_for(field, known), known.get(field)
     if installed is None:
@@ -126,12 +126,12 @@ def _values_between(field: str, values: tuple[Value, ...], old: Value | Absence,
     return tuple(value for value in after_old if is_later(field, value, new))
 
 
-def name_level(field: str, known: Known) -> str:
+def name_level(field: str, known: KnownValues) -> str:
     """Return the name of a release or update, with that of its product if it needs one."""
     return release_name(field, known) or name_of(field, known[field])
 
 
-def release_name(field: str, known: Known) -> str:
+def release_name(field: str, known: KnownValues) -> str:
     """Return the value of a field with the name of its product; empty where the value needs none.
 
     >>> release_name("nodes.os.minor_release", {"nodes.os.release": "rhel-8", "nodes.os.minor_release": 10})

@@ -7,7 +7,7 @@ their procedures; `upgrade_paths.py` adds those.
 
 from __future__ import annotations
 
-from supportable.facts.scopes import Known, fits
+from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.procedures import UpgradePath, upgrade_paths
 from supportable.upgrades.outdated import outdated_by_upgrade
@@ -15,7 +15,9 @@ from supportable.upgrades.parts import Hop
 from supportable.upgrades.releases import is_later, releases_between
 
 
-def find_route(node: Known, change: Known, goal: Known, *, new_cluster: bool = False, followed: tuple[UpgradePath, ...] = ()) -> list[Hop]:
+def find_route(
+    node: KnownValues, change: KnownValues, goal: KnownValues, *, new_cluster: bool = False, followed: tuple[UpgradePath, ...] = ()
+) -> list[Hop]:
     """Return the hops that lead a node to a change. `goal` has the other changes that are made at the same time.
 
     The paths that are being `followed` are not taken again, which prevents cycles.
@@ -39,8 +41,8 @@ def find_route(node: Known, change: Known, goal: Known, *, new_cluster: bool = F
 
 
 def find_detour(
-    node: Known, change: Known, goal: Known, *, new_cluster: bool, followed: tuple[UpgradePath, ...] = ()
-) -> tuple[UpgradePath, Known] | None:
+    node: KnownValues, change: KnownValues, goal: KnownValues, *, new_cluster: bool, followed: tuple[UpgradePath, ...] = ()
+) -> tuple[UpgradePath, KnownValues] | None:
     """Return the first upgrade path that rules out the direct change, and the facts to reach first."""
     field = changed_field(change)
     for path in upgrade_paths():
@@ -56,7 +58,7 @@ def find_detour(
     return None
 
 
-def _find_next_stop(path: UpgradePath, node: Known, change: Known) -> Known:
+def _find_next_stop(path: UpgradePath, node: KnownValues, change: KnownValues) -> KnownValues:
     """Return the first release that a path does not let a change skip. From a long-term release, the next long-term one comes first."""
     field = path.field
     skipped = releases_between(field, node, change[field])
@@ -68,7 +70,7 @@ def _find_next_stop(path: UpgradePath, node: Known, change: Known) -> Known:
     return {field: skipped[0]} if skipped else {}
 
 
-def _is_intermediate(via: Known, node: Known, change: Known) -> bool:
+def _is_intermediate(via: KnownValues, node: KnownValues, change: KnownValues) -> bool:
     """Return whether `via` lies between the present values and the target of the change."""
     field = changed_field(via)
     if field not in _values_ahead(via, node):
@@ -79,18 +81,18 @@ def _is_intermediate(via: Known, node: Known, change: Known) -> bool:
     return bool(remaining) and changed_field(remaining) in via
 
 
-def view_after(node: Known, change: Known) -> Known:
+def view_after(node: KnownValues, change: KnownValues) -> KnownValues:
     """Return the view of a node after a hop, without what belonged to the release that it replaces."""
     outdated = outdated_by_upgrade(node, [changed_field(change)])
     kept = {field: value for field, value in node.items() if field not in outdated}
     return {**kept, **change}
 
 
-def _values_ahead(change: Known, node: Known) -> Known:
+def _values_ahead(change: KnownValues, node: KnownValues) -> KnownValues:
     """Return the values of a change that are later than those of a node."""
     return {field: value for field, value in change.items() if is_later(field, node.get(field), value)}
 
 
-def changed_field(change: Known) -> str:
+def changed_field(change: KnownValues) -> str:
     """Return the field that a change is about: its first. The others come with it, as a service pack comes with a release."""
     return next(iter(change))

@@ -15,7 +15,7 @@ from supportable.facts.dates import NO_DATE
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import family_of
-from supportable.facts.scopes import Known, atoms_of
+from supportable.facts.scopes import KnownValues, atoms_of
 from supportable.facts.short_term import short_term_releases
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import per_catalogue, table
@@ -42,7 +42,7 @@ class Successor(NamedTuple):
     """The last of all its ends. Some editions are supported until then."""
 
 
-def successors_of(field: str, node: Known) -> Sequence[Successor]:
+def successors_of(field: str, node: KnownValues) -> Sequence[Successor]:
     """Return what follows the release that a node has in a field, those that last longest first, and among these the newest."""
     if field not in node:
         return ()
@@ -83,19 +83,19 @@ def releases_to_avoid(field: str, installed: Value | Absence | None, as_of: str)
     return frozenset()
 
 
-def list_advisable(field: str, node: Known, as_of: str) -> list[Successor]:
+def list_advisable(field: str, node: KnownValues, as_of: str) -> list[Successor]:
     """Return the successors that are out on a day and may be advised, in the order of `successors_of`."""
     avoided = releases_to_avoid(field, node.get(field), as_of)
     released = (successor for successor in successors_of(field, node) if successor.out <= as_of)
     return [successor for successor in released if dict(successor.facts).get(field) not in avoided]
 
 
-def longest_lasting(field: str, node: Known, as_of: str) -> Successor | None:
+def longest_lasting(field: str, node: KnownValues, as_of: str) -> Successor | None:
     """Return the advisable successor that is in support on a day, and stays so for longest."""
     return next((successor for successor in list_advisable(field, node, as_of) if as_of <= successor.until), None)
 
 
-def extension_end(field: str, node: Known) -> str:
+def extension_end(field: str, node: KnownValues) -> str:
     """Return the last day of extended support for a node's release; empty if its entry has none."""
     days = []
     for entry in _entries(field):
@@ -121,7 +121,7 @@ def _entries(field: str) -> tuple[DatedRelease, ...]:
     return tuple(entry for entry in dated_releases() if entry.field == field)
 
 
-def _numbered_successors(numbered: NumberedReleases, node: Known) -> Iterator[Successor]:
+def _numbered_successors(numbered: NumberedReleases, node: KnownValues) -> Iterator[Successor]:
     field = numbered.field
     installed = node.get(field)
     if installed is None:
@@ -142,7 +142,7 @@ def _entry_of_os(os_release: str) -> DatedRelease | None:
     return None
 
 
-def _named_successors(field: str, node: Known) -> Iterator[Successor]:
+def _named_successors(field: str, node: KnownValues) -> Iterator[Successor]:
     """Yield the later service packs of the installed release, the later releases, and those of a family that replaces its own."""
     installed, pack_field = node[field], SERVICE_PACK_OF[field]
     next_family = _replacing_families(field).get(family_of(installed, field))
@@ -180,7 +180,7 @@ def _replacing_families(field: str) -> dict[str, str]:
     return families
 
 
-def _name(field: str, facts: Known) -> str:
+def _name(field: str, facts: KnownValues) -> str:
     service_pack = SERVICE_PACK_OF[field]
     return release_name(service_pack, facts) if facts.get(service_pack) else name_of(field, facts[field])
 

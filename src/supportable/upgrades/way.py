@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterable, Sequence
 
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known, fits
+from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.procedures import Procedure, procedures, upgrade_paths
 from supportable.upgrades.parts import Hop, Prerequisite, State, Way
@@ -26,10 +26,10 @@ from supportable.upgrades.routes import view_after as view_after
 
 
 def way_between(
-    nodes: Sequence[Known],
-    change: Known,
+    nodes: Sequence[KnownValues],
+    change: KnownValues,
     *,
-    goal: Known | None = None,
+    goal: KnownValues | None = None,
     new_cluster: bool = False,
     node_count: int = 0,
     in_place: bool = False,
@@ -75,7 +75,7 @@ def way_between(
     return Way(tuple(_without_met(hop, reasons) for hop in hops), met_on_the_way)
 
 
-def may_skip_too_much(node: Known, change: Known, procedure: Procedure | None) -> bool:
+def may_skip_too_much(node: KnownValues, change: KnownValues, procedure: Procedure | None) -> bool:
     """Return whether a change skips releases, and neither its procedure allows that nor does the vendor name it as the next stop."""
     field = changed_field(change)
     if procedure is not None and procedure.may_skip:
@@ -89,7 +89,7 @@ def may_skip_too_much(node: Known, change: Known, procedure: Procedure | None) -
     return True
 
 
-def is_way_confirmed(node: Known, upgrade_path: Way) -> bool:
+def is_way_confirmed(node: KnownValues, upgrade_path: Way) -> bool:
     """Return whether the vendor's own procedure allows each hop of an upgrade path."""
     for hop in upgrade_path.hops:
         if hop.procedure is None or not hop.procedure.source.vendor or may_skip_too_much(node, hop.change, hop.procedure):
@@ -98,7 +98,7 @@ def is_way_confirmed(node: Known, upgrade_path: Way) -> bool:
     return True
 
 
-def can_skip_short_term(stop: Known, nodes: Iterable[Known], target: Known) -> bool:
+def can_skip_short_term(stop: KnownValues, nodes: Iterable[KnownValues], target: KnownValues) -> bool:
     """Return whether a stop is a short-term release, although all nodes can reach a target without one."""
     field = changed_field(stop)
     short_term = short_term_releases(field)
@@ -106,7 +106,7 @@ def can_skip_short_term(stop: Known, nodes: Iterable[Known], target: Known) -> b
     return stop[field] in short_term and not any(hop.change.get(field) in short_term for hop in hops)
 
 
-def _is_documented_only_on_new_cluster(node: Known, change: Known, goal: Known) -> bool:
+def _is_documented_only_on_new_cluster(node: KnownValues, change: KnownValues, goal: KnownValues) -> bool:
     """Return whether we have the vendor's document on a new cluster with another operating system, but not that on the upgrade."""
     if changed_field(change) != OS_RELEASE:
         return False
@@ -125,7 +125,7 @@ def _without_met(hop: Hop, reasons: Collection[str]) -> Hop:
     return hop._replace(prerequisites=tuple(prerequisite for prerequisite in hop.prerequisites if prerequisite not in met_by_stops))
 
 
-def _route_for_all(nodes: Sequence[Known], change: Known, goal: Known, *, new_cluster: bool) -> list[Hop]:
+def _route_for_all(nodes: Sequence[KnownValues], change: KnownValues, goal: KnownValues, *, new_cluster: bool) -> list[Hop]:
     """Return the route of the first node, which is furthest behind.
 
     Another node may have a later release of the application, which needs an update before it can go on. All nodes then meet at that
@@ -149,7 +149,7 @@ def _route_for_all(nodes: Sequence[Known], change: Known, goal: Known, *, new_cl
     return find_route(first, change, goal, new_cluster=new_cluster)
 
 
-def _updates_only_for_a_way_in_place(route: Sequence[Hop], node: Known, goal: Known) -> bool:
+def _updates_only_for_a_way_in_place(route: Sequence[Hop], node: KnownValues, goal: KnownValues) -> bool:
     """Return whether a route ends on a new cluster, and its stops are updates that only an upgrade in place would need."""
     stops = route[:-1]
     updates = [stop for stop in stops if stop.path is not None and not stop.path.beside and changed_field(stop.change) in UPDATES_OF]
@@ -162,7 +162,7 @@ def _updates_only_for_a_way_in_place(route: Sequence[Hop], node: Known, goal: Kn
     return procedure is not None and procedure.beside
 
 
-def _with_stops_in_place(route: Sequence[Hop], node: Known) -> list[Hop]:
+def _with_stops_in_place(route: Sequence[Hop], node: KnownValues) -> list[Hop]:
     """Return a route with further stops at the releases that could be skipped only on new machines."""
     hops = []
     for hop in route:
@@ -174,7 +174,7 @@ def _with_stops_in_place(route: Sequence[Hop], node: Known) -> list[Hop]:
     return hops
 
 
-def _find_stop_in_place(node: Known, change: Known) -> Known | None:
+def _find_stop_in_place(node: KnownValues, change: KnownValues) -> KnownValues | None:
     """Return the latest release that a procedure reaches in place, if it falls short of a change."""
     field = changed_field(change)
     earlier = [{field: release} for release in reversed(releases_between(field, node, change[field]))]
@@ -186,7 +186,7 @@ def _find_stop_in_place(node: Known, change: Known) -> Known | None:
 
 
 def _describe_hop(
-    hop: Hop, nodes: Sequence[Known], goal: Known, *, new_cluster: bool, node_count: int, assumed: Collection[str] = ()
+    hop: Hop, nodes: Sequence[KnownValues], goal: KnownValues, *, new_cluster: bool, node_count: int, assumed: Collection[str] = ()
 ) -> Hop:
     """Return a hop with its procedure and prerequisites."""
     field = changed_field(hop.change)
@@ -200,14 +200,14 @@ def _describe_hop(
     return hop._replace(procedure=fitted, prerequisites=(*updates, *from_notes))
 
 
-def _is_resumed(hop: Hop, nodes: Sequence[Known], node_count: int) -> bool:
+def _is_resumed(hop: Hop, nodes: Sequence[KnownValues], node_count: int) -> bool:
     """Return whether only some nodes of the cluster still have to make a hop."""
     field = changed_field(hop.change)
     behind = sum(node.get(field) != hop.change[field] for node in nodes)
     return behind < max(len(nodes), node_count)
 
 
-def _find_procedure(field: str, before: Known, after: Known, *, new_cluster: bool) -> Procedure | None:
+def _find_procedure(field: str, before: KnownValues, after: KnownValues, *, new_cluster: bool) -> Procedure | None:
     for procedure in procedures():
         if procedure.field != field or (new_cluster and not procedure.beside):
             continue
@@ -218,7 +218,7 @@ def _find_procedure(field: str, before: Known, after: Known, *, new_cluster: boo
     return None
 
 
-def _list_updates_to_check(node: Known, change: Known, *, new_cluster: bool) -> list[Prerequisite]:
+def _list_updates_to_check(node: KnownValues, change: KnownValues, *, new_cluster: bool) -> list[Prerequisite]:
     """Return, as a prerequisite to check, an update that is needed first and that the node is not known to have.
 
     SQL Server 2016 needs SP3 on the way to 2022. If its service pack is not stated, that is no stop, but such a prerequisite.

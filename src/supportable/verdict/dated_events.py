@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from supportable.facts.conditions import Matrix
 from supportable.facts.contracts import CONTRACTS
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.facts.deployment import Deployment
 from supportable.policy.engine.clauses import Citation, Clause, Pack, fields_read, matrices_read
 from supportable.policy.engine.documents import Document
@@ -69,7 +69,7 @@ def _find_document_change(document: Document, before: Moment, after: Moment) -> 
     return "published" if is_newly_known else "begins"
 
 
-def _list_date_changes(dates: Dates, before: Moment, after: Moment) -> Iterator[str]:
+def _list_date_changes(dates: ValidityPeriod, before: Moment, after: Moment) -> Iterator[str]:
     """Yield the kinds of event that the dates of a clause or row give between two moments."""
     if dates.begun_by(before.as_of) != dates.begun_by(after.as_of):
         yield "begins"

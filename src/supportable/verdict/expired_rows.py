@@ -31,7 +31,7 @@ def endings(clause: Clause, matrices: tuple[Matrix, ...], deployment: Deployment
     expired = []
     for name, item in tables_consulted(clause.requires, deployment):
         for row, truths in rows_about(by_id[name], deployment, item):
-            if row.over and row.dates.until is not None and UNKNOWN not in truths:
+            if row.has_expired and row.dates.until is not None and UNKNOWN not in truths:
                 expired.append(ExpiredRow(matrix=name, row=row.id, until=row.dates.until, item=item.name if item is not None else None))
     return tuple(dict.fromkeys(expired))
 

@@ -63,9 +63,9 @@ def _find_nearest_in_table(matrix: Matrix, deployment: Deployment, matrices: dic
     by_distance: list[tuple[float, NearRow]] = []
     for row in (*matrix.rows, *matrix.ended):
         mismatches = _find_single_mismatch(row, deployment, matrices, item)
-        if row.over and mismatches == ():
+        if row.has_expired and mismatches == ():
             return []  # The deployment was listed until this row ended, which explains the failure.
-        if row.over or not row.listed or not mismatches:
+        if row.has_expired or not row.listed or not mismatches:
             continue
         (cell,) = mismatches
         holder = deployment if item is None or FIELDS[cell.field].listing is None else item

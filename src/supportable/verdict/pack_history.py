@@ -15,7 +15,7 @@ from functools import cache, cached_property
 from typing import Any
 
 from supportable.facts.conditions import All, InMatrix, Not, conjuncts, walk
-from supportable.facts.dates import Dates, next_date
+from supportable.facts.dates import ValidityPeriod, next_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import Truth
 from supportable.policy.engine.clauses import Calendar, Clause, Pack, calendar_of, matrices_read
@@ -81,7 +81,7 @@ class PackDays:
             if self.known == EACH_DAY:
                 yield from filter(None, (dates.published, dates.withdrawn))
 
-    def _dates_of_rows(self, clause: Clause) -> Iterator[Dates]:
+    def _dates_of_rows(self, clause: Clause) -> Iterator[ValidityPeriod]:
         """Yield the dates of the rows in a clause's tables that may match the deployment; without one, of all rows."""
         if self._deployment is None:
             for name in self._dated_tables.keys() & matrices_read(clause):

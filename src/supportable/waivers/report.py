@@ -17,7 +17,7 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.problem import Problem
 from supportable.answer.status import Status
 from supportable.evidence.names import issuer_name
-from supportable.evidence.output.formatting import slot_name
+from supportable.evidence.output.formatting import describe_fact_ref
 from supportable.pages.words import and_more, counted, days_in_words, printable, wrap_lines
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.evaluate import FactUsed
@@ -177,7 +177,7 @@ def _unchecked_lines(vendor: VendorBlockers, width: int) -> Iterator[str]:
     for finding in vendor.to_check:
         reads += finding.missing
         requirements_by_field.update({read.field for read in finding.missing})
-    requirements_by_name = {slot_name(field, None): times for field, times in requirements_by_field.items()}
+    requirements_by_name = {describe_fact_ref(field, None): times for field, times in requirements_by_field.items()}
     # The fact that most requirements wait for comes first.
     ranked = sorted(gaps(list(dict.fromkeys(reads))), key=lambda gap: -requirements_by_name[gap.name])
     for gap in ranked[:_CHECKS_MAX]:

@@ -69,7 +69,7 @@ class TableEditor:
     def _edit_matching_row(self, number: int) -> Iterator[Step]:
         """Yield edits that stop a row from matching, or that remove its end date."""
         row = self.table.rows[number]
-        if row.over:
+        if row.has_expired:
             yield self._replace_row(number, (_revive(row),), self._edit("ending", row.id))
             return
         for column, cell in enumerate(row.cells):
@@ -152,7 +152,7 @@ class TableEditor:
 
 def _revive(row: Row) -> Row:
     """Return a row as it was before its end date passed."""
-    return row._replace(listed=True, over=False)
+    return row._replace(listed=True, has_expired=False)
 
 
 def _filled_cells(row: Row) -> tuple[_Cell, ...]:

@@ -18,7 +18,7 @@ from supportable.authoring.comparing.diff_effects import pack_effects
 from supportable.authoring.testing.witnesses import clause_of, deployment_from, find
 from supportable.errors import Place
 from supportable.facts.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some, holds
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.facts.fact import ABSENT
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Citation, Clause, Pack, YieldsTo, fields_read, select
@@ -168,8 +168,8 @@ def test_a_precedence_that_never_applies_is_reported():
         return [flaw.kind for flaw in clause_flaws(pack(prevailing, other)).flaws if flaw.kind == "yields to nobody"]
 
     assert kinds(never) == ["yields to nobody"] and kinds(can) == []
-    ended = can._replace(dates=Dates(until="2000-01-01"))
-    assert [flaw.severity for flaw in clause_flaws(pack(prevailing._replace(dates=Dates(since="2001-01-01")), ended)).flaws
+    ended = can._replace(dates=ValidityPeriod(until="2000-01-01"))
+    assert [flaw.severity for flaw in clause_flaws(pack(prevailing._replace(dates=ValidityPeriod(since="2001-01-01")), ended)).flaws
             if flaw.kind == "yields to nobody"] == ["note"]  # fmt: skip
 
 
@@ -303,7 +303,7 @@ def test_a_dropped_row_changes_a_verdict_on_its_dates():
     """Tables with the same name in both packs are kept apart, so an earlier end date shows on the dates between."""
 
     def with_row(until):
-        table = Matrix("m", (PACK,), (Row("one", (Is(PACK, (1,)),), True, Dates(until=until)),), UNKNOWN)
+        table = Matrix("m", (PACK,), (Row("one", (Is(PACK, (1,)),), True, ValidityPeriod(until=until)),), UNKNOWN)
         return pack(clause("d1.a", Always(TRUE), InMatrix("m"), "worst"), matrices=[table])
 
     before, after = with_row("2025-06-30"), with_row("2026-06-30")

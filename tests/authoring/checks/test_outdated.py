@@ -10,7 +10,7 @@ from shipped import shipped_packs
 from supportable.authoring.checks.outdated import outdated_flaws
 from supportable.authoring.checks.reading_flaws import tables_without_releases
 from supportable.facts.conditions import Every, InMatrix, Is, Matrix, Row
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.facts.truth import FALSE, UNKNOWN
 from supportable.policy.engine.documents import LookedFor
 from supportable.policy.parsing.upkeep import DocumentSource, Upkeep
@@ -54,7 +54,7 @@ def test_an_expired_release_need_not_be_listed():
     """A release that is out of support on the date is not a gap."""
     cycles = life_cycle("rhel-8", "rhel-9")
     (table,) = cycles.matrices
-    ended = table._replace(rows=(table.rows[0], table.rows[1]._replace(dates=Dates(until="2025-05-31"))))
+    ended = table._replace(rows=(table.rows[0], table.rows[1]._replace(dates=ValidityPeriod(until="2025-05-31"))))
 
     assert flaws_by_pack([cycles._replace(matrices=(ended,)), systems("rhel-8")]) == {}
 

@@ -9,7 +9,7 @@ from supportable.authoring.checks.flaws import NOTE
 from supportable.authoring.checks.release_gaps import release_gaps
 from supportable.authoring.lint import _missing_messages
 from supportable.facts.conditions import All, Every, InMatrix, Is, Matrix, Row, Some
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.facts.truth import UNKNOWN
 
 pytestmark = pytest.mark.quick
@@ -19,7 +19,7 @@ RELEASES = ("rhel-8", "rhel-9", "rhel-10")
 
 def life_cycle(*releases: str):
     """Return a pack that gives end-of-support dates for these releases."""
-    rows = tuple(Row(release, (Is("nodes.os.release", (release,)),), dates=Dates(until="2032-05-31")) for release in releases)
+    rows = tuple(Row(release, (Is("nodes.os.release", (release,)),), dates=ValidityPeriod(until="2032-05-31")) for release in releases)
     table = Matrix("ends", ("nodes.os.release",), rows, UNKNOWN)
     within = clause("ends.within", requires=Every("nodes", InMatrix("ends")))._replace(life_cycle=True)
     return pack("vendor", (within,))._replace(id="ends", matrices=(table,))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from supportable.evidence.concluding.hints import resolve_hints
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.read import read_files
 from supportable.evidence.readers.naming.signs import shown_by
 from supportable.facts.assembly import assemble
@@ -90,7 +90,9 @@ def test_a_file_server_is_the_application_only_if_no_other_runs():
     """SQL Server uses a file server resource for FILESTREAM."""
 
     def of(*types: str) -> tuple[object, ...]:
-        return application(assemble("a", resolve_hints(Findings(shown_by("resource_type", [(name, Source("a")) for name in types])))))
+        return application(
+            assemble("a", resolve_hints(EvidenceRecords(shown_by("resource_type", [(name, Source("a")) for name in types]))))
+        )
 
     assert of("File Server", "sql server") == ("sql-server", "failover-cluster-instance", None)
     assert of("File Server", "IP Address") == ("file-server", "file-server-for-general-use", None)

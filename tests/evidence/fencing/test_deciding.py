@@ -7,8 +7,8 @@ from supportable.evidence.fencing.decide import decide_fencing
 from supportable.evidence.fencing.records import (
     INFINITY,
     UNREAD_CONSTRAINT,
-    Detail,
     Device,
+    FencingDetail,
     Level,
     Obstacle,
     Placement,
@@ -16,7 +16,7 @@ from supportable.evidence.fencing.records import (
     Setup,
     TargetKind,
 )
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import FencingShown
 from supportable.facts.fact import ABSENT, Observation, Source, UnclearInput
 from supportable.facts.field_names import CAN_BE_FENCED, FENCING_OBSTACLE
@@ -180,7 +180,7 @@ def test_the_watchdog_must_be_in_a_members_levels():
 def test_what_an_output_lacks_is_no_fault():
     assert decide(POWER._replace(host_list="b.example.org"), members=()) is None
     assert decide(POWER._replace(host_list="a"), members=()) is Obstacle.NOT_LISTED
-    assert decide(KDUMP, detail=Detail.EXCERPT) is None
+    assert decide(KDUMP, detail=FencingDetail.EXCERPT) is None
     assert decide(KDUMP, POWER, levels=(Level("rack=1", ("kdump",), TargetKind.ATTRIBUTE),)) is None
     assert decide(POWER, sbd=Sbd(), levels=(Level("b", ("watchdog",)),)) is None
     assert decide(POWER, Device("hidden", ""), levels=(Level("b", ("gone",)),)) is None
@@ -200,7 +200,7 @@ SOURCE = Source("cib.xml", 1)
 RUNS, BY_WATCHDOG, COUNT = "cluster.sbd", "cluster.watchdog_fencing", "cluster.fencing_devices"
 
 
-def shown(*devices, detail=Detail.CONFIGURATION):
+def shown(*devices, detail=FencingDetail.CONFIGURATION):
     return FencingShown(Setup(devices, MEMBERS, detail=detail), SOURCE, (0,) * len(devices))
 
 
@@ -214,25 +214,25 @@ def seen(field, value):
         ([shown(POWER, KDUMP)], [True], [ABSENT], []),
         ([shown(POWER._replace(host_list="a"))], [False], ["not-listed"], []),
         ([shown(POWER._replace(host_list=None))], [], [ABSENT], []),
-        ([shown(POWER._replace(host_list=None), detail=Detail.STATUS)], [], [], []),
+        ([shown(POWER._replace(host_list=None), detail=FencingDetail.STATUS)], [], [], []),
         # The most detailed outputs decide.
-        ([shown(KDUMP, detail=Detail.STATUS), shown(POWER)], [True], [ABSENT], []),
+        ([shown(KDUMP, detail=FencingDetail.STATUS), shown(POWER)], [True], [ABSENT], []),
         ([shown(KDUMP), shown(POWER)], [False, True], ["assisting-agent", ABSENT], []),
         # Without a usable device, all depends on the watchdog.
         ([shown(), seen(RUNS, False)], [], ["no-device"], []),
         ([shown(), seen(BY_WATCHDOG, True)], [], [ABSENT], []),
-        ([shown(detail=Detail.STATUS)], [], [], [BY_WATCHDOG]),
+        ([shown(detail=FencingDetail.STATUS)], [], [], [BY_WATCHDOG]),
         ([shown(KDUMP)], [False], ["assisting-agent"], [BY_WATCHDOG]),
         ([shown(POWER._replace(disabled=True))], [False], ["device-disabled"], [BY_WATCHDOG]),
         ([shown(), seen(BY_WATCHDOG, True), seen(BY_WATCHDOG, False)], [], ["no-device"], [BY_WATCHDOG]),
         ([shown(PILL), seen("cluster.sbd_devices", ABSENT), seen(BY_WATCHDOG, False)], [False], ["sbd-without-disk"], []),
         # These may hide a device.
-        ([shown(detail=Detail.EXCERPT), seen(RUNS, False)], [], [], [COUNT]),
-        ([shown(KDUMP, Device("hidden", ""), detail=Detail.STATUS)], [], [], [COUNT]),
+        ([shown(detail=FencingDetail.EXCERPT), seen(RUNS, False)], [], [], [COUNT]),
+        ([shown(KDUMP, Device("hidden", ""), detail=FencingDetail.STATUS)], [], [], [COUNT]),
     ],
 )
 def test_the_facts_and_doubts_that_follow(found, fenced, obstacle, doubted):
-    results = with_fenced_members(Findings(found))
+    results = with_fenced_members(EvidenceRecords(found))
     of_member = [entry for entry in results if entry.item == "b"]
 
     assert [entry.value for entry in of_member if entry.field == CAN_BE_FENCED] == fenced
@@ -241,7 +241,7 @@ def test_the_facts_and_doubts_that_follow(found, fenced, obstacle, doubted):
 
 
 def test_a_watchdog_that_misses_one_member_does_not_fence_the_cluster():
-    results = with_fenced_members(Findings([shown(WATCHDOG), seen(BY_WATCHDOG, True)]))
+    results = with_fenced_members(EvidenceRecords([shown(WATCHDOG), seen(BY_WATCHDOG, True)]))
 
     assert [entry.value for entry in results if entry.field == BY_WATCHDOG] == [False]
     assert [entry.value for entry in results if entry.field == CAN_BE_FENCED] == [True, False, True]

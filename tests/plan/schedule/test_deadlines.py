@@ -8,7 +8,7 @@ from shipped import CACHE
 from supportable import read_files
 from supportable.answer.assuming.defaults import ASSUMED
 from supportable.facts.conditions import Every, InMatrix, Is, Matrix, Row
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.facts.fact import ABSENT, Known
 from supportable.facts.field_names import (
     EDITION,
@@ -37,9 +37,9 @@ from supportable.verdict.pack_history import PackDays
 pytestmark = pytest.mark.quick
 
 ENDS = {"rhel-6": "2026-12-30", "rhel-7": DAY, "rhel-8": "2028-06-30", "rhel-9": "2030-06-30", "rhel-10": None}
-ROWS = tuple(Row(release, (Is(OS_RELEASE, (release,)),), dates=Dates(until=day)) for release, day in ENDS.items())
+ROWS = tuple(Row(release, (Is(OS_RELEASE, (release,)),), dates=ValidityPeriod(until=day)) for release, day in ENDS.items())
 LIFE_CYCLE = judgements.clause("life", requires=Every(NODES, InMatrix("ends")), caps="none")
-COMING_RULE = rule(FENCING, True, caps="some", dates=Dates(since="2029-01-01"))
+COMING_RULE = rule(FENCING, True, caps="some", dates=ValidityPeriod(since="2029-01-01"))
 
 
 def finder(*rules, level=Level.FULL, documents=()):

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from strategies import DAYS, dated_packs
 from supportable.facts.conditions import InMatrix, Is, Matrix, Row
-from supportable.facts.dates import Dates, add_days
+from supportable.facts.dates import ValidityPeriod, add_days
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Known, Source
 from supportable.facts.truth import Truth
@@ -47,7 +47,7 @@ def listed(row: Row, as_of: str, known: str, unlisted: Truth = Truth.UNKNOWN) ->
 
 def test_a_row_holds_until_its_last_day_and_fails_from_the_next():
     """The end-of-support date is inclusive; afterwards the table is false, regardless of how it treats unlisted values."""
-    row = Row("r", (Is("workload.release", ("2016",)),), True, Dates(until="2025-10-14"))
+    row = Row("r", (Is("workload.release", ("2016",)),), True, ValidityPeriod(until="2025-10-14"))
     for unlisted in Truth:
         assert listed(row, "2025-10-14", "2025-10-14", unlisted) is Truth.TRUE
         assert listed(row, "2025-10-15", "2025-10-14", unlisted) is Truth.FALSE
@@ -55,7 +55,7 @@ def test_a_row_holds_until_its_last_day_and_fails_from_the_next():
 
 def test_an_unpublished_row_has_no_effect():
     """A row has no effect before it is published, from the date it is withdrawn, or before its start date."""
-    row = Row("r", (Is("workload.release", ("2016",)),), True, Dates("2020-01-01", None, "2019-05-01", "2023-01-01"))
+    row = Row("r", (Is("workload.release", ("2016",)),), True, ValidityPeriod("2020-01-01", None, "2019-05-01", "2023-01-01"))
     assert listed(row, "2021-01-01", "2019-04-30") is Truth.UNKNOWN
     assert listed(row, "2021-01-01", "2019-05-01") is Truth.TRUE
     assert listed(row, "2021-01-01", "2022-12-31") is Truth.TRUE
@@ -65,6 +65,6 @@ def test_an_unpublished_row_has_no_effect():
 
 def test_an_exclusion_no_longer_applies_after_its_end_date():
     """An excluding row applies on its last day, and not on the day after."""
-    row = Row("r", (Is("workload.release", ("2016",)),), False, Dates(until="2025-10-14"))
+    row = Row("r", (Is("workload.release", ("2016",)),), False, ValidityPeriod(until="2025-10-14"))
     assert listed(row, "2025-10-14", "2025-10-14", Truth.TRUE) is Truth.FALSE
     assert listed(row, "2025-10-15", "2025-10-14", Truth.TRUE) is Truth.TRUE

@@ -6,7 +6,7 @@ import pytest
 
 from supportable import Advisor
 from supportable.errors import PackError
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.facts.vocabulary import table
 from supportable.policy.packs import load_pack, parse_files
 
@@ -43,18 +43,18 @@ def rows(rows_from, columns="workload.release", vocabulary=VOCABULARY):
 def test_tables_take_each_kind_of_date_from_one_entry():
     """A later date replaces an earlier one on the day of its publication."""
     assert rows("{until: support}") == {
-        "4": Dates(until="2027-03-31"),
-        "5-without-end": Dates(withdrawn="2025-01-01"),
-        "5": Dates(until="2031-03-31", published="2025-01-01"),
+        "4": ValidityPeriod(until="2027-03-31"),
+        "5-without-end": ValidityPeriod(withdrawn="2025-01-01"),
+        "5": ValidityPeriod(until="2031-03-31", published="2025-01-01"),
     }
-    assert rows("{after: support, until: extended}") == {"4": Dates("2027-04-01", "2029-03-31")}
-    assert rows("{until: out}") == {"4": Dates(until="2020-02-29"), "5": Dates(until="2024-02-29")}
-    assert rows('{until: [extended, support], only: "4"}') == {"4": Dates(until="2029-03-31")}
+    assert rows("{after: support, until: extended}") == {"4": ValidityPeriod("2027-04-01", "2029-03-31")}
+    assert rows("{until: out}") == {"4": ValidityPeriod(until="2020-02-29"), "5": ValidityPeriod(until="2024-02-29")}
+    assert rows('{until: [extended, support], only: "4"}') == {"4": ValidityPeriod(until="2029-03-31")}
 
 
 def test_an_edition_has_its_own_row_where_the_table_has_its_column():
     """Without the column, its date would count for every edition."""
-    assert rows("{until: support}", "workload.release, workload.edition")["4-enterprise"] == Dates(until="2028-03-31")
+    assert rows("{until: support}", "workload.release, workload.edition")["4-enterprise"] == ValidityPeriod(until="2028-03-31")
     assert "4-enterprise" not in rows("{until: support}")
 
 

@@ -38,7 +38,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import BOTH_LAYERS, CLUSTER_FIELD_OF, OS_RELEASE, ROLLING_UPGRADE, SERVICE
 from supportable.facts.fields import FIELDS
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_stated_layers
-from supportable.facts.scopes import Known, atoms_of, fits, is_family_test
+from supportable.facts.scopes import KnownValues, atoms_of, fits, is_family_test
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.engine.compile import CODE_FALSE
 from supportable.policy.tables.defaults import defaults_of, is_part_of_the_design
@@ -392,7 +392,7 @@ def _ask_about_unusual_facts(known: Deployment, read_fields: set[str]) -> Iterat
                     yield support_question(field, values[field]), [field]
 
 
-def _is_unusual(field: str, values: Known, *, usual: Sequence[object], when: Condition) -> bool:
+def _is_unusual(field: str, values: KnownValues, *, usual: Sequence[object], when: Condition) -> bool:
     if values.get(field) is ABSENT and field in _NONE_IS_A_SETTING:
         return fits(when, {**values, field: True})
     return values.get(field, ABSENT) not in (ABSENT, *usual) and fits(when, values)

@@ -5,7 +5,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.derived import is_derived
 from supportable.facts.field_names import CAN_BE_FENCED, HYPERVISOR
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known, truth_for
+from supportable.facts.scopes import KnownValues, truth_for
 from supportable.facts.truth import FALSE
 from supportable.policy.tables.platform_values import PlatformValue, platform_values
 
@@ -28,7 +28,7 @@ def question_foreign_agent(known: Deployment) -> str:
     )
 
 
-def _may_work_on(platform: PlatformValue, node: Known) -> bool:
+def _may_work_on(platform: PlatformValue, node: KnownValues) -> bool:
     hypervisor = node.get(HYPERVISOR)
     if hypervisor == "other":
         return True

@@ -19,7 +19,7 @@ from supportable.answer.problems.findings import Failure, Found
 from supportable.answer.problems.trying import supposing
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 from supportable.policy.tables.release_dates import dated_releases
 from supportable.policy.tables.required_questions import involved_issuers
@@ -77,7 +77,7 @@ def _describe_move(
     return ""
 
 
-def _is_within_reach(target: Successor, nodes: Sequence[Known]) -> bool:
+def _is_within_reach(target: Successor, nodes: Sequence[KnownValues]) -> bool:
     """Return whether the upgrade path to a release needs no change of another product."""
     # Imported lazily for fast startup: most systems are in support.
     from supportable.upgrades.way import way_between
@@ -109,7 +109,7 @@ def _is_accepted_by_rules(target: Successor, context: Context, strict_outcomes: 
     return any(pair.issubset(rule.fields) and OS_RELEASE in rule.required for rule in passing)
 
 
-def needs_only_an_update(field: str, node: Known, as_of: str) -> bool:
+def needs_only_an_update(field: str, node: KnownValues, as_of: str) -> bool:
     """Return whether a life cycle fails although the release is in support. The pack's own fix then says more than another release."""
     return field in SERVICE_PACK_OF and is_in_support(field, node[field], as_of)
 
@@ -123,7 +123,7 @@ def dated_field(rule: ClauseOutcome) -> str:
     return (release_field(rule) or "") if is_vendors else ""
 
 
-def nodes_behind(failure: Failure, field: str, context: Context) -> list[Known]:
+def nodes_behind(failure: Failure, field: str, context: Context) -> list[KnownValues]:
     """Return the nodes that have the release of a failed life cycle, one with the oldest first."""
     deployment = failure.fails_in if failure.fails_in and failure.found is Found.ON_SOME_NODES else context.known
     if len({node.values.get(field) for node in deployment.nodes}) > 1:
@@ -134,9 +134,9 @@ def nodes_behind(failure: Failure, field: str, context: Context) -> list[Known]:
     return oldest_first(deployment.node_views(), field)
 
 
-def oldest_first(nodes: Iterable[Known], field: str) -> list[Known]:
+def oldest_first(nodes: Iterable[KnownValues], field: str) -> list[KnownValues]:
     """Return the nodes that have a release in a field, beginning with one that is furthest behind."""
-    ordered: list[Known] = []
+    ordered: list[KnownValues] = []
     for node in nodes:
         if field in node:
             is_oldest = bool(ordered) and is_behind(node, ordered[0], field)

@@ -15,7 +15,7 @@ from supportable.facts.conditions import holds
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.facts.truth import FALSE
 from supportable.policy.tables.procedures import NumberedReleases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
@@ -26,7 +26,7 @@ SUPPORT, _MAINSTREAM, _EXTENDED = "support", "mainstream", "extended"
 _NAMES = {_MAINSTREAM: "mainstream support", _EXTENDED: "long-term support"}
 
 
-def find_entries(field: str, node: Known) -> list[DatedRelease]:
+def find_entries(field: str, node: KnownValues) -> list[DatedRelease]:
     """Return the entries that may date a node's release. Of its updates, the one that lasts longest comes last."""
     numbered_product = releases_for(SERVICE_PACK_OF.get(field, field), node)
     entries = []
@@ -42,14 +42,14 @@ def find_entries(field: str, node: Known) -> list[DatedRelease]:
     return sorted(entries, key=lambda entry: next(iter(entry.ends.values()))[-1].until or NO_DATE)
 
 
-def _dates_numbered_release(entry: DatedRelease, numbered_product: NumberedReleases, node: Known) -> bool:
+def _dates_numbered_release(entry: DatedRelease, numbered_product: NumberedReleases, node: KnownValues) -> bool:
     """Return whether an entry is for the node's release, or for any of the product's if the node states none."""
     releases = [release_of(numbered_product, node[entry.field])] if entry.field in node else numbered_product.releases
     # Products share the field, so an entry is recognised by its release date as well.
     return any(release and (release.value, release.out) == (entry.value, entry.out) for release in releases)
 
 
-def _dates_named_release(entry: DatedRelease, field: str, node: Known) -> bool:
+def _dates_named_release(entry: DatedRelease, field: str, node: KnownValues) -> bool:
     """Return whether an entry is for the node's release, and no other fact of the node rules it out."""
     if entry.field != field or field not in SERVICE_PACK_OF or entry.value != node[field]:
         return False

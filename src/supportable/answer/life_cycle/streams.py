@@ -164,7 +164,7 @@ def find_ended_streams(context: Context, strict_outcomes: Sequence[ClauseOutcome
     """
     supposed = context.known
     for name, streams in streams_by_node(context).items():
-        if streams.own and streams.rows[streams.own].over and not streams.rows[streams.longest].over:
+        if streams.own and streams.rows[streams.own].has_expired and not streams.rows[streams.longest].has_expired:
             values = {OS_EDITION: streams.edition, OS_EXTENDED_SUPPORT: ABSENT}
             assumed_facts = {field: fact_for(value, ASSUMED) for field, value in values.items() if field not in streams.node}
             supposed = supposed.with_facts(assumed_facts, on={name})
@@ -201,7 +201,7 @@ def without_outlasted(failed: Sequence[Failure], context: Context) -> list[Failu
     if not any(failure.judged.clause.part_of for failure in failed):
         return list(failed)
     node_streams = streams_by_node(context).values()
-    if not all(streams.has_offer and not streams.rows[streams.own].over for streams in node_streams):
+    if not all(streams.has_offer and not streams.rows[streams.own].has_expired for streams in node_streams):
         return list(failed)
     roadmaps = {streams.pack.id for streams in node_streams}
 

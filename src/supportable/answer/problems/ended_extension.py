@@ -69,7 +69,7 @@ def _find_last_day(tables: list[Matrix], deployment: Deployment) -> str:
     for node in deployment.nodes or (None,):
         # Windows Server 2008 R2 had one more year in Azure, which counts only for a node that is known to be there.
         rows = [row for table in tables for row, truths in rows_about(table, deployment, node) if UNKNOWN not in truths]
-        if rows and all(row.over for row in rows):
+        if rows and all(row.has_expired for row in rows):
             days.add(max(row.dates.until or "" for row in rows))
     return days.pop() if len(days) == 1 else ""
 
@@ -82,5 +82,5 @@ def _ends_all_support(day: str, lifted_clause: Clause, pack: Pack, deployment: D
 
 def _table_as_of(day: str, table: Matrix) -> Matrix:
     """Return a table as it was on an earlier day."""
-    rows = [row._replace(listed=True, over=False) if row.over else row for row in (*table.rows, *table.ended)]
+    rows = [row._replace(listed=True, has_expired=False) if row.has_expired else row for row in (*table.rows, *table.ended)]
     return table._replace(rows=tuple(rows)).later_on(day)

@@ -211,7 +211,7 @@ def _end_of(row: Row) -> str | None:
 
     A row that rules out from its own publication date gives no end date: support may have ended at any earlier time.
     """
-    if row.over:
+    if row.has_expired:
         return row.dates.until
     since = row.dates.since
     if row.listed or since is None or since == row.dates.published:

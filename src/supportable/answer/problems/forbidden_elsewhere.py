@@ -18,7 +18,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Fact
 from supportable.facts.field_names import FENCING_OBSTACLE, OS_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known, fits
+from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.compile import CODE_FALSE, Compiled
@@ -115,7 +115,7 @@ def _defaults_with_warning() -> list[Default]:
     return [default for default in defaults() if default.warning]
 
 
-def _is_unusual(field: str, default: Default, values: Known) -> bool:
+def _is_unusual(field: str, default: Default, values: KnownValues) -> bool:
     if values.get(field, ABSENT) is ABSENT or values[field] in default.usual(field):
         return False
     if FIELDS[field].kind == "integer" and values[field] != 0 and field != default.subject:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from supportable.answer.problems.sentences import cell_in_words
 from supportable.facts.conditions import Is, Order, Present, Row, holds
 from supportable.facts.field_names import OS_EDITION, OS_RELEASE, SERVICE_PACK, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.facts.truth import FALSE
 from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
@@ -23,7 +23,7 @@ class Pair(NamedTuple):
     application: _Cells
     system: _Cells
 
-    def differences(self, values: Known) -> set[str]:
+    def differences(self, values: KnownValues) -> set[str]:
         """Return the fields in which known values contradict the row."""
         cells = self.application | self.system
         known_fields = cells.keys() & values.keys()
@@ -52,7 +52,7 @@ def describe_pairs(pairs: Iterable[Pair]) -> list[str]:
     return [f"{name} on {_name_systems(application_pairs)}" for name, application_pairs in by_application.items()]
 
 
-def describe_nearest(pairs: Iterable[Pair], values: Known) -> str | None:
+def describe_nearest(pairs: Iterable[Pair], values: KnownValues) -> str | None:
     """Return what a node would have to run to be listed, without the half that already fits."""
     by_effort: dict[tuple[bool, bool, int], list[Pair]] = {}
     for pair in pairs:
@@ -72,7 +72,7 @@ def describe_nearest(pairs: Iterable[Pair], values: Known) -> str | None:
     return "; or ".join(describe_pairs(nearest))
 
 
-def describe_unstated(pairs: Iterable[Pair], values: Known) -> str:
+def describe_unstated(pairs: Iterable[Pair], values: KnownValues) -> str:
     """Return the halves of a matching row, application or operating system, that the known values do not yet confirm."""
     fitting = [pair for pair in pairs if not pair.differences(values)]
     if not fitting:

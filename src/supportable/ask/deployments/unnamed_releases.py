@@ -16,7 +16,7 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import HYPERVISOR_VERSION, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.facts.short_term import long_term_only
 from supportable.pages.words import joined
 from supportable.upgrades.releases import releases_for
@@ -68,7 +68,7 @@ def assume_current_release(deployment: Deployment, as_of: str) -> Iterator[Assum
         yield choose_release(HYPERVISOR_VERSION, f"it is {join_releases(names)}")
 
 
-def _list_current_versions(known: Known, as_of: str) -> list[str]:
+def _list_current_versions(known: KnownValues, as_of: str) -> list[str]:
     """Return the names of the hypervisor's versions that are in support on a day."""
     numbered = releases_for(HYPERVISOR_VERSION, known)
     if numbered is None:

@@ -24,7 +24,7 @@ from supportable.facts.field_names import (
     WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import family_of
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.upgrades.releases import is_later
 
 LENGTH_MAX = 160
@@ -55,7 +55,7 @@ class AskedUpgrade(NamedTuple):
 
     before: Parsed
     after: Parsed
-    change: Known
+    change: KnownValues
 
 
 def read_upgrade(text: str, today: str) -> AskedUpgrade | None:
@@ -113,7 +113,7 @@ def _propose_targets(before: Parsed, levels: tuple[str, ...], target: str) -> It
         yield " ".join((before.text[:start], *words[:kept], target, before.text[end:])).strip()
 
 
-def _find_change(old: Values, new: Values, levels: tuple[str, ...]) -> Known:
+def _find_change(old: Values, new: Values, levels: tuple[str, ...]) -> KnownValues:
     """Return the new values of a part, if it moves to a later release or update and the products stay the same."""
     other_parts = [part for part in _LEVELS if part != levels]
     if any(old.get(field) != new.get(field) for field in chain((WORKLOAD_PRODUCT, SERVICE, HYPERVISOR), *other_parts)):

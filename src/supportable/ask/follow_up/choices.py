@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from supportable.evidence.names import name_of
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known, fits
+from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.short_term import long_term_only
 from supportable.policy.tables.choices import Choice, choices_of
 
@@ -20,7 +20,7 @@ _NEWEST_COUNT = 4
 """This many releases of each family are offered before the older ones."""
 
 
-def choices_for(field: str, known: Known) -> tuple[Choice, ...]:
+def choices_for(field: str, known: KnownValues) -> tuple[Choice, ...]:
     """Return the choices for a field; empty for a number, version, date or text.
 
     >>> [choice.text for choice in choices_for("workload.topology", {"workload.product": "sql-server"})]
@@ -56,13 +56,13 @@ def _name_choices(field: str, values: Iterable[str], text_of_none: str = "") -> 
     return tuple(Choice(text, {field: value}) for value, text in texts.items())
 
 
-def _list_products(known: Known) -> list[str]:
+def _list_products(known: KnownValues) -> list[str]:
     """Return the applications that fit what is known."""
     choices = choices_for(WORKLOAD_PRODUCT, known)
     return [str(choice.facts[WORKLOAD_PRODUCT]) for choice in choices if WORKLOAD_PRODUCT in choice.facts]
 
 
-def _list_topologies(known: Known) -> tuple[Choice, ...]:
+def _list_topologies(known: KnownValues) -> tuple[Choice, ...]:
     """Return the topologies of all applications that fit."""
     topologies = []
     for product in _list_products(known):
@@ -76,7 +76,7 @@ def _list_topologies(known: Known) -> tuple[Choice, ...]:
     return tuple(Choice(name_of(TOPOLOGY, topology), {TOPOLOGY: topology}) for topology in topologies)
 
 
-def _list_values(field: str, family_names: Sequence[str], known: Known) -> list[str]:
+def _list_values(field: str, family_names: Sequence[str], known: KnownValues) -> list[str]:
     """Return the values of the families that fit, the newest first."""
     families = _choose_families(field, family_names, known)
     values: list[str] = []
@@ -88,7 +88,7 @@ def _list_values(field: str, family_names: Sequence[str], known: Known) -> list[
     return list(dict.fromkeys(values))
 
 
-def _choose_families(field: str, names: Sequence[str], known: Known) -> Sequence[tuple[str, ...]]:
+def _choose_families(field: str, names: Sequence[str], known: KnownValues) -> Sequence[tuple[str, ...]]:
     """Return the named families, or else those of the applications that fit, or else all."""
     entry = FIELDS[field]
     if names:

@@ -22,7 +22,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.upgrades.parts import Method, State
 from supportable.upgrades.releases import UPDATES_OF, release_name
 from supportable.upgrades.way import may_skip_too_much, view_after, way_between
@@ -58,7 +58,7 @@ def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
     return Reply(verdict.judgement, decision._replace(about=POINT), frame)
 
 
-def find_route(node: Known, change: Known) -> Route:
+def find_route(node: KnownValues, change: KnownValues) -> Route:
     """Return the upgrade path of one node to a release."""
     way = way_between([node], change, any_source=True)
     stops, reached = [], node
@@ -99,7 +99,7 @@ def _is_allowed(route: Route) -> bool | None:
     return True
 
 
-def _name_release(node: Known, change: Known) -> str:
+def _name_release(node: KnownValues, change: KnownValues) -> str:
     """Return the name of a node's release of the part that changes, with its update."""
     changed_field = next(iter(change))
     release_field = UPDATES_OF.get(changed_field, changed_field)

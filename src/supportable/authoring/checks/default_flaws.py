@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from supportable.authoring.checks.flaws import ERROR, Flaw
 from supportable.facts.conditions import All, Condition
 from supportable.facts.fact import Absence, Value
-from supportable.facts.scopes import Known, atoms_of, truth_for
+from supportable.facts.scopes import KnownValues, atoms_of, truth_for
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.tables.defaults import Default
 from supportable.verdict.deciding import candidate_values
@@ -41,7 +41,7 @@ def _folder_of(entry: Default) -> str:
     return entry.place.file.partition("/")[0]
 
 
-def can_hold(condition: Condition, known: Known) -> bool:
+def can_hold(condition: Condition, known: KnownValues) -> bool:
     """Whether a condition can hold, given the `known` values. It tries each relevant value of the next unknown field, and recurses."""
     truth = truth_for(condition, known)
     field = next((atom.field for atom in atoms_of(condition) if atom.field not in known), None)

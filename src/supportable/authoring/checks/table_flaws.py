@@ -154,7 +154,7 @@ def _list_versions(matrix: Matrix) -> Iterator[Matrix]:
     for as_of, known in product(sorted(change_days), sorted(publication_days)):
         table = matrix.on(as_of, known)
         # Mistakes only show while rows are in force, so expired rows are dropped.
-        current_rows = tuple(row for row in table.rows if not row.over)
+        current_rows = tuple(row for row in table.rows if not row.has_expired)
         if current_rows and current_rows not in seen:
             seen.add(current_rows)
             yield table._replace(rows=current_rows)

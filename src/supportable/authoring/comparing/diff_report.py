@@ -16,7 +16,7 @@ from supportable.authoring.comparing.diff import Change, Part
 from supportable.authoring.comparing.diff_effects import Effect, Effects
 from supportable.authoring.coverage.deployment_files import witness_file, witness_in_short
 from supportable.facts.conditions import Condition
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.facts.truth import Truth
 from supportable.pages.words import counted, wrap_lines
 from supportable.policy.engine.clauses import Pack, YieldsTo
@@ -130,7 +130,7 @@ def _part_lines(part: Part, width: int) -> Iterator[str]:
 def in_words(value: object) -> list[str]:
     """Format part of a pack as readable lines.
 
-    >>> in_words(Dates(until="2026-06-30")), in_words(None)
+    >>> in_words(ValidityPeriod(until="2026-06-30")), in_words(None)
     (['until 2026-06-30'], ['nothing'])
     """
     match value:
@@ -140,7 +140,7 @@ def in_words(value: object) -> list[str]:
             return [str(value).lower()]
         case Truth():
             return [{Truth.TRUE: "holds", Truth.FALSE: "fails", Truth.UNKNOWN: "unknown"}[value]]
-        case Dates():
+        case ValidityPeriod():
             days = [f"{name} {day}" for name, day in zip(_DATE_NAMES, value, strict=True) if day is not None]
             return [", ".join(days) or "no dates"]
         case _ if isinstance(value, Condition):

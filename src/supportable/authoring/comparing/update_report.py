@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.authoring.comparing.diff import CHANGED, Part, pack_changes
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.pages.words import counted, printable
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.topics import with_all_topics
@@ -44,10 +44,10 @@ def change_lines(before: Pack | None, after: Pack) -> Iterator[str]:
 def _describe_part(part: Part) -> str:
     """Describe a changed part. Only dates and grades are shown with their values.
 
-    >>> _describe_part(Part("dates", Dates(), Dates(until="2026-06-30")))
+    >>> _describe_part(Part("dates", ValidityPeriod(), ValidityPeriod(until="2026-06-30")))
     'until none, now 2026-06-30'
     """
-    if isinstance(part.before, Dates) and isinstance(part.after, Dates):
+    if isinstance(part.before, ValidityPeriod) and isinstance(part.after, ValidityPeriod):
         texts = []
         for name, old, new in zip(("from", "until", "published", "withdrawn"), part.before, part.after, strict=True):
             if old != new:

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Sequence
 from supportable.facts.deployment import Deployment, Listing, deployment_of, item_of
 from supportable.facts.fact import ABSENT, Absence, Fact, Value, fact_for
 from supportable.facts.fields import FIELDS, LISTINGS, family_of
-from supportable.facts.scopes import Known, fits
+from supportable.facts.scopes import KnownValues, fits
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.tables.products import impossible_combinations
@@ -69,7 +69,7 @@ OF_A_SYSTEM = ("workload.product", "cluster.service", "nodes.os.release", "workl
 """The fields that say what kind of system it is."""
 
 
-def is_possible(known: Known) -> bool:
+def is_possible(known: KnownValues) -> bool:
     """Return whether the parts of a system can be combined.
 
     >>> is_possible({"workload.product": "exchange-server", "cluster.service": "pacemaker"})

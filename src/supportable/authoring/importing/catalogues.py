@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.errors import Place
-from supportable.facts.dates import Dates, is_date
+from supportable.facts.dates import ValidityPeriod, is_date
 from supportable.facts.fact import spell_value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of, required_scalar
@@ -21,8 +21,8 @@ from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlSc
 MATCHES = ("exactly", "equal-or-later")
 LEVELS = ("full", "limited", "unsupported")
 UNLISTED = ("fails", "unknown")
-_DATES = dict(zip(("from", "until", "published", "withdrawn"), Dates._fields, strict=True))
-"""The keys under `dates` in a mapping, with their fields in `Dates`."""
+_DATES = dict(zip(("from", "until", "published", "withdrawn"), ValidityPeriod._fields, strict=True))
+"""The keys under `dates` in a mapping, with their fields in `ValidityPeriod`."""
 _KEYS = (
     "issuer",
     "subject",
@@ -95,7 +95,7 @@ class CatalogueMapping(NamedTuple):
     columns: tuple[Column, ...]
     id_column: str
     date_columns: tuple[tuple[str, str], ...]
-    """Pairs of a field of `Dates` and the column that has it."""
+    """Pairs of a field of `ValidityPeriod` and the column that has it."""
 
 
 class Entry(NamedTuple):
@@ -103,7 +103,7 @@ class Entry(NamedTuple):
 
     id: str
     cells: tuple[str | None, ...]
-    dates: Dates
+    dates: ValidityPeriod
 
 
 def parse_mapping(tree: YamlNode, problems: Problems) -> CatalogueMapping | None:
@@ -264,10 +264,10 @@ def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: P
         )
     if missing:
         return ()
-    distinct_entries: dict[tuple[tuple[str | None, ...], Dates], Entry] = {}
+    distinct_entries: dict[tuple[tuple[str | None, ...], ValidityPeriod], Entry] = {}
     for row in rows:
         cells = tuple(_parse_cell(column, row, problems) for column in mapping.columns)
-        dates = Dates(**{name: _parse_day(column, row, problems) for name, column in mapping.date_columns})
+        dates = ValidityPeriod(**{name: _parse_day(column, row, problems) for name, column in mapping.date_columns})
         if dates.since is not None and dates.until is not None and dates.until < dates.since:
             problems.add(f"the row ends on {dates.until}, before it begins on {dates.since}", row.place, "fix one of the two dates")
         name = row.texts.get(mapping.id_column, "").strip() or f"line-{row.place.line}"

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.archives.contents import Contents
 from supportable.evidence.archives.survey import SupportArchive
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.times import add_time
 from supportable.evidence.node_reports.members import find_member, identify
 from supportable.evidence.pasted.unwrapping import unwrapped
@@ -20,7 +20,7 @@ from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import NodeReport
 
 
-def add_provenance(report: NodeReport, archive: SupportArchive, contents: Contents, records: Findings) -> NodeReport:
+def add_provenance(report: NodeReport, archive: SupportArchive, contents: Contents, records: EvidenceRecords) -> NodeReport:
     """Return the record with its node and time. File times are not used, because copying changes them."""
     report = identify(add_time(report, _list_dated_lines(archive, contents)), records)
     host_in_name = machine_name(_in_folder_name(archive, "host").partition(".")[0])

@@ -17,7 +17,7 @@ from supportable.evidence.archives.kept_files import KeptFile
 from supportable.evidence.archives.provenance import add_provenance
 from supportable.evidence.archives.survey import SupportArchive
 from supportable.evidence.dispatch import is_written, read_file, read_generated
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.expected_items import lose_item
 from supportable.evidence.layouts.layout import SECTION, Item, Role
 from supportable.evidence.layouts.sections import file_name
@@ -123,7 +123,7 @@ class ArchiveReading:
         for gap in gaps:
             if gap.problem is not FileProblem.MISSING:
                 report = lose_item(report, gap.name, f"{gap.name} is {gap.problem.value}")
-        self.found.append(add_provenance(report, self._archive, contents, Findings(records)))
+        self.found.append(add_provenance(report, self._archive, contents, EvidenceRecords(records)))
 
     def _record_file(self, file: KeptFile, result: FileResult, role: Role) -> list[FileGap]:
         """Record the result for a file, once even if several machines share it. Return its gap, if it has one."""

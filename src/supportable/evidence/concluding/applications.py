@@ -10,7 +10,7 @@ from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.concluding.machines import Machines
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.applications import DESIGN, OF_A_RELEASE, find_product, name_application, order_application
 from supportable.evidence.names.written import Facts
 from supportable.evidence.readers.reader import RUNS, Hint
@@ -38,7 +38,7 @@ class _Server(NamedTuple):
         return {**values, WORKLOAD_PRODUCT: self.product}
 
 
-def with_one_application(records: Findings, written_files: Collection[str]) -> Findings:
+def with_one_application(records: EvidenceRecords, written_files: Collection[str]) -> EvidenceRecords:
     """Return the records with a name in place of the facts of each further server. `written_files` are the deployment files."""
     releases = [entry for entry in records.about(WORKLOAD_RELEASE, Observation) if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
     if len({entry.value for entry in releases}) < 2:
@@ -58,7 +58,7 @@ def with_one_application(records: Findings, written_files: Collection[str]) -> F
     return records.without(dropped).plus(programs)
 
 
-def _list_servers(records: Findings, releases: Sequence[Observation]) -> list[_Server]:
+def _list_servers(records: EvidenceRecords, releases: Sequence[Observation]) -> list[_Server]:
     """Return a server for each release, with the edition and updates that stand nearest to it in its output."""
     by_output: dict[tuple[str, str], list[_Server]] = {}
     for release in sorted(releases, key=_line_of):
@@ -82,7 +82,7 @@ def _line_of(entry: Observation) -> int:
     return entry.source.line or 0
 
 
-def _choose_main(servers: Sequence[_Server], records: Findings, written_files: Collection[str]) -> _Server:
+def _choose_main(servers: Sequence[_Server], records: EvidenceRecords, written_files: Collection[str]) -> _Server:
     """Return the server that a deployment file names, or else one that the cluster's resources run, or else the first by a fixed order."""
     stated_products = {
         find_product(entry.value) for entry in records.showing(WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if entry.source.file in written_files

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, Found, Hint, Interface, LinkAddresses, NodeEntry
 from supportable.facts.fact import ABSENT, Observation
 
@@ -17,7 +17,7 @@ from supportable.facts.fact import ABSENT, Observation
 _PHYSICAL = (("nodes.virtual", (False,)), ("nodes.os.architecture", ("x64",)))
 
 
-def with_link_facts(records: Findings) -> Findings:
+def with_link_facts(records: EvidenceRecords) -> EvidenceRecords:
     """Replace the addresses of links and interfaces with the facts that they show together."""
     if not records.has(Interface, LinkAddresses, NodeEntry):
         return records
@@ -30,7 +30,7 @@ def with_link_facts(records: Findings) -> Findings:
     return records.without(records.of(Interface, LinkAddresses, NodeEntry)).plus(facts)
 
 
-def _list_links(records: Findings) -> list[list[Interface]]:
+def _list_links(records: EvidenceRecords) -> list[list[Interface]]:
     """Return the interfaces that carry the links of each node that shows all of them."""
     interfaces = {interface.address: interface for interface in records.of(Interface)}
     complete_nodes = [node for node in records.of(LinkAddresses) if interfaces.keys() >= set(node.addresses)]

@@ -16,7 +16,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.own_names import Named
 from supportable.evidence.opening.file_findings import FileFindings
 from supportable.evidence.reader_calls import NEVER_QUOTED
@@ -87,7 +87,7 @@ def combine_findings(files: FileFindings, default_name: str) -> Gathered:
     partly_read = [doubt for doubt in records.of(UnclearInput) if not is_unknown_value(doubt)]
     observations = tuple(records.to_assemble())
     # A file that was set aside had facts too.
-    files_with_facts = files_set_aside | Findings((*observations, *waivers, *asides.non_member_servers)).files()
+    files_with_facts = files_set_aside | EvidenceRecords((*observations, *waivers, *asides.non_member_servers)).files()
     silent = tuple(file for file, _ in read if file not in files_with_facts)
     names_in_files = [own_name for file in sorted(files.names) for own_name in files.names[file]]
     return Gathered(
@@ -106,7 +106,7 @@ def combine_findings(files: FileFindings, default_name: str) -> Gathered:
     )
 
 
-def _select_among_reports(records: Findings, files: FileFindings) -> tuple[Findings, set[str]]:
+def _select_among_reports(records: EvidenceRecords, files: FileFindings) -> tuple[EvidenceRecords, set[str]]:
     """Return the records of the reports that count, and the files whose records were all set aside."""
     if not records.has(NodeReport):
         return records, set()
@@ -117,7 +117,9 @@ def _select_among_reports(records: Findings, files: FileFindings) -> tuple[Findi
     return selected, records.files() - selected.files()
 
 
-def _conclude_from_outputs(records: Findings, asides: EvidenceExtras, written_files: set[str]) -> tuple[Findings, EvidenceExtras]:
+def _conclude_from_outputs(
+    records: EvidenceRecords, asides: EvidenceExtras, written_files: set[str]
+) -> tuple[EvidenceRecords, EvidenceExtras]:
     """Move the instances and machines outside the cluster to the asides, then add what comparisons, hints and labelled lines show."""
     # Imported lazily for fast startup: a deployment file needs none of it.
     from supportable.evidence.concluding.applications import with_one_application
@@ -139,7 +141,9 @@ def _conclude_from_outputs(records: Findings, asides: EvidenceExtras, written_fi
     return resolved, asides._replace(remarks=tuple(remarks), non_member_servers=(*outsiders, *unclustered, *unlisted))
 
 
-def _count_explained_as_read(files: FileFindings, *, before: Findings, after: Findings) -> tuple[list[tuple[str, str]], list[UnreadFile]]:
+def _count_explained_as_read(
+    files: FileFindings, *, before: EvidenceRecords, after: EvidenceRecords
+) -> tuple[list[tuple[str, str]], list[UnreadFile]]:
     """Return the read and the unread files. A file with an unknown value counts as read once none of its records is left.
 
     No policy mentions the operating system below a hypervisor, so that is not reported as a problem with the file.
@@ -150,7 +154,7 @@ def _count_explained_as_read(files: FileFindings, *, before: Findings, after: Fi
     return [*files.read, *now_read], still_unread
 
 
-def _list_unknown_values(records: Findings) -> tuple[UnclearInput, ...]:
+def _list_unknown_values(records: EvidenceRecords) -> tuple[UnclearInput, ...]:
     return tuple(filter(is_unknown_value, records.of(UnclearInput)))
 
 
@@ -181,7 +185,7 @@ def _has_only_options(files: FileFindings) -> bool:
     return bool(option_files) and not has_output(files.only(names - option_files))
 
 
-def _list_machines(records: Findings) -> list[Named]:
+def _list_machines(records: EvidenceRecords) -> list[Named]:
     """Return every machine that a record is about, including those that turn out to be no node."""
     about_nodes = records.about_named_nodes()
     names = {name for name, _ in about_nodes}
@@ -192,7 +196,7 @@ def _list_machines(records: Findings) -> list[Named]:
     return [("node", name) for name in sorted(filter(None, names)) if not is_placeholder_name(name)]
 
 
-def _resolve_hints_and_lines(records: Findings, remarks: list[Remark]) -> tuple[Findings, list[Remark]]:
+def _resolve_hints_and_lines(records: EvidenceRecords, remarks: list[Remark]) -> tuple[EvidenceRecords, list[Remark]]:
     """Resolve the hints, and add what labelled lines state. Return the records, and the lines that gave none."""
     # Imported lazily for fast startup: a deployment file needs neither, and most evidence has no such line.
     from supportable.evidence.concluding.hints import resolve_hints

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import Found
 from supportable.facts.fact import Observation, Source
@@ -18,7 +18,7 @@ from supportable.facts.fields import FIELDS
 _BUILD, _UPDATE = "nodes.workload_build", "workload.cumulative_update"
 
 
-def compare_servers(records: Findings, outsiders: Sequence[Observation]) -> Iterator[Found]:
+def compare_servers(records: EvidenceRecords, outsiders: Sequence[Observation]) -> Iterator[Found]:
     """Yield what the signs conclude. `outsiders` are the observations about servers that are no members, with the server as `item`."""
     if build := _find_differing_build(records):
         yield from _apply_signs("members", build.source, builds="different")
@@ -34,7 +34,7 @@ def _apply_signs(name: str, source: Source, **settings: str) -> Iterable[Found]:
     return shown_by("settings", [Named(name, source, settings)])
 
 
-def _find_differing_build(records: Findings) -> Observation | None:
+def _find_differing_build(records: EvidenceRecords) -> Observation | None:
     """Return a node's build that differs from the first node's. A node whose own files disagree is not compared."""
     if len(records.values_of(_BUILD)) < 2:
         return None
@@ -49,14 +49,14 @@ def _find_differing_build(records: Findings) -> Observation | None:
     return next((build for build in builds if build.value != builds[0].value), None)
 
 
-def _find_oldest_outside(records: Findings, outsiders: Sequence[Observation]) -> list[Observation]:
+def _find_oldest_outside(records: EvidenceRecords, outsiders: Sequence[Observation]) -> list[Observation]:
     """Return the release of each server outside the cluster that has the oldest one, if that is older than the members'."""
     if not outsiders:
         return []
     # The field lists older releases first.
     rank = {release: index for index, release in enumerate(FIELDS[WORKLOAD_RELEASE].values)}
     member_ranks = [rank[str(release)] for release in records.values_of(WORKLOAD_RELEASE) if release in rank]
-    releases = Findings(outsiders).about(WORKLOAD_RELEASE, Observation)
+    releases = EvidenceRecords(outsiders).about(WORKLOAD_RELEASE, Observation)
     by_server = {entry.item: entry for entry in releases if entry.value in rank}
     if not by_server or not member_ranks:
         return []
@@ -69,6 +69,6 @@ def _find_oldest_outside(records: Findings, outsiders: Sequence[Observation]) ->
 def _find_lowest_update(servers: Sequence[Observation], outsiders: Sequence[Observation]) -> str:
     """Return the lowest cumulative update of these servers, or nothing unless each shows one."""
     names = {server.item for server in servers}
-    update_records = [entry for entry in Findings(outsiders).about(_UPDATE, Observation) if entry.item in names]
+    update_records = [entry for entry in EvidenceRecords(outsiders).about(_UPDATE, Observation) if entry.item in names]
     updates = [int(entry.value) for entry in update_records if isinstance(entry.value, int)]
     return str(min(updates)) if len(updates) == len(servers) else ""

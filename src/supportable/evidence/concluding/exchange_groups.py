@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import InGroup
 from supportable.facts.fact import NameList, Observation
@@ -26,9 +26,9 @@ class Group(NamedTuple):
     members: frozenset[str]
     findings: tuple[InGroup, ...]
 
-    def unwrap(self) -> Findings:
+    def unwrap(self) -> EvidenceRecords:
         """Return its records as plain ones."""
-        return Findings(wrapped.entry._replace(source=wrapped.source) for wrapped in self.findings)
+        return EvidenceRecords(wrapped.entry._replace(source=wrapped.source) for wrapped in self.findings)
 
     @property
     def is_listed(self) -> bool:
@@ -36,13 +36,13 @@ class Group(NamedTuple):
         return self.unwrap().has(NameList)
 
 
-def list_nodes(records: Findings) -> set[str]:
+def list_nodes(records: EvidenceRecords) -> set[str]:
     """Return the keys of the machines that the evidence is from, or that it names as nodes."""
     described_nodes = [name for name, _ in records.about_named_nodes()]
     return set(map(node_key, [*records.members(), *described_nodes]))
 
 
-def list_groups(records: Findings) -> list[Group]:
+def list_groups(records: EvidenceRecords) -> list[Group]:
     """Return the groups by name. A server is in one group at most, so outputs that share a member show the same one."""
     by_output: dict[tuple[str, tuple[str, ...]], list[InGroup]] = {}
     for entry in records.of(InGroup):
@@ -58,7 +58,7 @@ def list_groups(records: Findings) -> list[Group]:
     return sorted(groups, key=lambda group: group.name)
 
 
-def choose_groups(groups: Sequence[Group], records: Findings) -> list[Group]:
+def choose_groups(groups: Sequence[Group], records: EvidenceRecords) -> list[Group]:
     """Return the group whose name is stated, or else those of the machines that the evidence is from."""
     names = {str(name).casefold() for name in records.values_of(_NAME)}
     nodes = list_nodes(records)
@@ -68,7 +68,7 @@ def choose_groups(groups: Sequence[Group], records: Findings) -> list[Group]:
     return [group for group in groups if group.members & nodes]
 
 
-def keep_groups(records: Findings, chosen: Iterable[Group]) -> Findings:
+def keep_groups(records: EvidenceRecords, chosen: Iterable[Group]) -> EvidenceRecords:
     """Return the records with those of the chosen groups as plain ones, and without those of any other."""
     kept = records.without(records.of(InGroup))
     for group in chosen:
@@ -76,7 +76,7 @@ def keep_groups(records: Findings, chosen: Iterable[Group]) -> Findings:
     return kept
 
 
-def _join_counts(records: Findings) -> Findings:
+def _join_counts(records: EvidenceRecords) -> EvidenceRecords:
     """Keep one count of database copies for the whole group. Members that share no database were counted separately."""
     counts = [entry for entry in records.of(Observation) if entry.field in _EXTREMES]
     extremes = []

@@ -16,7 +16,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.concluding.exchange_groups import Group, choose_groups, list_nodes
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.marks import OF_ONLY_SERVER, OF_SERVER
 from supportable.evidence.readers.reader import Hint
@@ -35,12 +35,12 @@ class Servers(NamedTuple):
     marked_as_meant: dict[Source, str]
 
 
-def list_servers(records: Findings) -> Servers:
+def list_servers(records: EvidenceRecords) -> Servers:
     """Return the servers that the hints among the records name."""
     return Servers(*(_read_marks(records, field) for field in (OF_SERVER, OF_ONLY_SERVER, _MEANT)))
 
 
-def _read_marks(records: Findings, field: str) -> dict[Source, str]:
+def _read_marks(records: EvidenceRecords, field: str) -> dict[Source, str]:
     names = {hint.source: str(hint.value) for hint in records.about(field, Hint)}
     # A name that a table has shortened may be a member's.
     return {source: name for source, name in names.items() if not name.endswith("...")}
@@ -51,12 +51,12 @@ def mark_as_meant(server: str, source: Source) -> Hint:
     return Hint(_MEANT, server, source._replace(place=server))
 
 
-def without_marks(records: Findings) -> Findings:
+def without_marks(records: EvidenceRecords) -> EvidenceRecords:
     """Drop the hints that only name servers."""
     return records.without(hint for hint in records.of(Hint) if hint.field in (OF_SERVER, OF_ONLY_SERVER, _MEANT))
 
 
-def find_meant_servers(records: Findings, servers: Mapping[Source, str]) -> list[str]:
+def find_meant_servers(records: EvidenceRecords, servers: Mapping[Source, str]) -> list[str]:
     """Return the servers that other input names as nodes, or else those with the release that it states."""
     nodes = list_nodes(records)
     named_as_nodes = [name for name in servers.values() if node_key(name) in nodes]
@@ -68,7 +68,7 @@ def find_meant_servers(records: Findings, servers: Mapping[Source, str]) -> list
     return [servers[entry.source] for entry in server_releases if entry.value in stated_elsewhere]
 
 
-def find_meant_groups(groups: Sequence[Group], records: Findings) -> list[Group] | None:
+def find_meant_groups(groups: Sequence[Group], records: EvidenceRecords) -> list[Group] | None:
     """Return the group whose name is stated, or else that of the server which the evidence is from.
 
     The list is empty if that server is in no DAG. `None` means that the evidence does not tell which is meant.

@@ -10,8 +10,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.fencing.decide import WATCHDOG, decide_fencing, is_usable, shows_usable_device
-from supportable.evidence.fencing.records import Detail, Fenceable, Obstacle, Sbd
-from supportable.evidence.findings import Findings
+from supportable.evidence.fencing.records import Fenceable, FencingDetail, Obstacle, Sbd
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import DevicesFound, FencingShown, Found
 from supportable.facts.fact import ABSENT, Observation, Source, UnclearInput
@@ -21,14 +21,14 @@ _DEVICE_COUNT = "cluster.fencing_devices"
 _BY_WATCHDOG = "cluster.watchdog_fencing"
 
 
-def with_fenced_members(records: Findings) -> Findings:
+def with_fenced_members(records: EvidenceRecords) -> EvidenceRecords:
     """Replace the records of fencing with facts. The most detailed outputs decide; if they differ, the fact is disputed."""
     records = _mark_excerpts(records)
     sbd = _describe_sbd(records)
     most_detail = max((output.setup.detail for output in records.of(FencingShown)), default=None)
     outputs = [output for output in records.of(FencingShown) if output.setup.detail is most_detail]
     members = _list_members(records)
-    facts = Findings(fact for output in outputs for fact in _observe_members(output, sbd, members))
+    facts = EvidenceRecords(fact for output in outputs for fact in _observe_members(output, sbd, members))
     from_replies = _observe_queries(records, facts, sbd)
 
     if facts.about(_BY_WATCHDOG, Observation):
@@ -37,7 +37,7 @@ def with_fenced_members(records: Findings) -> Findings:
     return records.without(records.of(FencingShown, DevicesFound)).plus([*facts, *from_replies, *_report_hidden_devices(outputs, sbd)])
 
 
-def _observe_queries(records: Findings, facts: Findings, sbd: Sbd) -> Iterator[Observation | UnclearInput]:
+def _observe_queries(records: EvidenceRecords, facts: EvidenceRecords, sbd: Sbd) -> Iterator[Observation | UnclearInput]:
     """Yield what the replies of `stonith_admin --list NODE` add to the `facts` from the other outputs.
 
     Each reply has the fence devices that the machine `item` could use on the member `target`. One usable device is a "yes". But a node
@@ -72,7 +72,7 @@ def _observe_queries(records: Findings, facts: Findings, sbd: Sbd) -> Iterator[O
             yield UnclearInput((CAN_BE_FENCED,), reason, peer_replies[0].source, remedy=remedy, item=member)
 
 
-def _mark_excerpts(records: Findings) -> Findings:
+def _mark_excerpts(records: EvidenceRecords) -> EvidenceRecords:
     """Take a list of devices for an excerpt if another output has more. It has no end marker, and people quote single devices."""
     outputs = records.of(FencingShown)
     devices = [device for output in outputs for device in output.setup.devices]
@@ -81,7 +81,7 @@ def _mark_excerpts(records: Findings) -> Findings:
     excerpt_starts = set()
     for output in outputs:
         own_names = {device.name for device in output.setup.devices}
-        if output.setup.detail is Detail.DEVICES and own_names < all_names:
+        if output.setup.detail is FencingDetail.DEVICES and own_names < all_names:
             excerpt_starts.add(_get_start(output))
 
     excerpts = [output for output in outputs if _get_start(output) in excerpt_starts]
@@ -93,19 +93,19 @@ def _get_start(entry: Found) -> tuple[str, int | None]:
     return entry.source.file, entry.source.line
 
 
-def _describe_sbd(records: Findings) -> Sbd:
+def _describe_sbd(records: EvidenceRecords) -> Sbd:
     runs = _find_flag("cluster.sbd", records)
     by_watchdog = False if runs is False else _find_flag(_BY_WATCHDOG, records)
     return Sbd(runs, has_disk=_find_flag("cluster.sbd_devices", records), fences_by_watchdog=by_watchdog)
 
 
-def _find_flag(field: str, records: Findings) -> bool | None:
+def _find_flag(field: str, records: EvidenceRecords) -> bool | None:
     """Return whether a field is set (true, or not zero), or `None` if no source has it or they disagree."""
     flags = {value is not ABSENT and bool(value) for value in records.values_of(field)}
     return flags.pop() if len(flags) == 1 else None
 
 
-def _list_members(records: Findings) -> Sequence[str]:
+def _list_members(records: EvidenceRecords) -> Sequence[str]:
     """Return the first complete list of members, or else those that are named."""
     if lists := records.member_lists():
         return lists[0].names
@@ -114,7 +114,7 @@ def _list_members(records: Findings) -> Sequence[str]:
 
 def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> Iterator[Observation]:
     """Yield what one output shows of each member. A result's `can` is whether the member can be fenced, or `None` if that is not shown."""
-    shows_whole_configuration = output.setup.detail is Detail.CONFIGURATION
+    shows_whole_configuration = output.setup.detail is FencingDetail.CONFIGURATION
     results = decide_fencing(output.setup, sbd, members)
     has_unfenced_member = any(result.can is False for result in results.values())
     if sbd.fences_by_watchdog and has_unfenced_member:
@@ -153,8 +153,8 @@ def _report_hidden_devices(outputs: Sequence[FencingShown], sbd: Sbd) -> Iterato
     if any(shows_usable_device(output.setup, sbd) for output in outputs):
         return
     setup = outputs[0].setup
-    remedy = "" if setup.detail is Detail.CONFIGURATION else "Add the whole output of `cibadmin --query`."
-    if setup.detail is Detail.EXCERPT or not all(device.agent for device in setup.devices):
+    remedy = "" if setup.detail is FencingDetail.CONFIGURATION else "Add the whole output of `cibadmin --query`."
+    if setup.detail is FencingDetail.EXCERPT or not all(device.agent for device in setup.devices):
         reason = "no usable fence device is listed, but this output may hide one"
         yield UnclearInput((_DEVICE_COUNT, CAN_BE_FENCED), reason, outputs[0].source, remedy=remedy)
     elif sbd.fences_by_watchdog is None:

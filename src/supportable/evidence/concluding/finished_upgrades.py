@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.facts.fact import ABSENT, NodeReport, Observation
@@ -16,13 +16,13 @@ from supportable.facts.fact import ABSENT, NodeReport, Observation
 _LEVEL, _OS_RELEASE, _BUILD = "cluster.functional_level", "nodes.os.release", "nodes.workload_build"
 
 
-def with_finished_upgrade(records: Findings) -> Findings:
+def with_finished_upgrade(records: EvidenceRecords) -> EvidenceRecords:
     """Add the hint if every node has the same build of the application, and the release of the cluster's functional level."""
     levels = records.about(_LEVEL, Observation)
     if not (levels and records.has(NodeReport) and records.member_lists()):
         return records
     nodes = set(map(node_key, records.members()))
-    node_records = Findings(records.assign_to_nodes(records.of(Observation)))
+    node_records = EvidenceRecords(records.assign_to_nodes(records.of(Observation)))
     has_one_build = _do_all_nodes_agree(node_records.about(_BUILD, Observation), nodes)
     has_release_of_level = _do_all_nodes_agree([*node_records.about(_OS_RELEASE, Observation), *levels], nodes)
     if not (has_one_build and has_release_of_level):

@@ -7,7 +7,7 @@ application (`SECONDARY`), or it is only `INSTALLED`. What runs wins:
 >>> from supportable.facts.fact import Source
 >>> resource = Hint(WORKLOAD_PRODUCT, "postgresql", Source("cib.xml"), rank=RUNS, applications=("postgresql",))
 >>> package = Hint(WORKLOAD_PRODUCT, "mariadb", Source("rpm.txt"), rank=INSTALLED, applications=("mariadb",))
->>> with_fitting_hints(Findings([resource, package])).values_of(WORKLOAD_PRODUCT)
+>>> with_fitting_hints(EvidenceRecords([resource, package])).values_of(WORKLOAD_PRODUCT)
 {'postgresql'}
 """
 
@@ -16,7 +16,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, Hint
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
@@ -29,7 +29,7 @@ _WITHOUT_RULES: _Application = frozenset({NO_RULES})
 """What such a list shows instead if it has only applications without support rules of their own, such as `ocf:heartbeat:vsftpd`."""
 
 
-def with_fitting_hints(records: Findings) -> Findings:
+def with_fitting_hints(records: EvidenceRecords) -> EvidenceRecords:
     """Replace each hint with its observations, or with none."""
     if not records.has(Hint):
         return records
@@ -110,7 +110,7 @@ class _Cluster(NamedTuple):
         return not hint.applications or (bool(self.products) and self.products <= set(hint.applications))
 
 
-def _observe_other_hints(records: Findings, products: frozenset[object]) -> Iterator[tuple[Hint, list[Observation]]]:
+def _observe_other_hints(records: EvidenceRecords, products: frozenset[object]) -> Iterator[tuple[Hint, list[Observation]]]:
     """Yield each hint that is no sign, with its observation if it counts."""
     strong_hints = [hint for hint in records.of(Hint) if hint.rank != INSTALLED]
     cluster = _describe_cluster(records, products, strong_hints)
@@ -130,7 +130,7 @@ def _observe_other_hints(records: Findings, products: frozenset[object]) -> Iter
             yield hint, []
 
 
-def _describe_cluster(records: Findings, products: frozenset[object], strong_hints: Sequence[Hint]) -> _Cluster:
+def _describe_cluster(records: EvidenceRecords, products: frozenset[object], strong_hints: Sequence[Hint]) -> _Cluster:
     """Return the cluster with the observed values and, for the other fields, those of the `strong_hints` that fit the observed ones.
 
     One hint may need what another shows: the number of SBD disks is a hint that needs SBD to be in use, and some hints need that number
@@ -150,7 +150,7 @@ def _describe_cluster(records: Findings, products: frozenset[object], strong_hin
     return _Cluster(products, observed | hinted)
 
 
-def _find_unused_services(records: Findings) -> set[Source]:
+def _find_unused_services(records: EvidenceRecords) -> set[Source]:
     """Return the sources of hints at cluster software other than that in use. Its package does not give this cluster's version."""
     in_use = records.values_of(SERVICE)
     if not in_use:

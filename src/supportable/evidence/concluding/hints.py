@@ -17,12 +17,12 @@ from supportable.evidence.concluding.outsiders import without_outsiders
 from supportable.evidence.concluding.terminal_hosts import match_by_count, match_by_suffix, name_counted_nodes
 from supportable.evidence.concluding.trento_agents import join_by_agent
 from supportable.evidence.concluding.validations import with_last_validation
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import DevicesFound, FencingShown, OptionFile
 from supportable.facts.fact import INFERRED
 
 
-def resolve_hints(records: Findings) -> Findings:
+def resolve_hints(records: EvidenceRecords) -> EvidenceRecords:
     """Convert each hint to an observation or drop it, and drop records that a better source overrides."""
     # Beside other evidence, a deployment file need not describe the whole system, so nothing is inferred from its silence.
     records = records.where(lambda entry: entry.source is not INFERRED)

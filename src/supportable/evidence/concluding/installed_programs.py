@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from supportable.evidence.concluding.machines import Machines
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names import name_of
 from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, Hint
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 
 
-def list_installed_programs(records: Findings, resolved: Findings, written_files: Collection[str]) -> list[Program]:
+def list_installed_programs(records: EvidenceRecords, resolved: EvidenceRecords, written_files: Collection[str]) -> list[Program]:
     """Return them with their machine, if that is known.
 
     In `records`, each package is still a `Hint`: a value that may not count. `resolved` has what did count.

@@ -13,7 +13,7 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 
 from supportable.evidence.concluding.topologies import is_of_application, list_setups
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import RUNS, Found, Hint
 from supportable.facts.builds import VERSION, Numbers, numbers_of
 from supportable.facts.fact import CollectedBy, NodeReport, Observation
@@ -29,7 +29,7 @@ _Values = Collection[tuple[str, object]]
 """The fields of one instance, each with a value."""
 
 
-def without_unclustered(records: Findings) -> tuple[Findings, list[Observation]]:
+def without_unclustered(records: EvidenceRecords) -> tuple[EvidenceRecords, list[Observation]]:
     """Return the records without the instances that are not clustered, and the products and releases of those.
 
     They stay if the cluster runs neither another instance nor another application.
@@ -49,7 +49,7 @@ def without_unclustered(records: Findings) -> tuple[Findings, list[Observation]]
     return records.without(unclustered), set_aside
 
 
-def split_instances(records: Findings, current: Findings) -> dict[str, Findings]:
+def split_instances(records: EvidenceRecords, current: EvidenceRecords) -> dict[str, EvidenceRecords]:
     """Return the records for each group of instances that are alike, the oldest build first; nothing if there is only one group.
 
     `current` are those of the records that no newer report has replaced.
@@ -71,16 +71,16 @@ def split_instances(records: Findings, current: Findings) -> dict[str, Findings]
     owners = _find_owners(records, values)
     by_description = {}
     for own_values, names in names_by_values.items():
-        by_description[_describe(names)] = Findings(entry for entry in records if _belongs(entry, names, own_values, owners))
+        by_description[_describe(names)] = EvidenceRecords(entry for entry in records if _belongs(entry, names, own_values, owners))
     return by_description
 
 
-def _list_marked(records: Findings) -> list[Observation]:
+def _list_marked(records: EvidenceRecords) -> list[Observation]:
     """Return the observations that name their instance."""
     return [entry for entry in records.of(Observation) if entry.instance]
 
 
-def _list_incompatible_setups(records: Findings, files: Collection[str]) -> dict[str, set[str]]:
+def _list_incompatible_setups(records: EvidenceRecords, files: Collection[str]) -> dict[str, set[str]]:
     """Return the topologies (failover cluster instance, availability group) that each file is set up for, unless one fits all files."""
     setups = {file: setup for file, setup in list_setups(records).items() if file in files}
     return {} if not setups or set.intersection(*setups.values()) else setups
@@ -104,7 +104,7 @@ def _group_alike(values: Mapping[str, _Values]) -> dict[_Values, list[str]]:
     return names_by_values
 
 
-def _list_logs_of_instances(records: Findings) -> dict[str, str]:
+def _list_logs_of_instances(records: EvidenceRecords) -> dict[str, str]:
     """Return the instance of each error log, if only these show that a machine has several."""
     all_logs = [report for report in records.of(NodeReport) if report.kind is CollectedBy.LOG]
     logs = [log for log in all_logs if log.host]
@@ -122,7 +122,7 @@ def _list_logs_of_instances(records: Findings) -> dict[str, str]:
     return {} if EXPRESS in editions and len(editions) > 1 else instances
 
 
-def _mark_by_log(records: Findings, logs: Mapping[str, str]) -> Findings:
+def _mark_by_log(records: EvidenceRecords, logs: Mapping[str, str]) -> EvidenceRecords:
     """Name the instance in what each of these logs shows of the application."""
     in_logs = [entry for entry in records.of(Observation) if entry.source.file in logs]
     application_records = [entry for entry in in_logs if is_of_application(entry)]
@@ -141,7 +141,7 @@ def _describe(names: Sequence[str]) -> str:
     return f"instances {', '.join(names[:_NAMES_MAX])}{rest}"
 
 
-def _find_owners(records: Findings, values: Mapping[str, _Values]) -> dict[str, set[str]]:
+def _find_owners(records: EvidenceRecords, values: Mapping[str, _Values]) -> dict[str, set[str]]:
     """Return the instances that other files are about: by the file's name, or else its build, or else its release."""
     owners = {}
     for entry in [*records.about(WORKLOAD_RELEASE, Observation), *records.about(VERSION, Observation)]:

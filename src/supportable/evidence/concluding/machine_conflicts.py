@@ -6,7 +6,7 @@ system unknown.
 
 from __future__ import annotations
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, Found, Hint
 from supportable.facts.fact import Observation, SourceKind, UnclearInput
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE
@@ -16,12 +16,12 @@ from supportable.facts.named_components import LOADED
 _IS_HOST = "nodes.hypervisor_host"
 
 
-def without_conflicts(records: Findings) -> Findings:
+def without_conflicts(records: EvidenceRecords) -> EvidenceRecords:
     """Drop the records that another file of the same machine overrides."""
     return records.without([*_find_below_hypervisors(records), *_find_borrowed_from_rhel(records)])
 
 
-def _find_below_hypervisors(records: Findings) -> list[Found]:
+def _find_below_hypervisors(records: EvidenceRecords) -> list[Found]:
     """A hypervisor host is built on Debian and runs on some platform, but neither is the product that its vendor supports."""
     sources_of_hosts = {entry.source for entry in records.about(_IS_HOST, Observation) if entry.value is True}
     platforms = records.about(HYPERVISOR, Observation)
@@ -35,7 +35,7 @@ def _find_below_hypervisors(records: Findings) -> list[Found]:
     return [*base_os_records, *outer_platforms]
 
 
-def _find_borrowed_from_rhel(records: Findings) -> list[Observation]:
+def _find_borrowed_from_rhel(records: EvidenceRecords) -> list[Observation]:
     """Oracle Linux ships RHEL's `/etc/redhat-release`."""
     oracle_machines = set(map(records.machine_of, _list_os_records(records, "oracle-linux-")))
     if not oracle_machines:
@@ -44,11 +44,11 @@ def _find_borrowed_from_rhel(records: Findings) -> list[Observation]:
     return [entry for entry in from_redhat_release if records.machine_of(entry) in oracle_machines]
 
 
-def _list_os_records(records: Findings, family: str) -> list[Observation]:
+def _list_os_records(records: EvidenceRecords, family: str) -> list[Observation]:
     return [entry for entry in records.about(OS_RELEASE, Observation) if str(entry.value).startswith(family)]
 
 
-def without_only_installed(records: Findings) -> Findings:
+def without_only_installed(records: EvidenceRecords) -> EvidenceRecords:
     """Drop what a package suggests about a machine, such as its kernel, where the same machine reports what it runs."""
     from_packages = [hint for hint in records.of(Hint) if hint.rank == INSTALLED]
     suggested = [hint for hint in from_packages if hint.field.startswith("nodes.")]
@@ -57,7 +57,7 @@ def without_only_installed(records: Findings) -> Findings:
     return records.without(hint for hint in suggested if (hint.field, records.machine_of(hint)) in reported)
 
 
-def without_overruled(records: Findings) -> Findings:
+def without_overruled(records: EvidenceRecords) -> EvidenceRecords:
     """Drop the hint that a product is only installed (`LOADED` is false), if another file shows that it is loaded, or names it."""
     component_names = {str(entry.item).casefold() for entry in records.about(THIRD_PARTY, Observation)}
     return records.without(hint for hint in records.about(LOADED, Hint) if str(hint.item).casefold() in component_names)

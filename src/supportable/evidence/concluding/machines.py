@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import Hint
 from supportable.facts.fact import THIS_MACHINE, CollectedBy, NodeReport, Observation, Source, SourceKind
@@ -20,7 +20,7 @@ from supportable.facts.item_names import UNNAMED_MACHINE
 class Machines:
     """Looks up the machines behind some records. `written_files` are the deployment files, which are from no machine."""
 
-    def __init__(self, records: Findings, written_files: Collection[str]) -> None:
+    def __init__(self, records: EvidenceRecords, written_files: Collection[str]) -> None:
         self._written_files = written_files
         self._listed_members = records.members()
         self._named_nodes = [name for name, _ in records.about_named_nodes()]
@@ -68,7 +68,7 @@ class Machines:
         return self._node_by_host.get(node_key(host), host)
 
 
-def _find_machines(files: Iterable[str], records: Findings) -> dict[str, str | None]:
+def _find_machines(files: Iterable[str], records: EvidenceRecords) -> dict[str, str | None]:
     """Return the machine of each file: the node to which an observation in it would be assigned if it named none."""
     probes = [Observation(field="", value="", source=Source(file), item=THIS_MACHINE) for file in files]
     assigned = records.assign_to_nodes([*records.of(Observation), *probes])

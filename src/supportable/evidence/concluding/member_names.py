@@ -11,14 +11,14 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, Found, Hint
 from supportable.facts.fact import THIS_MACHINE, NameList, NodeReport, Observation
 from supportable.facts.field_names import NODES
 
 
-def with_member_names(records: Findings) -> Findings:
+def with_member_names(records: EvidenceRecords) -> EvidenceRecords:
     """Resolve the hints that give a machine's name as a member: the member gets the machine's host name, if that is known."""
     if records.member_lists():
         # The hints of `corosync-quorumtool` have the weakest rank, `INSTALLED`, and give way to a complete list.
@@ -26,10 +26,10 @@ def with_member_names(records: Findings) -> Findings:
     if not records.about(NODES, Hint):
         return records
     host_by_member = _find_hosts_of_members(records)
-    return Findings(_rename(entry, host_by_member) for entry in records)
+    return EvidenceRecords(_rename(entry, host_by_member) for entry in records)
 
 
-def _find_hosts_of_members(records: Findings) -> dict[str, str]:
+def _find_hosts_of_members(records: EvidenceRecords) -> dict[str, str]:
     """Return the host name of each member that is to be renamed."""
     host_by_member = {}
     for hint in records.about(NODES, Hint):

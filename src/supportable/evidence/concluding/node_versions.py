@@ -17,7 +17,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence, Set
 from typing import NamedTuple
 
 from supportable.evidence.concluding.machines import Machines
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.facts.assembly import fact_of
 from supportable.facts.build_levels import list_contradicting_packs
@@ -32,7 +32,7 @@ from supportable.facts.truth import TRUE
 _Release = Observation | Hint
 
 
-def choose_server_versions(records: Findings, written_files: Collection[str]) -> Findings:
+def choose_server_versions(records: EvidenceRecords, written_files: Collection[str]) -> EvidenceRecords:
     """Let a client program give way to a server, and let a node's packages count where they differ from what the others run.
 
     Otherwise a package gives way to a release from any source (`fitting_hints.py`), because old ones are often left behind.
@@ -91,7 +91,7 @@ def _is_newer_than_all(release: _Release, others: Sequence[_Release]) -> bool:
     return all(holds(Order(WORKLOAD_RELEASE, "above", str(other.value)), release.value) is TRUE for other in others)
 
 
-def move_versions_to_nodes(records: Findings, written_files: Collection[str]) -> Findings:
+def move_versions_to_nodes(records: EvidenceRecords, written_files: Collection[str]) -> EvidenceRecords:
     """Return the records with each differing version on its node. `written_files` are the deployment files, which are of no machine."""
     records = records.plus(list_contradicting_packs(records.of(Observation)))
     reported = [entry for entry in records.of(Observation) if entry.field in NODE_VERSION_FIELDS]
@@ -186,7 +186,7 @@ def _find_conflicts(observations: Sequence[Observation]) -> set[str]:
     return conflicts
 
 
-def _find_unsure(records: Findings, reported: Sequence[Observation], machines: Machines) -> set[Source]:
+def _find_unsure(records: EvidenceRecords, reported: Sequence[Observation], machines: Machines) -> set[Source]:
     """Return the sources of versions that may not be the server's: a client's, and those of Express beside a full edition."""
     editions = records.about(EDITION, Observation)
     with_express = set()

@@ -12,14 +12,14 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, Found, Hint, Part
 from supportable.facts.fact import THIS_MACHINE, Observation
 
 _SQL_SERVER = ("sql-server",)
 
 
-def with_joined_parts(records: Findings) -> Findings:
+def with_joined_parts(records: EvidenceRecords) -> EvidenceRecords:
     """Replace the parts among the records with the facts that they show together."""
     by_field: defaultdict[str, list[Part]] = defaultdict(list)
     for part in records.of(Part):

@@ -11,21 +11,21 @@ from collections.abc import Mapping, Sequence
 
 from supportable.evidence.concluding.exchange_groups import keep_groups, list_groups
 from supportable.evidence.concluding.exchange_servers import find_meant_groups, find_meant_servers, list_servers, without_marks
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_member, find_unlisted
 from supportable.facts.asides import OTHER_GROUP
 from supportable.facts.fact import Observation, Source, SourceKind
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, TOPOLOGY, WORKLOAD_RELEASE
 
 
-def without_outsiders(records: Findings) -> tuple[Findings, list[Observation]]:
+def without_outsiders(records: EvidenceRecords) -> tuple[EvidenceRecords, list[Observation]]:
     """Return the records about the cluster, and those about the other servers and groups."""
     records, other_groups = _keep_meant_groups(records)
     records, other_servers = _keep_meant_servers(records)
     return records, other_servers + other_groups
 
 
-def _keep_meant_groups(records: Findings) -> tuple[Findings, list[Observation]]:
+def _keep_meant_groups(records: EvidenceRecords) -> tuple[EvidenceRecords, list[Observation]]:
     """Return the records with those of the group that is meant, and the names of the other groups."""
     groups = list_groups(records)
     if not groups:
@@ -40,7 +40,7 @@ def _keep_meant_groups(records: Findings) -> tuple[Findings, list[Observation]]:
     return keep_groups(records, meant), names
 
 
-def _keep_meant_servers(records: Findings) -> tuple[Findings, list[Observation]]:
+def _keep_meant_servers(records: EvidenceRecords) -> tuple[EvidenceRecords, list[Observation]]:
     """Return the records with those of the servers that are meant, and those of the other servers by their names."""
     server_marks = list_servers(records)
     records = without_marks(records)
@@ -72,7 +72,7 @@ def _assign(entry: Observation, server: str, other_servers: set[str], members: S
     return kept
 
 
-def _find_outside_dag(asked_for: Mapping[Source, str], records: Findings) -> dict[Source, str]:
+def _find_outside_dag(asked_for: Mapping[Source, str], records: EvidenceRecords) -> dict[Source, str]:
     """Return the servers that Exchange's own list of members lacks. That list uses the same names, so they are certainly no members."""
     dag_lists = [listed for listed in records.member_lists() if listed.source.kind is SourceKind.DAG_MEMBERS]
     members = [name for listed in dag_lists for name in listed.names]

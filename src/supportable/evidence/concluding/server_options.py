@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from enum import IntEnum
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.reader import Found, OptionFile, ServerOption
 from supportable.facts.fact import Source
@@ -24,7 +24,7 @@ class _Phase(IntEnum):
     AFTER_INCLUDED = 2
 
 
-def with_option_facts(records: Findings) -> Findings:
+def with_option_facts(records: EvidenceRecords) -> EvidenceRecords:
     """Return the records with what each server's options show, in place of its files."""
     files = records.of(OptionFile)
     facts = [fact for server_files in _group_by_server(files) for fact in _conclude(server_files)]

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_by_suffix, node_key, rename_nodes
 from supportable.evidence.readers.reader import DevicesFound
 from supportable.facts.fact import Observation
@@ -20,7 +20,7 @@ from supportable.facts.field_names import NODES, WORKLOAD_RELEASE
 from supportable.facts.item_names import is_only_counted
 
 
-def match_by_suffix(records: Findings) -> Findings:
+def match_by_suffix(records: EvidenceRecords) -> EvidenceRecords:
     """Give the host `web1` the name of its member `web1-hb`."""
     members = records.members()
     names = {}
@@ -30,7 +30,7 @@ def match_by_suffix(records: Findings) -> Findings:
     return _rename(records, names)
 
 
-def match_by_count(records: Findings) -> Findings:
+def match_by_count(records: EvidenceRecords) -> EvidenceRecords:
     """Give the members the names of the hosts, if there are as many of each. A single host may be a workstation."""
     members = records.members()
     hosts = _find_unlisted_hosts(records, members)
@@ -39,7 +39,7 @@ def match_by_count(records: Findings) -> Findings:
     return _rename(records, dict(zip(map(node_key, members), hosts, strict=True)))
 
 
-def name_counted_nodes(records: Findings) -> Findings:
+def name_counted_nodes(records: EvidenceRecords) -> EvidenceRecords:
     """Give the nodes of `nodes: 2` in a deployment file the names that other files show, unless these contradict the count."""
     lists = [listed.names for listed in records.member_lists()]
     placeholders = next(filter(is_only_counted, lists), ())
@@ -57,13 +57,13 @@ def name_counted_nodes(records: Findings) -> Findings:
     return _rename(records, dict(zip(map(node_key, placeholders), names, strict=False))) if fits else records
 
 
-def _list_named_machines(records: Findings) -> list[str]:
+def _list_named_machines(records: EvidenceRecords) -> list[str]:
     names = [name for name, _ in records.about_named_nodes()]
     names += [reply.target for reply in records.of(DevicesFound)]
     return list({node_key(name): name for name in names if name}.values())
 
 
-def _list_differing_servers(records: Findings) -> list[str]:
+def _list_differing_servers(records: EvidenceRecords) -> list[str]:
     """Return the machines that only their prompts name, if they show different releases of the application."""
     releases = [entry for entry in records.about(WORKLOAD_RELEASE, Observation) if entry.seen_on]
     if len({entry.value for entry in releases}) < 2:
@@ -71,7 +71,7 @@ def _list_differing_servers(records: Findings) -> list[str]:
     return list({node_key(entry.seen_on): entry.seen_on for entry in releases}.values())
 
 
-def _find_unlisted_hosts(records: Findings, members: Sequence[str]) -> list[str]:
+def _find_unlisted_hosts(records: EvidenceRecords, members: Sequence[str]) -> list[str]:
     """Return the machines that are no members by name, although their own files list the members."""
     files = {listed.source.file for listed in records.member_lists()}
     hosts = {node_key(node): node for node, fact in _list_node_facts(records) if fact.source.file in files}
@@ -79,7 +79,7 @@ def _find_unlisted_hosts(records: Findings, members: Sequence[str]) -> list[str]
     return sorted(hosts[key] for key in unlisted)
 
 
-def _can_pair(members: Sequence[str], hosts: Sequence[str], records: Findings) -> bool:
+def _can_pair(members: Sequence[str], hosts: Sequence[str], records: EvidenceRecords) -> bool:
     """Whether it does not matter which member is which host: all members have the same facts, and no host has one of those fields.
 
     Members that report the same fields as the hosts are other machines. Without `hosts`, this only asks whether the members are alike.
@@ -92,10 +92,10 @@ def _can_pair(members: Sequence[str], hosts: Sequence[str], records: Findings) -
     return are_alike and all(first.keys().isdisjoint(facts[node_key(host)]) for host in hosts)
 
 
-def _list_node_facts(records: Findings) -> list[tuple[str, Observation]]:
+def _list_node_facts(records: EvidenceRecords) -> list[tuple[str, Observation]]:
     """Return what is observed of named nodes, apart from their names."""
     return [(name, entry) for name, entry in records.about_named_nodes() if entry.field != NODES]
 
 
-def _rename(records: Findings, names: Mapping[str, str]) -> Findings:
-    return Findings(rename_nodes(entry, names) for entry in records) if names else records
+def _rename(records: EvidenceRecords, names: Mapping[str, str]) -> EvidenceRecords:
+    return EvidenceRecords(rename_nodes(entry, names) for entry in records) if names else records

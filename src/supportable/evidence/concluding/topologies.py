@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Container
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.facts.fact import Observation
 from supportable.facts.field_names import NODES, TOPOLOGY
@@ -22,13 +22,13 @@ def is_of_application(entry: Observation | Hint) -> bool:
     return entry.field.startswith(_APPLICATION_PREFIXES)
 
 
-def has_both_topologies(current: Findings, written_files: Container[str]) -> bool:
+def has_both_topologies(current: EvidenceRecords, written_files: Container[str]) -> bool:
     """Return whether command outputs show both. A topology in one of the deployment files (`written_files`) can only contradict them."""
     topologies = {entry.value for entry in current.showing(TOPOLOGY) if entry.source.file not in written_files}
     return topologies >= {INSTANCE, GROUP}
 
 
-def list_setups(records: Findings) -> dict[str, set[str]]:
+def list_setups(records: EvidenceRecords) -> dict[str, set[str]]:
     """Return the topologies that the registry of each node is set up for, by file."""
     setups: dict[str, set[str]] = {}
     for hint in records.about(TOPOLOGY, Hint):
@@ -37,7 +37,7 @@ def list_setups(records: Findings) -> dict[str, set[str]]:
     return setups
 
 
-def without_network_names(records: Findings) -> Findings:
+def without_network_names(records: EvidenceRecords) -> EvidenceRecords:
     """Drop the nodes that only replicas name, if the nodes are listed. A replica on an instance has that instance's network name."""
     if not records.members():
         return records
@@ -45,13 +45,13 @@ def without_network_names(records: Findings) -> Findings:
     return records.without(node for node in records.about(NODES, Observation) if node.source in replicas)
 
 
-def split_topologies(records: Findings) -> dict[str, Findings]:
+def split_topologies(records: EvidenceRecords) -> dict[str, EvidenceRecords]:
     """Return the records for each topology, by its name."""
     of_instance = records.without([*_list_signs(records, GROUP), *_find_stand_alone_replicas(records)])
     return {"availability group": _keep_group(records), "failover cluster instance": of_instance}
 
 
-def _keep_group(records: Findings) -> Findings:
+def _keep_group(records: EvidenceRecords) -> EvidenceRecords:
     signs = _list_signs(records, INSTANCE)
     kept = records.without(signs)
     instance_setups = [setup for setup in list_setups(records).values() if INSTANCE in setup]
@@ -61,7 +61,7 @@ def _keep_group(records: Findings) -> Findings:
     return kept.plus(Observation("uses.replica-on-fci", True, sign.source) for sign in signs)
 
 
-def _find_stand_alone_replicas(records: Findings) -> list[Observation]:
+def _find_stand_alone_replicas(records: EvidenceRecords) -> list[Observation]:
     """Return what the other nodes show of their SQL Server, if a node of the instance has reported."""
     setups = list_setups(records)
     instance_folders = {_get_folder(file) for file, setup in setups.items() if INSTANCE in setup}
@@ -72,7 +72,7 @@ def _find_stand_alone_replicas(records: Findings) -> list[Observation]:
     return [entry for entry in other_node_records if is_of_application(entry)]
 
 
-def _list_signs(records: Findings, topology: str) -> list[Observation | Hint]:
+def _list_signs(records: EvidenceRecords, topology: str) -> list[Observation | Hint]:
     return [entry for entry in records.showing(TOPOLOGY) if entry.value == topology]
 
 

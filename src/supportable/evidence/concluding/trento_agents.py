@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_member, find_unlisted
 from supportable.evidence.readers.marks import OF_AGENT
 from supportable.evidence.readers.reader import Found, Hint
@@ -19,7 +19,7 @@ from supportable.facts.fact import THIS_MACHINE, CollectedBy, NameList, NodeRepo
 class _Agent:
     """The records from all discoveries of one agent."""
 
-    def __init__(self, records: Findings) -> None:
+    def __init__(self, records: EvidenceRecords) -> None:
         self.records = records
         names = (entry.item for entry in records.of(Observation) if entry.source.kind is SourceKind.TRENTO_HOST)
         self.host = next(names, None) or THIS_MACHINE
@@ -30,7 +30,7 @@ class _Agent:
         return bool(find_member([self.host], members))
 
 
-def join_by_agent(records: Findings) -> Findings:
+def join_by_agent(records: EvidenceRecords) -> EvidenceRecords:
     """Return the records with those of each agent on its host. Of a host outside the cluster, only a `NodeReport` is left."""
     agents, others = _split_by_agent(records)
     # An agent that reports a cluster is in it, whatever the cluster calls it.
@@ -49,7 +49,7 @@ def join_by_agent(records: Findings) -> Findings:
     return others.plus(joined)
 
 
-def files_by_system(records: Findings) -> dict[str, list[str]]:
+def files_by_system(records: EvidenceRecords) -> dict[str, list[str]]:
     """Return the files of each cluster, and then of each named host outside the clusters, by a name for it."""
     agents, _ = _split_by_agent(records)
     clusters: dict[tuple[str, ...], list[_Agent]] = {tuple(sorted(agent.members)): [] for agent in agents if agent.members}
@@ -72,7 +72,7 @@ def _list_files(agents: Iterable[_Agent]) -> list[str]:
     return sorted({file for agent in agents for file in agent.records.files()})
 
 
-def _split_by_agent(records: Findings) -> tuple[list[_Agent], Findings]:
+def _split_by_agent(records: EvidenceRecords) -> tuple[list[_Agent], EvidenceRecords]:
     """Return the agents, and the records of other readers. Before each record of an agent stands a mark: a hint with the agent's id."""
     if not records.about(OF_AGENT, Hint):
         return [], records
@@ -86,7 +86,7 @@ def _split_by_agent(records: Findings) -> tuple[list[_Agent], Findings]:
             by_id.setdefault(mark.value, []).append(entry)
         else:
             others.append(entry)
-    return [_Agent(Findings(entries)) for entries in by_id.values()], Findings(others)
+    return [_Agent(EvidenceRecords(entries)) for entries in by_id.values()], EvidenceRecords(others)
 
 
 def _assign_to_host(agent: _Agent, *, has_named_host: bool) -> Iterator[Found]:

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from supportable.evidence.concluding.machines import Machines
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.facts.asides import NO_MEMBER
@@ -21,7 +21,7 @@ from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.item_names import is_placeholder_name
 
 
-def without_unlisted_machines(records: Findings, written_files: Collection[str]) -> tuple[Findings, list[Observation]]:
+def without_unlisted_machines(records: EvidenceRecords, written_files: Collection[str]) -> tuple[EvidenceRecords, list[Observation]]:
     """Return the records about the cluster, and those about other machines. `written_files` are the deployment files."""
     distinct_lists = {frozenset(map(node_key, listed.names)) for listed in records.member_lists()}
     if len(distinct_lists) != 1:
@@ -40,7 +40,7 @@ def without_unlisted_machines(records: Findings, written_files: Collection[str])
     return _set_aside(unlisted, records, machines)
 
 
-def _list_reporting(records: Findings, machines: Machines) -> dict[str, Observation | Hint]:
+def _list_reporting(records: EvidenceRecords, machines: Machines) -> dict[str, Observation | Hint]:
     """Return the named machines that showed their operating system or the application's release, each with such a record."""
     reporting = {}
     for entry in records.showing(OS_RELEASE, WORKLOAD_RELEASE):
@@ -50,7 +50,7 @@ def _list_reporting(records: Findings, machines: Machines) -> dict[str, Observat
     return reporting
 
 
-def _list_claimed(records: Findings, written_files: Collection[str]) -> set[str]:
+def _list_claimed(records: EvidenceRecords, written_files: Collection[str]) -> set[str]:
     """Return the machines that may belong although no list has them: a deployment file's nodes, and those of the remaining reports."""
     in_written_files = [entry for entry in records.of(Observation) if entry.source.file in written_files]
     described = [entry.item or "" for entry in in_written_files]
@@ -58,7 +58,7 @@ def _list_claimed(records: Findings, written_files: Collection[str]) -> set[str]
     return set(map(node_key, [*described, *collected]))
 
 
-def _list_possible_servers(records: Findings, machines: Machines, members: frozenset[str]) -> set[str]:
+def _list_possible_servers(records: EvidenceRecords, machines: Machines, members: frozenset[str]) -> set[str]:
     """Return the machines that showed the application's release, while a member has not.
 
     Such a server may be that member, under a virtual name or queried from elsewhere.
@@ -67,7 +67,9 @@ def _list_possible_servers(records: Findings, machines: Machines, members: froze
     return set() if members <= servers else servers
 
 
-def _set_aside(unlisted: dict[str, Observation | Hint], records: Findings, machines: Machines) -> tuple[Findings, list[Observation]]:
+def _set_aside(
+    unlisted: dict[str, Observation | Hint], records: EvidenceRecords, machines: Machines
+) -> tuple[EvidenceRecords, list[Observation]]:
     """Return the records without those about the unlisted machines, and these by the machine's name."""
     machine_records = filter(_is_of_a_machine, records.of(Observation, Hint))
     unlisted_records = [entry for entry in machine_records if machines.key_of(entry) in unlisted]

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import ValidationRun
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Observation
@@ -20,7 +20,7 @@ _LATEST = "~"
 """Sorts after every date and time."""
 
 
-def with_last_validation(records: Findings) -> Findings:
+def with_last_validation(records: EvidenceRecords) -> EvidenceRecords:
     """Replace the runs among the records, and those which say that a node has none, with the facts of the run that counts."""
     runs = records.of(ValidationRun)
     if not runs:

@@ -19,7 +19,7 @@ from collections.abc import Sequence
 
 from supportable.evidence.fencing.agents import SBD_AGENTS, SELF_FENCING_AGENT, WATCHDOG_AGENT, fences, only_assists
 from supportable.evidence.fencing.hosts import Hosts, find_hosts, has_invalid_check, is_masked
-from supportable.evidence.fencing.records import NOT_SHOWN, Detail, Device, Fenceable, Level, Obstacle, Sbd, Setup
+from supportable.evidence.fencing.records import NOT_SHOWN, Device, Fenceable, FencingDetail, Level, Obstacle, Sbd, Setup
 from supportable.evidence.fencing.selecting import find_executors, list_topologies
 
 WATCHDOG = "watchdog"
@@ -35,7 +35,7 @@ def decide_fencing(setup: Setup, sbd: Sbd, members_elsewhere: Sequence[str] = ()
     """
     members = setup.members or members_elsewhere
     entries = len(members) + len(setup.placements) + sum(len(level.devices) for level in setup.levels)
-    if setup.detail is Detail.EXCERPT or len(members) * (len(setup.devices) + 1) * entries > _STEPS_MAX:
+    if setup.detail is FencingDetail.EXCERPT or len(members) * (len(setup.devices) + 1) * entries > _STEPS_MAX:
         return dict.fromkeys(members, NOT_SHOWN)
     fencer = _Fencer(setup, sbd, members)
     return {member: fencer.decide(member) for member in members}

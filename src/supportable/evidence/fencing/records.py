@@ -59,7 +59,7 @@ class Level(NamedTuple):
     kind: TargetKind = TargetKind.NAME
 
 
-class Detail(IntEnum):
+class FencingDetail(IntEnum):
     """How much an output shows, the least first."""
 
     EXCERPT = 0
@@ -83,11 +83,11 @@ class Setup(NamedTuple):
     is_opt_in: bool = False
     """Whether a resource may run only where a constraint allows it (`symmetric-cluster=false`)."""
     remote_nodes: tuple[str, ...] = ()
-    detail: Detail = Detail.CONFIGURATION
+    detail: FencingDetail = FencingDetail.CONFIGURATION
 
     def as_excerpt(self) -> Setup:
         """Return what remains of it if the text may lack lines."""
-        return self._replace(detail=Detail.EXCERPT)
+        return self._replace(detail=FencingDetail.EXCERPT)
 
 
 class Sbd(NamedTuple):

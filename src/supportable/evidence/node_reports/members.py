@@ -13,7 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import Found, Hint, Interface, LinkAddresses, NodeEntry
 from supportable.facts.addresses import is_address
 from supportable.facts.fact import CollectedBy, NameList, NodeReport, Observation, UnclearInput
@@ -49,9 +49,9 @@ def find_unlisted(machines: Collection[str], members: Iterable[str]) -> set[str]
     return set() if unlisted.issuperset(machines) else unlisted
 
 
-def identify(record: NodeReport, own_evidence: Findings, other_evidence: Findings | None = None) -> NodeReport:
+def identify(record: NodeReport, own_evidence: EvidenceRecords, other_evidence: EvidenceRecords | None = None) -> NodeReport:
     """Return a report's record with its node. `other_evidence` helps if its own evidence names no nodes."""
-    other_evidence = other_evidence or Findings()
+    other_evidence = other_evidence or EvidenceRecords()
     own_entries = _list_entries(own_evidence)
     entries = own_entries or _list_entries(other_evidence)
     listed_members = own_evidence.members() or other_evidence.members()
@@ -78,7 +78,7 @@ def identify(record: NodeReport, own_evidence: Findings, other_evidence: Finding
     )
 
 
-def _choose_name(machine: str, other_names: Sequence[str], members: Sequence[str], own_evidence: Findings) -> str:
+def _choose_name(machine: str, other_names: Sequence[str], members: Sequence[str], own_evidence: EvidenceRecords) -> str:
     """Return the name that a machine has as a member, or else its own."""
     named_members = [member for member in filter(None, members) if not is_address(member)]
     if find_member([machine], named_members):
@@ -144,11 +144,11 @@ def rename_nodes(entry: Found, names: Mapping[str, str]) -> Found:
     return entry
 
 
-def _list_entries(evidence: Findings) -> list[NodeEntry]:
+def _list_entries(evidence: EvidenceRecords) -> list[NodeEntry]:
     return [entry for entry in evidence.of(NodeEntry) if not entry.is_local]
 
 
-def _list_addresses(evidence: Findings) -> tuple[str, ...]:
+def _list_addresses(evidence: EvidenceRecords) -> tuple[str, ...]:
     interface_addresses = {interface.address for interface in evidence.of(Interface)}
     link_addresses = {address for links in evidence.of(LinkAddresses) for address in links.addresses}
     return tuple(sorted(interface_addresses | link_addresses))

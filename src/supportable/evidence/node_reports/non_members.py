@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_unlisted, node_key
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import INSTALLED, Hint, NodeEntry
@@ -31,7 +31,7 @@ _MEMBER_SOFTWARE_FIELDS = (
 )
 
 
-def set_non_members_aside(reports: Sequence[Report], loose: Findings) -> None:
+def set_non_members_aside(reports: Sequence[Report], loose: EvidenceRecords) -> None:
     """Empty the reports of non-members, if all complete lists of members agree. `loose` are the findings that are in no report."""
     lists = loose.plus(entry for report in reports for entry in report.findings).member_lists()
     if len({frozenset(map(node_key, listed.names)) for listed in lists}) != 1:
@@ -83,7 +83,7 @@ def find_belonging(report: Report) -> MembershipSign:
     return MembershipSign.POSSIBLE
 
 
-def _shows_a_cluster(evidence: Findings) -> bool:
+def _shows_a_cluster(evidence: EvidenceRecords) -> bool:
     if evidence.has(NodeEntry) or evidence.member_lists():
         return True
     in_use = evidence.without(hint for hint in evidence.of(Hint) if hint.rank == INSTALLED)

@@ -10,7 +10,7 @@ import posixpath
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.items import ReportItem, Scope
 from supportable.evidence.node_reports.members import rename_nodes, rename_record
 from supportable.evidence.readers.reader import Found
@@ -31,8 +31,8 @@ class Report:
         self.item_at: dict[Source, ReportItem] = {}
 
     @property
-    def findings(self) -> Findings:
-        return Findings(self.found.values())
+    def findings(self) -> EvidenceRecords:
+        return EvidenceRecords(self.found.values())
 
     @property
     def is_damaged(self) -> bool:
@@ -50,7 +50,7 @@ class Report:
             self.found[index] = rename_nodes(entry, names)
 
 
-def split_reports(evidence: Findings, items: Sequence[ReportItem], incomplete_files: Collection[str]) -> list[Report]:
+def split_reports(evidence: EvidenceRecords, items: Sequence[ReportItem], incomplete_files: Collection[str]) -> list[Report]:
     """Return the reports. `incomplete_files` are the files that were not fully read."""
     records = list(dict.fromkeys(evidence.of(NodeReport)))
     # The findings of different reports that were given under one name cannot be told apart.

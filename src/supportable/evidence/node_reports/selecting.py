@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.cluster_settings import keep_newest_settings
 from supportable.evidence.node_reports.items import ReportItem
 from supportable.evidence.node_reports.members import has_stand_in_name, identify, list_names, match_stand_ins, node_key
@@ -20,7 +20,7 @@ from supportable.evidence.readers.reader import NodeEntry
 from supportable.facts.fact import CollectedBy, NameList, NodeReport, Source
 
 
-def select_findings(evidence: Findings, items: Sequence[ReportItem], incomplete_files: Collection[str]) -> Findings:
+def select_findings(evidence: EvidenceRecords, items: Sequence[ReportItem], incomplete_files: Collection[str]) -> EvidenceRecords:
     """Return the findings that count, in their order. The record of each report says how it was used.
 
     Loose files and what people wrote have no date, so they neither replace anything nor are replaced.
@@ -37,14 +37,14 @@ def select_findings(evidence: Findings, items: Sequence[ReportItem], incomplete_
         keep_newest_settings(machine_reports)
     for report in machine_reports:
         report.record = report.record._replace(belonging=find_belonging(report))
-    set_non_members_aside(machine_reports, Findings(entry_by_index.values()))
+    set_non_members_aside(machine_reports, EvidenceRecords(entry_by_index.values()))
 
     for report in reports:
         entry_by_index.update(report.found)
-    return _with_records_of(reports, Findings(entry_by_index[index] for index in sorted(entry_by_index)))
+    return _with_records_of(reports, EvidenceRecords(entry_by_index[index] for index in sorted(entry_by_index)))
 
 
-def _with_records_of(reports: Sequence[Report], evidence: Findings) -> Findings:
+def _with_records_of(reports: Sequence[Report], evidence: EvidenceRecords) -> EvidenceRecords:
     """Replace each report's record with the one that says how it was used."""
     records = {report.record.source: report.record for report in reports}
     evidence = evidence.replace((record, [records.get(record.source, record)]) for record in evidence.of(NodeReport))
@@ -53,13 +53,13 @@ def _with_records_of(reports: Sequence[Report], evidence: Findings) -> Findings:
     return evidence.without(log for log in logs if log.use.is_current)
 
 
-def _name_nodes(reports: Sequence[Report], evidence: Findings) -> None:
+def _name_nodes(reports: Sequence[Report], evidence: EvidenceRecords) -> None:
     """Give each node one name in all reports. `evidence` are the findings of all collected files.
 
     If the host `vm17` is the member `web2`, its report may use both names. Afterwards it says `web2` throughout, and so does another
     report of `vm17` that does not show the cluster.
     """
-    node_lists = Findings(dict.fromkeys(entry._replace(source=Source("")) for entry in evidence.of(NameList, NodeEntry)))
+    node_lists = EvidenceRecords(dict.fromkeys(entry._replace(source=Source("")) for entry in evidence.of(NameList, NodeEntry)))
     nodes_of_host: dict[str, set[str]] = {}
     for report in reports:
         report.record = identify(report.record, report.findings, node_lists)

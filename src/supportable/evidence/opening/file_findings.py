@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.evidence.dispatch import read_file, read_oversized
 from supportable.evidence.file_text import as_evidence, text_of_beginning
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.expected_items import describe_damaged, lose_archive
 from supportable.evidence.names.own_names import Named, names_in_output
 from supportable.evidence.opening.integrity import ManifestVerifier
@@ -57,9 +57,9 @@ class FileFindings:
         self.name: str | None = None  # The first name that a deployment file gave its deployment.
 
     @property
-    def findings(self) -> Findings:
+    def findings(self) -> EvidenceRecords:
         """What was found so far, for the code that concludes."""
-        return Findings(tell_apart(self.found))
+        return EvidenceRecords(tell_apart(self.found))
 
     def only(self, names: set[str]) -> FileFindings:
         """Return what was found in some of the files."""

@@ -1,6 +1,6 @@
 """Formats facts and lists of files for reports.
 
->>> shown(Known(True)), slot_name("nodes.os.release", "db1")
+>>> shown(Known(True)), describe_fact_ref("nodes.os.release", "db1")
 ('true', 'nodes.os.release of db1')
 >>> summarise_files_read((("a.txt", "os-release"), ("b.txt", "pcs-status")), silent=("b.txt",))
 'a.txt (os-release), b.txt (pcs-status, no facts)'
@@ -23,7 +23,7 @@ def shown(fact: Fact) -> str:
     return printable(spell_value(fact.value)) if isinstance(fact, Known) else "none"
 
 
-def slot_name(field: str, item: str | None) -> str:
+def describe_fact_ref(field: str, item: str | None) -> str:
     """Return the display name of a missing fact."""
     if field in LISTINGS:
         return f"the complete list of {field}"

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 
 from supportable.evidence.concluding.exchange_groups import Group, keep_groups, list_groups
 from supportable.evidence.concluding.exchange_servers import find_meant_groups, find_meant_servers, list_servers, mark_as_meant
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import Hint
 from supportable.facts.fact import Observation, Source
@@ -21,14 +21,14 @@ from supportable.pages.words import joined, shortened
 _NAMES_MAX = 3
 
 
-def split_organisation(records: Findings) -> dict[str, Findings]:
+def split_organisation(records: EvidenceRecords) -> dict[str, EvidenceRecords]:
     """Return the records for each DAG, or else for the servers of each version, by name; nothing if there is only one part."""
     groups = list_groups(records)
     parts = _split_groups(records, groups) if groups else _split_versions(records)
     return parts if len(parts) > 1 else {}
 
 
-def _split_groups(records: Findings, groups: Sequence[Group]) -> dict[str, Findings]:
+def _split_groups(records: EvidenceRecords, groups: Sequence[Group]) -> dict[str, EvidenceRecords]:
     """Return for each named DAG the records without those about the members of other DAGs."""
     if find_meant_groups(groups, records) is not None:
         return {}
@@ -43,7 +43,7 @@ def _split_groups(records: Findings, groups: Sequence[Group]) -> dict[str, Findi
     return parts
 
 
-def _split_versions(records: Findings) -> dict[str, Findings]:
+def _split_versions(records: EvidenceRecords) -> dict[str, EvidenceRecords]:
     """Return a part for each version. It keeps all servers, and marks its own as meant, so the rules on coexistence see the others."""
     servers = list_servers(records).listed
     if not servers or records.members() or find_meant_servers(records, servers):
@@ -55,7 +55,7 @@ def _split_versions(records: Findings) -> dict[str, Findings]:
     return parts
 
 
-def _group_by_version(records: Findings, servers: Mapping[Source, str]) -> list[list[Hint]]:
+def _group_by_version(records: EvidenceRecords, servers: Mapping[Source, str]) -> list[list[Hint]]:
     """Return for each version, the oldest first, the hints that mark its servers as meant."""
     # By server and field: its release and the levels of its updates.
     levels: dict[str, dict[str, Observation]] = {}

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.facts.fact import NameList, UnreadFile
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.item_names import item_key
@@ -18,7 +18,7 @@ ADDRESS = re.compile(r"[0-9.]+|.*:.*")
 _NAMES_SHOWN_MAX = 3
 
 
-def several_clusters(records: Findings, *, written_files: Container[str]) -> UnreadFile | None:
+def several_clusters(records: EvidenceRecords, *, written_files: Container[str]) -> UnreadFile | None:
     """Return why the evidence cannot be used, if two complete lists of nodes are of different clusters.
 
     `written_files` are the files that a person wrote. Their names need not be the real ones.

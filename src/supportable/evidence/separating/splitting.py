@@ -14,7 +14,7 @@ from copy import copy
 from supportable.evidence.concluding.combining import Gathered, combine_findings, list_written
 from supportable.evidence.concluding.instances import split_instances
 from supportable.evidence.concluding.topologies import has_both_topologies, split_topologies, without_network_names
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.opening.file_findings import FileFindings
 from supportable.evidence.separating.organisations import split_organisation
 from supportable.facts.fact import Observation, Source
@@ -26,9 +26,9 @@ def split_system(files: FileFindings, whole: Gathered) -> dict[str, Gathered]:
     It is split by DAG or else by instance, and a part that has two topologies is split again.
     """
     written_files = list_written(whole.read)
-    records, current = files.findings, Findings(whole.observations)
+    records, current = files.findings, EvidenceRecords(whole.observations)
 
-    def combine(part_records: Findings) -> Gathered:
+    def combine(part_records: EvidenceRecords) -> Gathered:
         part = copy(files)
         part.found = list(part_records)
         return combine_findings(part, whole.name)
@@ -43,7 +43,7 @@ def split_system(files: FileFindings, whole: Gathered) -> dict[str, Gathered]:
     parts = {}
     for name, part_records in by_name.items():
         combined = combine(part_records)
-        if has_both_topologies(Findings(combined.observations), written_files):
+        if has_both_topologies(EvidenceRecords(combined.observations), written_files):
             for topology, topology_records in split_topologies(part_records).items():
                 parts[f"{name} ({topology})"] = combine(topology_records)
         else:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.facts.assembly import fact_of
 from supportable.facts.fact import Observation, ParsedPhrase, Unknown
@@ -23,7 +23,7 @@ _RELEASE_ENDINGS = ("release", "version", "service_pack", "cumulative_update")
 class StatedFacts:
     """What each file states, by file, field and item. An item is a member of a list, such as a node, or `None` for the whole system."""
 
-    def __init__(self, records: Findings) -> None:
+    def __init__(self, records: EvidenceRecords) -> None:
         self._stated: dict[str, dict[str, dict[str | None, Observation]]] = {}
         self._members = {listed.source.file: listed.names for listed in records.member_lists()}
         for entry in records.of(Observation, ParsedPhrase):

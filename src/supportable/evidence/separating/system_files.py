@@ -17,7 +17,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.concluding.trento_agents import files_by_system
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.opening.file_findings import FileFindings
 from supportable.evidence.separating.deployment_names import DEFAULT_NAME
 from supportable.evidence.separating.several_clusters import ADDRESS
@@ -32,7 +32,7 @@ from supportable.pages.words import shortened
 _NODES_NAMED = 4
 
 
-def files_of_each_system(records: Findings, files: Sequence[str]) -> list[set[str]]:
+def files_of_each_system(records: EvidenceRecords, files: Sequence[str]) -> list[set[str]]:
     """Return the files of each system. One that names no machine goes with its folder, and is left out if that has several systems."""
     # The files of SUSE's Trento agents have their own way of telling systems apart.
     discovered = files_by_system(records)
@@ -59,14 +59,14 @@ def find_named_systems(files: FileFindings) -> list[set[str]]:
     return _join_nodes_of_clusters([group for group in by_name.values() if not group.isdisjoint(files_with_os)], records)
 
 
-def _find_files_with_os(records: Findings) -> set[str]:
+def _find_files_with_os(records: EvidenceRecords) -> set[str]:
     """Return the files that state an operating system, also one that no pack knows."""
-    return Findings(
+    return EvidenceRecords(
         [*records.about(OS_RELEASE, Observation), *records.about(OS_RELEASE, ParsedPhrase), *records.about(OS_RELEASE, UnclearInput)]
     ).files()
 
 
-def _join_nodes_of_clusters(groups: Sequence[set[str]], records: Findings) -> list[set[str]]:
+def _join_nodes_of_clusters(groups: Sequence[set[str]], records: EvidenceRecords) -> list[set[str]]:
     """Join the groups of files that give the same `cluster.name` to different nodes."""
     clusters, machines = _clusters_by_file(records), _machines_by_file(records)
     systems: list[set[str]] = []
@@ -164,7 +164,7 @@ class _DeploymentFiles:
         return any(file not in self._machines or nodes <= self._machines[file] for file in about_whole)
 
 
-def _files_by_design(records: Findings) -> list[set[str]]:
+def _files_by_design(records: EvidenceRecords) -> list[set[str]]:
     """Return the files that state each cluster software or topology."""
     files: dict[object, set[str]] = {}
     for entry in records.of(Observation):
@@ -212,11 +212,11 @@ def _assign_by_folder(named_systems: Sequence[set[str]], file_names: Sequence[st
     return systems, unassigned
 
 
-def _group_unassigned(unassigned: set[str], files: FileFindings, records: Findings) -> list[set[str]]:
+def _group_unassigned(unassigned: set[str], files: FileFindings, records: EvidenceRecords) -> list[set[str]]:
     """Group the output of programs by its machines. Each other file is a group of its own, or is left out if it has no facts."""
     outputs = unassigned.difference(files.written)
     groups = files_of_each_system(files.only(outputs).findings, sorted(outputs))
-    with_facts = Findings(records.of(Observation)).files().union(files.written)
+    with_facts = EvidenceRecords(records.of(Observation)).files().union(files.written)
     ungrouped = unassigned.difference(*groups) & with_facts
     return groups + [{file} for file in sorted(ungrouped)]
 
@@ -232,11 +232,11 @@ def system_title(deployment: Deployment) -> str:
     return f"{cluster} on {', '.join(shortened(nodes, _NODES_NAMED))}" if len(nodes) > 1 else deployment.name
 
 
-def _clusters_by_file(records: Findings) -> dict[str, set[str]]:
+def _clusters_by_file(records: EvidenceRecords) -> dict[str, set[str]]:
     return {entry.source.file: {str(entry.value).casefold()} for entry in records.about("cluster.name", Observation)}
 
 
-def _machines_by_file(records: Findings) -> dict[str, set[str]]:
+def _machines_by_file(records: EvidenceRecords) -> dict[str, set[str]]:
     """Return the machines that each file names. A file in a report that was collected on one machine also has that machine."""
     bundles = {report.folder: report.machine for report in records.of(NodeReport) if report.folder}
     machines: dict[str, set[str]] = {}
@@ -249,7 +249,7 @@ def _machines_by_file(records: Findings) -> dict[str, set[str]]:
     return machines
 
 
-def _list_named_machines(records: Findings) -> dict[str, list[str]]:
+def _list_named_machines(records: EvidenceRecords) -> dict[str, list[str]]:
     file_and_name = [(listed.source.file, name) for listed in records.member_lists() for name in listed.names]
     file_and_name += [(entry.source.file, name) for name, entry in records.about_named_nodes()]
     file_and_name += [(report.source.file, report.machine) for report in records.of(NodeReport)]

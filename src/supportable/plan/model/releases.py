@@ -116,7 +116,7 @@ def _forbid_unreleased(packs: Iterable[Pack]) -> Iterator[Rule]:
             for table in pack.matrices:
                 if table.id not in matrices_read(clause):
                     continue
-                rows = [row for row in table.rows if row.listed and not row.over]
+                rows = [row for row in table.rows if row.listed and not row.has_expired]
                 if conditions := tuple(All(tuple(cell for cell in row.cells if cell is not None)) for row in rows):
                     yield _forbid(table.id, Any(conditions), table.columns)
 

@@ -8,7 +8,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.pages.words import day_in_words, joined, printable
 from supportable.plan.schedule.in_place import Barrier
 from supportable.plan.schedule.limits import IGNORE_UNREAD, Limits
@@ -61,7 +61,7 @@ def _list_limits_on_programs(limits: Limits) -> Iterator[str]:
     yield from (f"no change to {key}" for key in limits.keep if key not in FIELDS)
 
 
-def _list_limits(limits: Limits, nodes: Sequence[Known]) -> Iterator[str]:
+def _list_limits(limits: Limits, nodes: Sequence[KnownValues]) -> Iterator[str]:
     # The name of an update includes its release, so a single release that is asked for with an update is not listed again.
     asked = {field: values[-1] for field, values in (*limits.allow.items(), *limits.want.items()) if values}
     target = {**nodes[0], **asked}
@@ -83,13 +83,13 @@ def _list_limits(limits: Limits, nodes: Sequence[Known]) -> Iterator[str]:
         yield f"support until {day_in_words(limits.until)}"
 
 
-def _name_values(field: str, values: Sequence[Value | Absence], node: Known) -> str:
+def _name_values(field: str, values: Sequence[Value | Absence], node: KnownValues) -> str:
     names = [release_name(field, {**node, field: value}) or name_of(field, value) for value in values]
     is_product = field in MIGRATION_FIELDS or UPDATES_OF.get(field, "") in node or releases_for(field, node) is not None
     return joined(names, "or") if is_product else f"{label(field)} ({joined(names, 'or')})"
 
 
-def _describe_barrier(barrier: Barrier, node: Known) -> str:
+def _describe_barrier(barrier: Barrier, node: KnownValues) -> str:
     release, procedure = _name_values(barrier.field, [barrier.release], node), barrier.procedure
     verdict = f"No procedure is known that leads to {release} in place."
     if procedure is None or not procedure.source.vendor:

@@ -16,7 +16,7 @@ from supportable.answer.evaluation.required_questions import fields_required
 from supportable.answer.problem import Problem
 from supportable.facts.field_names import HYPERVISOR, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_PREFIX
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.pages.words import printable
 from supportable.plan.model.topics import describe_any_cure
 from supportable.plan.schedule.phases import ROLE
@@ -35,7 +35,7 @@ _SENTENCE_BREAK = re.compile(r"(?<=\.) (?=[A-Z`])(?=[^`]*(?:`[^`]*`[^`]*)*$)")
 class StepFixes:
     """The fixes behind the steps of one plan."""
 
-    def __init__(self, problems: Sequence[Problem], nodes: Sequence[Known]) -> None:
+    def __init__(self, problems: Sequence[Problem], nodes: Sequence[KnownValues]) -> None:
         self._problems, self._nodes = problems, nodes
         self._shown_by_clause = {problem.clause: _shown_fix_of(problem) for problem in problems if problem.fix}
 
@@ -174,7 +174,7 @@ def split_sentences(text: str) -> list[str]:
     return _SENTENCE_BREAK.split(printable(text)) if text else []
 
 
-def find_step_fix(step: Step, problems: Sequence[Problem], nodes: Sequence[Known]) -> Fix | None:
+def find_step_fix(step: Step, problems: Sequence[Problem], nodes: Sequence[KnownValues]) -> Fix | None:
     """Return the fix with stated effects that changes a step's field, if one of its rules has it."""
     shown = {problem.clause: problem.remedy for problem in problems}
     failing_first = sorted(step.needed, key=lambda rule: rule.clause.id not in shown)

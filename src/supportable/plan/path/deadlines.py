@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.facts.conditions import InMatrix, Matrix, Row, holds, walk
-from supportable.facts.dates import NO_DATE, Dates, add_days, next_date
+from supportable.facts.dates import NO_DATE, ValidityPeriod, add_days, next_date
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Known, Unknown, Value
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
@@ -124,7 +124,7 @@ class _ChangeDates:
         self.pack, self._as_of = pack, as_of
         today = pack.on(as_of).pack
         of_clauses = [dates for _, _, dates in pack.calendar.clauses]
-        of_documents = [Dates(document.effective_from, document.effective_until) for document in pack.whole.documents]
+        of_documents = [ValidityPeriod(document.effective_from, document.effective_until) for document in pack.whole.documents]
         self._own_days = self._future_days(of_clauses + of_documents)
         self._tables: dict[str, Matrix] = {}
         for table in pack.whole.matrices:
@@ -153,7 +153,7 @@ class _ChangeDates:
             self._cache[key] = self._future_days(row.dates for row in table.rows if _may_match(row, values))
         return self._cache[key]
 
-    def _future_days(self, periods: Iterable[Dates]) -> frozenset[str]:
+    def _future_days(self, periods: Iterable[ValidityPeriod]) -> frozenset[str]:
         """Return the future days on which one of the periods begins, or has just ended."""
         days = []
         for period in periods:

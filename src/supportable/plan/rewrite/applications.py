@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from supportable.evidence.names.applications import OF_A_RELEASE, name_application
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.programs import Program
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.plan.rewrite.deployment import LocatedFile, opened
 from supportable.plan.rewrite.edits import replaced
 from supportable.plan.rewrite.offsets import Span, edited
@@ -30,7 +30,7 @@ def list_fields_in_name(text: str, file: str) -> set[str]:
     return set(OF_A_RELEASE) - stated_apart if names else set()
 
 
-def with_new_names(text: str, file: str, programs: Sequence[Program], steps: Sequence[ScheduledStep], main_facts: Known) -> str:
+def with_new_names(text: str, file: str, programs: Sequence[Program], steps: Sequence[ScheduledStep], main_facts: KnownValues) -> str:
     """Return the text with its programs as they are after some steps. `main_facts` give the main application a new name."""
     observations = contents_of(opened(text, file)).observations
     for program in programs:

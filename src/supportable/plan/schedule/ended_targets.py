@@ -8,7 +8,7 @@ from typing import NamedTuple
 from supportable.answer.life_cycle.general_fixes import dated_field
 from supportable.answer.moved_deployment import moved
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.plan.model.option_values import Allowed
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.policy.tables.procedures import host_fields
@@ -42,7 +42,7 @@ def without_ended(want: Allowed, ended: Sequence[EndedTarget]) -> Allowed:
     return {field: values for field, values in want.items() if fields.isdisjoint((field, UPDATES_OF.get(field)))}
 
 
-def _describe_end(field: str, target: Known, evaluator: ResultEvaluator) -> str:
+def _describe_end(field: str, target: KnownValues, evaluator: ResultEvaluator) -> str:
     """Return the sentence of `check` on the end of a target's release; empty if it has not ended, or all nodes have it already."""
     if all(target.items() <= node.items() for node in evaluator.known.node_views()):
         return ""

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.policy.tables.procedures import Procedure
 from supportable.upgrades.releases import releases_for
@@ -22,7 +22,7 @@ class Barrier(NamedTuple):
     procedure: Procedure | None
 
 
-def find_barrier(nodes: Sequence[Known], field: str, release: Value | Absence) -> Barrier | None:
+def find_barrier(nodes: Sequence[KnownValues], field: str, release: Value | Absence) -> Barrier | None:
     """Return what keeps one of the nodes from reaching a release in place, if anything does."""
     one_per_release = {node.get(field): node for node in nodes}
     for node in one_per_release.values():
@@ -32,14 +32,14 @@ def find_barrier(nodes: Sequence[Known], field: str, release: Value | Absence) -
     return None
 
 
-def list_unreachable(nodes: Sequence[Known], field: str) -> list[Value]:
+def list_unreachable(nodes: Sequence[KnownValues], field: str) -> list[Value]:
     """Return the releases of a field that need new machines."""
     numbered = releases_for(field, nodes[0])
     releases = [release.value for release in numbered.releases] if numbered else FIELDS[field].values
     return [release for release in releases if find_barrier(nodes, field, release)]
 
 
-def find_barriers(nodes: Sequence[Known], steps: Sequence[ScheduledStep]) -> Iterator[Barrier]:
+def find_barriers(nodes: Sequence[KnownValues], steps: Sequence[ScheduledStep]) -> Iterator[Barrier]:
     """Yield a barrier for each product that some steps move to new machines because there is no other way."""
     releases = {scheduled.step.field: scheduled.step.values[0] for scheduled in steps if scheduled.builds}
     for field, release in releases.items():

@@ -14,7 +14,7 @@ from supportable.answer.status import SUPPORTED
 from supportable.facts.dates import add_days
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.pages.words import joined, printable
 from supportable.plan.schedule.carrying_out import fork_after
 from supportable.plan.schedule.due_dates import Deadline, end_of_replaced
@@ -127,7 +127,7 @@ def upgrades_of_check(schedule: Schedule, replaced: Sequence[Step]) -> tuple[Sch
     if any(target.method in (Method.NEW_CLUSTER, Method.UNKNOWN) for target in targets):
         return ()
     wanted = [step for step in replaced if step.is_wanted]
-    goals: list[Known] = [dict(target.facts) for target in targets]
+    goals: list[KnownValues] = [dict(target.facts) for target in targets]
     goals += [new_values([step]) for step in wanted if step.field in (WORKLOAD_RELEASE, OS_RELEASE)]
     # The application goes first, because `check` tries it on the present system.
     goals.sort(key=lambda goal: changed_field(goal) != WORKLOAD_RELEASE)

@@ -8,7 +8,7 @@ from supportable.facts.builds import VERSION
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.plan.model.option_values import Allowed
 from supportable.upgrades.releases import UPDATES_OF, includes
 
@@ -70,7 +70,7 @@ class Limits(NamedTuple):
         """Return whether an option already limits what some words are about."""
         return unread.field in self.fields_by_option.values() if unread.field else bool(self.until)
 
-    def permit(self, change: Known) -> bool:
+    def permit(self, change: KnownValues) -> bool:
         """Return whether a plan may end on these new values."""
         for field, value in change.items():
             if field in self.keep or not admits(self.allow, field, value) or not admits(self.want, field, value):

@@ -39,7 +39,7 @@ def find_minimums(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], pack
         for clause, table, field in compiled.derived(_list_version_columns):
             if field in settled_fields or changed_fields.isdisjoint(table.columns) or not fits(clause.applies, facts):
                 continue
-            current_rows = [row for row in table.rows if not row.over]
+            current_rows = [row for row in table.rows if not row.has_expired]
             rows = [row for row in current_rows if all(cell is None or cell.field == field or fits(cell, facts) for cell in row.cells)]
             tested_fields = {cell.field for row in rows for cell in row.cells if cell is not None}
             if changed_fields.isdisjoint(tested_fields):

@@ -18,7 +18,7 @@ from supportable.facts.field_names import (
     SERVICE,
     WORKLOAD_RELEASE,
 )
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.facts.single_server import is_machine
 from supportable.plan.schedule.some_nodes import on_some_nodes
 from supportable.upgrades.catching_up import find_lag, list_members
@@ -30,15 +30,15 @@ from supportable.upgrades.way import view_after
 class NodeStates(NamedTuple):
     """The nodes at one point of a plan. It is never changed: `after` returns a new one."""
 
-    views: Mapping[str, Known]
+    views: Mapping[str, KnownValues]
     """The view of each node, by name. All have the oldest version of the application that any node has."""
-    at_start: Mapping[str, Known]
+    at_start: Mapping[str, KnownValues]
     """The views before the plan, each with the node's own version of the application."""
     node_count: int
     """0 if the list of nodes may be incomplete."""
     assumed_fields: set[str]
 
-    def views_of(self, items: Sequence[str]) -> list[Known]:
+    def views_of(self, items: Sequence[str]) -> list[KnownValues]:
         """Return the views of these nodes; of all, for a step that is not about nodes."""
         named_views = [self.views[name] for name in items if name in self.views]
         return named_views or list(self.views.values())
@@ -46,7 +46,7 @@ class NodeStates(NamedTuple):
     def count_having(self, field: str, value: Value | Absence) -> int:
         return sum(view.get(field) == value for view in self.views.values())
 
-    def after(self, change: Known, items: Sequence[str]) -> NodeStates:
+    def after(self, change: KnownValues, items: Sequence[str]) -> NodeStates:
         """Return the states after a change of these nodes, or of all if none is named."""
         views = dict(self.views)
         for name, view in self.views.items():
@@ -54,7 +54,7 @@ class NodeStates(NamedTuple):
                 views[name] = view_after(view, change)
         return self._replace(views=views)
 
-    def list_lacking(self, change: Known, items: Sequence[str]) -> tuple[str, ...]:
+    def list_lacking(self, change: KnownValues, items: Sequence[str]) -> tuple[str, ...]:
         """Return those of a step's nodes that do not yet have a change on its upgrade path."""
         start = self.views_of(items)[0]
         if not items and changed_field(change) in RELEASES_OF_A_NODE:
@@ -62,15 +62,15 @@ class NodeStates(NamedTuple):
             items = list(self.views)
         return tuple(name for name in items if not _has_reached(self.views.get(name, {}), change, start))
 
-    def list_behind(self, change: Known, start: Known) -> tuple[str, ...]:
+    def list_behind(self, change: KnownValues, start: KnownValues) -> tuple[str, ...]:
         """Return the nodes that lack a version of the application, if other nodes had it before the plan."""
         behind = tuple(name for name, view in self.at_start.items() if not _has_reached(view, change, start))
         return behind if len(behind) < len(self.at_start) else ()
 
-    def find_versions_ahead(self) -> dict[str, Known]:
+    def find_versions_ahead(self) -> dict[str, KnownValues]:
         """Return the application's version on each node that had a later one before the plan than the others have now."""
         present = self.views_of(())[0]
-        versions: dict[str, Known] = {}
+        versions: dict[str, KnownValues] = {}
         for name, view in self.at_start.items():
             if find_lag(present, view, WORKLOAD_RELEASE):
                 versions[name] = {field: view[field] for field in NODE_LEVEL_FIELDS if field in view}
@@ -91,7 +91,7 @@ class NodeStates(NamedTuple):
 def states_before_plan(deployment: Deployment, known: Deployment) -> NodeStates:
     """Return the states in which a plan begins. `deployment` has the search's assumptions, and `known` lacks them."""
     nodes = deployment.node_list.items
-    views: dict[str, Known] = {node.name: _stated_values(deployment) | _stated_values(node) for node in nodes}
+    views: dict[str, KnownValues] = {node.name: _stated_values(deployment) | _stated_values(node) for node in nodes}
     if not views:
         views = {"": _stated_values(deployment)}
     if is_machine(known):
@@ -105,7 +105,7 @@ def states_before_plan(deployment: Deployment, known: Deployment) -> NodeStates:
     return NodeStates(views, at_start, node_count, assumed_fields)
 
 
-def _has_reached(node: Known, change: Known, start: Known) -> bool:
+def _has_reached(node: KnownValues, change: KnownValues, start: KnownValues) -> bool:
     """Return whether a node has the release or update to which a change leads from a start, or a later one."""
     field = changed_field(change)
     release_field = UPDATES_OF.get(field, field)

@@ -16,7 +16,7 @@ from supportable.facts.field_names import (
     OS_RELEASE,
     WORKLOAD_RELEASE,
 )
-from supportable.facts.scopes import Known, fits
+from supportable.facts.scopes import KnownValues, fits
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.companions import is_left_open, is_relied_on, list_changed_along, list_chosen_with
 from supportable.plan.schedule.hop_steps import is_reached, price_of, slots_on_nodes, steps_for_hop
@@ -62,7 +62,7 @@ class Schedule:
             other.route = route
         return other
 
-    def facts(self, items: Sequence[str] = ()) -> Known:
+    def facts(self, items: Sequence[str] = ()) -> KnownValues:
         """Return the facts of the deployment merged with those of the first of these nodes."""
         return self.nodes.views_of(items)[0]
 
@@ -104,7 +104,7 @@ class Schedule:
         pair_rules = [rule for rule in os_rules if not _APPLICATION_FIELDS.isdisjoint(rule.fields)]
         return all(rule.clause.life_cycle for rule in pair_rules)
 
-    def way_to(self, change: Known, items: Sequence[str], phase: Sequence[Step] = (), *, beside: bool = False) -> Way:
+    def way_to(self, change: KnownValues, items: Sequence[str], phase: Sequence[Step] = (), *, beside: bool = False) -> Way:
         """Return the upgrade path from this point to a change of some nodes, which is one of the steps in `phase`.
 
         With `beside`, the change is made on a new cluster.

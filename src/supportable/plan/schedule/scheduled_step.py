@@ -19,7 +19,7 @@ from supportable.facts.field_names import (
     OS_RELEASE,
 )
 from supportable.facts.programs import Presence, Program
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.plan.model.cost_model import Price
 from supportable.plan.schedule.migration import (
     MIGRATION_FIELDS,
@@ -84,7 +84,7 @@ class ScheduledStep(NamedTuple):
     """The problems that last only while some nodes have had the step and others have not."""
     replaceable: tuple[str, ...] = ()
     """If it is the first step in finishing an upgrade: the nodes that are behind, which may leave the cluster instead."""
-    facts: Known = {}  # noqa: RUF012 - never mutated
+    facts: KnownValues = {}  # noqa: RUF012 - never mutated
     """What is known of its first node afterwards."""
     result: Deployment | None = None
     """The deployment behind the answer `after` it."""

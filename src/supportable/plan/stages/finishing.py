@@ -17,7 +17,7 @@ from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.assuming.oldest_node import only_nodes, with_oldest_version
 from supportable.facts.builds import CUMULATIVE_UPDATE
 from supportable.facts.field_names import EDITION, OS_MINOR_RELEASE, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
-from supportable.facts.scopes import Known
+from supportable.facts.scopes import KnownValues
 from supportable.plan.schedule.advice import Advice, Order, Phase, advice_of, list_offers, schedule_at_once
 from supportable.plan.schedule.hazards import is_new_failure
 from supportable.plan.schedule.limits import admits
@@ -71,7 +71,7 @@ def finish_upgrade(request: Request, scope: Scope) -> Finishing | None:
     return None
 
 
-def _is_within_limits(change: Known, newest_node: Known, request: Request) -> bool:
+def _is_within_limits(change: KnownValues, newest_node: KnownValues, request: Request) -> bool:
     """Return whether the user's limits allow the change to the release of the newest node, and ask for no earlier one."""
     for field, value in change.items():
         if field in (*request.keep, *request.limits.kept_updates) or not admits(request.allow, field, value):
@@ -133,7 +133,7 @@ def _is_safe(phase: Phase, catch_up: CatchUp, scope: Scope) -> bool:
     return True
 
 
-def _is_detour(phase: Phase, catch_up: CatchUp, members: Mapping[str, Known], as_of: str) -> bool:
+def _is_detour(phase: Phase, catch_up: CatchUp, members: Mapping[str, KnownValues], as_of: str) -> bool:
     """Return whether the newest node has an update or a short-term release that is itself out of date, and that the others can skip."""
     main_field = changed_field(catch_up.change)
     is_out_of_date = any(main_field in failure.judged.required for failure in phase.steps[-1].failures)

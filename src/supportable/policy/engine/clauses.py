@@ -28,9 +28,9 @@ from supportable.facts.conditions import (
     shared,
     walk,
 )
-from supportable.facts.dates import NO_DATE, UNDATED, Dates, next_date
+from supportable.facts.dates import NO_DATE, UNDATED, ValidityPeriod, next_date
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known, fits
+from supportable.facts.scopes import KnownValues, fits
 from supportable.policy.engine.documents import Document, LookedFor
 from supportable.policy.engine.fixes import NOT_STATED, Effects, Fix, FixesFor
 
@@ -170,7 +170,7 @@ class Clause(NamedTuple):
     documents: tuple[str, ...] = ()
     yields_to: tuple[YieldsTo, ...] = ()
     examples: tuple[Example, ...] = ()
-    dates: Dates = UNDATED
+    dates: ValidityPeriod = UNDATED
     digest: str = ""
     failed: str = ""
     fix: str = ""
@@ -204,7 +204,7 @@ class Clause(NamedTuple):
         """The fix for all systems. Its text is a template, and may be empty."""
         return Fix(self.fix, self.effects)
 
-    def choose_fix(self, nodes: Sequence[Known]) -> Fix:
+    def choose_fix(self, nodes: Sequence[KnownValues]) -> Fix:
         """Return the first fix that was written for a system like these nodes, or else the general one."""
         for when, fix in self.fix_for:
             if all(fits(when, node) for node in nodes):
@@ -363,7 +363,7 @@ class Calendar(NamedTuple):
     """
 
     documents: tuple[Document, ...]
-    clauses: tuple[tuple[str, str, Dates], ...]
+    clauses: tuple[tuple[str, str, ValidityPeriod], ...]
     as_of: tuple[str, ...]
     known: tuple[str, ...]
     asking: tuple[tuple[str, str], ...] = ()
@@ -402,7 +402,7 @@ class Calendar(NamedTuple):
         return bisect_right(self.as_of, as_of), bisect_right(self.known, known)
 
 
-def _explain_not_in_force(dates: Dates, as_of: str) -> str | None:
+def _explain_not_in_force(dates: ValidityPeriod, as_of: str) -> str | None:
     if not dates.begun_by(as_of):
         return f"in force from {dates.since}, after {as_of}"
     return f"ended on {dates.until}, before {as_of}" if dates.over_by(as_of) else None

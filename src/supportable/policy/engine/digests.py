@@ -7,7 +7,7 @@ A pack's `rewritten.yaml` lists digests that mean the same. Imported dates and a
 from __future__ import annotations
 
 from supportable.facts.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Same, Some
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 from supportable.facts.fact import ABSENT
 from supportable.facts.truth import Truth
 from supportable.policy.engine.clauses import Clause, matrices_read
@@ -25,7 +25,7 @@ _RECORD_FORMATS: dict[type, str] = {
     Same: "Same(field={})",
     Count: "Count(listing={}, operator={}, bound={})",
     InMatrix: "InMatrix(matrix={})",
-    Dates: "Dates(since={}, until={}, published={}, withdrawn={})",
+    ValidityPeriod: "Dates(since={}, until={}, published={}, withdrawn={})",
 }
 _TRUTHS = ("<Truth.FALSE: 0>", "<Truth.UNKNOWN: 1>", "<Truth.TRUE: 2>")
 

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
-from supportable.facts.dates import Dates
+from supportable.facts.dates import ValidityPeriod
 
 DATES_UPDATED = "; dates updated from endoflife.date, "
 """In a `revision`, this separates the text that was read from the last import of its dates."""
@@ -61,12 +61,12 @@ class Document(NamedTuple):
         return max(self.current_on, self.published or "")
 
     @property
-    def period(self) -> Dates:
+    def period(self) -> ValidityPeriod:
         """When it is in force and known. If only the month or the year of its publication is known, it counts from the first day."""
         published = self.published or self.not_before or None
         if published:
             published += "-01" * (2 - published.count("-"))
-        return Dates(self.effective_from, self.effective_until, published)
+        return ValidityPeriod(self.effective_from, self.effective_until, published)
 
     def set_aside(self, as_of: str, known: str) -> str | None:
         """Return why the document is not in force on these dates, or `None` if it is."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from supportable.facts.dates import UNDATED, Dates, is_date
+from supportable.facts.dates import UNDATED, ValidityPeriod, is_date
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.engine.clauses import CONFIDENCES
@@ -99,7 +99,7 @@ def _parse_lab_need(entry: YamlMapping, problems: Problems) -> LabNeed:
     return LabNeed(text_of(entry, "with", problems), parse_scope(entry, "shown_by", problems), components)
 
 
-def parse_effective(entry: YamlMapping, problems: Problems) -> Dates:
+def parse_effective(entry: YamlMapping, problems: Problems) -> ValidityPeriod:
     """Return the period of `effective: {from, until}`."""
     period = entry.get("effective")
     if period is None:

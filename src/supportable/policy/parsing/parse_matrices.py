@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.facts.conditions import Is, Matrix, Order, Present, Row
-from supportable.facts.dates import NO_DATE, UNDATED, Dates, add_days, is_date
+from supportable.facts.dates import NO_DATE, UNDATED, ValidityPeriod, add_days, is_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import UNKNOWN
 from supportable.files.yaml_checks import Problems, known_keys, place_of
@@ -128,7 +128,7 @@ def _generate_monthly_rows(file: YamlMapping, columns: Sequence[str], problems: 
     for release in range(first, last + 1):
         year, month = divmod(release, 100)
         if 1 <= month <= 12:
-            dates = Dates(since=_first_day(year, month), until=add_days(_first_day(year, month + months + 1), -1))
+            dates = ValidityPeriod(since=_first_day(year, month), until=add_days(_first_day(year, month + months + 1), -1))
             rows.append(Row(str(release), (Is(columns[0], (release,)),), dates=dates, imported=True))
     return rows
 
@@ -160,7 +160,7 @@ def _parse_row(entry: YamlMapping, columns: list[str], problems: Problems) -> tu
     return row, texts_of(entry, "sentences", problems)
 
 
-def dates_of(entry: YamlMapping, problems: Problems) -> Dates:
+def dates_of(entry: YamlMapping, problems: Problems) -> ValidityPeriod:
     """Parse the dates of an entry. Each is a whole day, and a period must not end before it begins."""
     days: list[str | None] = []
     for key in _DATE_KEYS:
@@ -176,4 +176,4 @@ def dates_of(entry: YamlMapping, problems: Problems) -> Dates:
     for key, first, last in (("until", since, until), ("withdrawn", published, withdrawn)):
         if first is not None and last is not None and last < first:
             problems.add(f"`{last}` is before `{first}`", place_of(entry, key), "a period cannot end before it begins")
-    return Dates(since=since, until=until, published=published, withdrawn=withdrawn) if any(days) else UNDATED
+    return ValidityPeriod(since=since, until=until, published=published, withdrawn=withdrawn) if any(days) else UNDATED

@@ -13,7 +13,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from supportable.facts.conditions import Is, Order, Present, Row
-from supportable.facts.dates import Dates, is_date
+from supportable.facts.dates import ValidityPeriod, is_date
 from supportable.facts.fact import Absence
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import Family
@@ -171,7 +171,7 @@ def parse_cell(field: str, node: YamlNode, problems: Problems) -> Cell:
     return Present(field)
 
 
-def _parse_ends(entry: YamlMapping, problems: Problems) -> dict[str, tuple[Dates, ...]]:
+def _parse_ends(entry: YamlMapping, problems: Problems) -> dict[str, tuple[ValidityPeriod, ...]]:
     """Return the history of each end. A date counts as withdrawn on the day on which the next one was published."""
     ends = {}
     ends_entry = mapping_or_empty(entry, "ends", problems)
@@ -190,14 +190,14 @@ def _list_announcements(end: YamlNode) -> list[YamlNode]:
     return end.items if isinstance(end, YamlList) and end.items else [end]
 
 
-def _parse_end(node: YamlNode, problems: Problems) -> Dates:
+def _parse_end(node: YamlNode, problems: Problems) -> ValidityPeriod:
     if isinstance(node, YamlMapping):
         known_keys(node, END, problems)
-        return Dates(until=_parse_day(node, "until", problems), published=_parse_day(node, "published", problems))
+        return ValidityPeriod(until=_parse_day(node, "until", problems), published=_parse_day(node, "published", problems))
     if isinstance(node, YamlScalar) and (node.text == "none" or is_date(node.text)):
-        return Dates(until=None if node.text == "none" else node.text)
+        return ValidityPeriod(until=None if node.text == "none" else node.text)
     problems.add("this is not an end date", node.place, _END_HINT)
-    return Dates()
+    return ValidityPeriod()
 
 
 def _parse_day(entry: YamlMapping, key: str, problems: Problems) -> str | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
-from supportable.facts.scopes import Known, atoms_of, fits
+from supportable.facts.scopes import KnownValues, atoms_of, fits
 from supportable.facts.vocabulary import table
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.fixes import Fix, FixesFor
@@ -31,12 +31,12 @@ def list_causes(clause: Clause) -> list[Cause]:
     return [cause for cause in table("causes") if cause.field in fields] if fields else []
 
 
-def find_cause(clause: Clause, node: Known) -> Cause | None:
+def find_cause(clause: Clause, node: KnownValues) -> Cause | None:
     """Return the first cause of a clause's failure that a node's values show."""
     return next((cause for cause in list_causes(clause) if fits(cause.when, node)), None)
 
 
-def shows_cause(node: Known) -> bool:
+def shows_cause(node: KnownValues) -> bool:
     """Return whether a node's values show any cause."""
     return any(fits(cause.when, node) for cause in table("causes"))
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from supportable.errors import Place
 from supportable.facts.conditions import Condition
 from supportable.facts.fact import Absence, Value
-from supportable.facts.scopes import Known, fits
+from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.shared_names import displaced_names
 from supportable.facts.vocabulary import per_catalogue, ranked, table
 from supportable.policy.engine.fixes import Fix
@@ -61,7 +61,7 @@ class Default(NamedTuple):
         """The field that `question` and `if_so` are about."""
         return next(iter(self.values))
 
-    def is_known_to_be_unmet(self, known: Known) -> bool:
+    def is_known_to_be_unmet(self, known: KnownValues) -> bool:
         """Whether this is a condition of support, and a fact says the opposite: "fencing is enabled", where it is off."""
         value, usual = known.get(self.subject), self.usual(self.subject)
         return bool(self.if_so and usual) and isinstance(value, bool) and value not in usual
@@ -144,13 +144,13 @@ def _indexes_by_field() -> dict[str, list[int]]:
     return by_field
 
 
-def is_part_of_the_design(field: str, values: Known) -> bool:
+def is_part_of_the_design(field: str, values: KnownValues) -> bool:
     """Return whether a default for this design lists a value, whatever the general defaults say."""
     designs = (entry for entry in defaults_of([field]) if entry.by_design)
     return any(values.get(field) in entry.usual(field) and fits(entry.when, values) for entry in designs)
 
 
-def is_ordinary(topic: str, values: Known) -> bool:
+def is_ordinary(topic: str, values: KnownValues) -> bool:
     """Return whether a topic needs no rule in a system."""
     return any(topic in entry.topics and fits(entry.when, values) for entry in table("ordinary_topics"))
 
@@ -160,7 +160,7 @@ def list_ordinary_topics() -> set[str]:
     return {topic for entry in table("ordinary_topics") for topic in entry.topics}
 
 
-def fewest_nodes(known: Known) -> int:
+def fewest_nodes(known: KnownValues) -> int:
     """Return the number of nodes assumed for a cluster whose node list is incomplete."""
     counts = [1]
     for entry in table("fewest_nodes"):

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.facts.conditions import Is, Order, Present, Row
-from supportable.facts.dates import Dates, add_days, next_date, years_after
+from supportable.facts.dates import ValidityPeriod, add_days, next_date, years_after
 from supportable.facts.fact import Value
 from supportable.facts.vocabulary import per_catalogue, release_date_tables
 
@@ -40,7 +40,7 @@ class DatedRelease(NamedTuple):
     value: Value
     narrowed_by: tuple[Cell, ...]
     out: str
-    ends: Mapping[str, tuple[Dates, ...]]
+    ends: Mapping[str, tuple[ValidityPeriod, ...]]
     as_of: str = ""
     revision: str = ""
     planned: tuple[str, ...] = ()
@@ -196,9 +196,9 @@ def _choose_end(release: DatedRelease, request: RowsFrom) -> str:
     return next((name for name in request.until if name in release.ends), "")
 
 
-def _periods(release: DatedRelease, request: RowsFrom) -> list[Dates]:
+def _periods(release: DatedRelease, request: RowsFrom) -> list[ValidityPeriod]:
     if request.until == (OUT,):
-        return [Dates(until=add_days(release.out, -1))] if release.out else []
+        return [ValidityPeriod(until=add_days(release.out, -1))] if release.out else []
     history = release.ends.get(_choose_end(release, request), ())
     if not request.after:
         return list(history)

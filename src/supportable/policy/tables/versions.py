@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
 from supportable.facts.field_names import NODE_FIELD_OF
-from supportable.facts.scopes import Known, atoms_of, fits
+from supportable.facts.scopes import KnownValues, atoms_of, fits
 from supportable.facts.versions import version_key
 from supportable.facts.vocabulary import table
 from supportable.policy.tables.defaults import defaults
@@ -48,7 +48,7 @@ class Versions(NamedTuple):
     name: str = ""
     newest: str = ""
 
-    def stated(self, known: Known) -> Iterator[tuple[str, bool]]:
+    def stated(self, known: KnownValues) -> Iterator[tuple[str, bool]]:
         """Yield each version that the fields have, and whether it is in one of the ranges."""
         for field in self.fields:
             version = known.get(field)
@@ -56,7 +56,7 @@ class Versions(NamedTuple):
                 yield version, any(span.has(version) for span in self.ranges)
 
 
-def has_build(fields: Sequence[str], known: Known) -> bool:
+def has_build(fields: Sequence[str], known: KnownValues) -> bool:
     """Return whether one of these fields has a build: three numbers or more. "13.0" and "19.0.0.0.0" only name a release."""
     for field in fields:
         version = known.get(field)
@@ -67,7 +67,7 @@ def has_build(fields: Sequence[str], known: Known) -> bool:
     return False
 
 
-def is_shown_current(update: str, known: Known) -> bool:
+def is_shown_current(update: str, known: KnownValues) -> bool:
     """Return whether the field `update`, such as a service pack, is current by all stated builds that show it. There must be one."""
     are_current: list[bool] = []
     for entry in table("current_builds"):
@@ -76,7 +76,7 @@ def is_shown_current(update: str, known: Known) -> bool:
     return bool(are_current) and all(are_current)
 
 
-def unknown_releases(known: Known) -> Iterator[tuple[Versions, str]]:
+def unknown_releases(known: KnownValues) -> Iterator[tuple[Versions, str]]:
     """Yield each entry of `known_releases` that does not know a stated version, with that version."""
     for entry in table("known_releases"):
         for version, is_known in entry.stated(known):

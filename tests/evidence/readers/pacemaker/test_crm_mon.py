@@ -5,7 +5,7 @@ import pytest
 from prerequisites import EVIDENCE, needs_evidence
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.pacemaker.crm_mon import READER
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import NameList, Observation
@@ -24,7 +24,7 @@ def output(dc: str = DC, number: int = 3, nodes: str = NODES, more: str = OPTION
 def read(data: bytes) -> list[Observation | NameList]:
     evidence = Evidence("crm_mon.xml", text_of(data))
     assert READER.recognises(evidence)
-    return resolve_hints(Findings(READER.read(evidence))).of(Observation, NameList)
+    return resolve_hints(EvidenceRecords(READER.read(evidence))).of(Observation, NameList)
 
 
 def facts(data: bytes) -> dict[str, object]:

@@ -8,7 +8,7 @@ from prerequisites import EVIDENCE, needs_evidence
 from supportable.errors import UnreadableEvidence
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.read import read_evidence
 from supportable.evidence.readers.pacemaker.crm_report import READER
 from supportable.evidence.readers.reader import Evidence
@@ -44,7 +44,7 @@ Node List:
 def read(text: str | bytes) -> list[Observation | NameList]:
     evidence = Evidence("sysinfo.txt", text_of(text if isinstance(text, bytes) else text.encode()))
     assert READER.recognises(evidence)
-    return list(resolve_hints(Findings(READER.read(evidence))))
+    return list(resolve_hints(EvidenceRecords(READER.read(evidence))))
 
 
 def facts(text: str | bytes) -> dict[str, object]:

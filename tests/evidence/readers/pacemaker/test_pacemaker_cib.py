@@ -6,7 +6,7 @@ from prerequisites import EVIDENCE, needs_evidence
 from supportable.errors import UnreadableEvidence
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.pacemaker.pacemaker_cib import READER
 from supportable.evidence.readers.pacemaker.pacemaker_values import version
 from supportable.evidence.readers.reader import Evidence
@@ -29,7 +29,7 @@ def options(*pairs: tuple[str, str], name: str = "cib-bootstrap-options", more: 
 def read(data: bytes) -> list[Observation | NameList]:
     evidence = Evidence("cib.xml", text_of(data))
     assert READER.recognises(evidence)
-    return list(resolve_hints(Findings(READER.read(evidence))))
+    return list(resolve_hints(EvidenceRecords(READER.read(evidence))))
 
 
 def values(data: bytes, field: str) -> list[object]:

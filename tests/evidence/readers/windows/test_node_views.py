@@ -8,7 +8,7 @@ from supportable.evidence.concluding.finished_upgrades import with_finished_upgr
 from supportable.evidence.concluding.node_views import with_joined_parts
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import text_of
-from supportable.evidence.findings import Findings
+from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import NameList, NodeReport, Observation, Source
 
@@ -56,7 +56,7 @@ def test_a_value_follows_only_from_enough_evidence(kind: str, nodes: list[str], 
     files = [Evidence(f"{number}/a.xml", text_of(export(kind, objects))) for number, objects in enumerate(nodes)]
     found = [entry for file in files for entry in read_file(file)[1]]
 
-    assert [entry.value for entry in with_joined_parts(Findings(found))] == values
+    assert [entry.value for entry in with_joined_parts(EvidenceRecords(found))] == values
 
 
 @pytest.mark.parametrize(("level", "build", "is_shown"), [("2022", "1", True), ("2019", "1", False), ("2022", "2", False)])
@@ -71,4 +71,4 @@ def test_an_old_functional_level_or_another_build_may_be_an_upgrade(level: str, 
             Observation("nodes.workload_build", own, source, node),
         ]
 
-    assert bool(with_finished_upgrade(Findings(found)).showing("cluster.rolling_upgrade")) == is_shown
+    assert bool(with_finished_upgrade(EvidenceRecords(found)).showing("cluster.rolling_upgrade")) == is_shown

@@ -14,7 +14,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.evidence.fencing.records import Detail
+from supportable.evidence.fencing.records import FencingDetail
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
@@ -95,7 +95,7 @@ def _resource_facts(section: YamlNode | None, members: list[str], file: str) -> 
     if primitives is not None:
         source = Source(file, line_of(primitives), "primitives of class stonith")
         yield from without_resources(resources, source)
-        yield from fencing_facts(resources, source, Detail.DEVICES, members=members)
+        yield from fencing_facts(resources, source, FencingDetail.DEVICES, members=members)
 
 
 def _make_resource(primitive: YamlNode, parent: YamlNode | None, file: str) -> Resource:

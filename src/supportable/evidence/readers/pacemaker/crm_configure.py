@@ -20,7 +20,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.fencing.records import Detail, Level, Placement
+from supportable.evidence.fencing.records import FencingDetail, Level, Placement
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.crm_definitions import Definition, read_definitions
 from supportable.evidence.readers.pacemaker.fencing_levels import cib_levels, crm_levels
@@ -161,7 +161,7 @@ def _read_resources_and_fencing(
     yield from fencing_facts(
         resources,
         Source(file, first_line, "primitives of class stonith"),
-        Detail.CONFIGURATION if has_all_resources else Detail.EXCERPT,
+        FencingDetail.CONFIGURATION if has_all_resources else FencingDetail.EXCERPT,
         members=_member_names(_match_nodes(definitions)),
         levels=_read_levels(definitions),
         placements=_read_location_scores(definitions),

@@ -15,7 +15,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.fencing.records import Detail
+from supportable.evidence.fencing.records import FencingDetail
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
@@ -93,10 +93,10 @@ def _read_resources(root: Element, summary: Element, evidence: Evidence) -> Iter
     shows_all = configured_count is not None and configured_count.get("number") == str(len(instances))
     if shows_all and not any(boolean(instance.get("orphaned")) for instance in instances):
         yield from without_resources(resources, Source(evidence.name, section.line))
-        yield from fencing_facts(resources, source, Detail.STATUS)
+        yield from fencing_facts(resources, source, FencingDetail.STATUS)
     else:
         # With `--group-by-node`, the active resources are below their nodes.
-        yield from fencing_facts([*_list_resources(root, evidence.name), hidden_resource(source)], source, Detail.EXCERPT)
+        yield from fencing_facts([*_list_resources(root, evidence.name), hidden_resource(source)], source, FencingDetail.EXCERPT)
 
 
 def _observe_attribute(name: str, element: Element | None, attribute: str, file: str) -> Iterator[Observation]:

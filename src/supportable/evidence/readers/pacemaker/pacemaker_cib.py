@@ -16,7 +16,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, Detail, Level, Placement
+from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, FencingDetail, Level, Placement
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.cib_options import read_options
 from supportable.evidence.readers.pacemaker.fencing_levels import cib_levels
@@ -111,7 +111,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         yield from fencing_facts(
             resources,
             Source(file, section.line, "primitives of class stonith"),
-            Detail.CONFIGURATION if has_all_resources else Detail.EXCERPT,
+            FencingDetail.CONFIGURATION if has_all_resources else FencingDetail.EXCERPT,
             members=members,
             levels=levels,
             placements=_read_location_scores(configuration, whole=is_intact(configuration)),

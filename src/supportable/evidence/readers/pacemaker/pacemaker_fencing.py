@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.evidence.fencing.agents import HOST_PARAMETERS, counted
-from supportable.evidence.fencing.records import Detail, Device, Level, Placement, Setup, TargetKind
+from supportable.evidence.fencing.records import Device, FencingDetail, Level, Placement, Setup, TargetKind
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
@@ -22,7 +22,7 @@ _REMOTE = "ocf:pacemaker:remote"
 def fencing_facts(
     resources: Sequence[Resource],
     source: Source,
-    detail: Detail,
+    detail: FencingDetail,
     *,
     members: Iterable[str] = (),
     levels: Iterable[Level] = (),
@@ -30,7 +30,7 @@ def fencing_facts(
     attributes: Sequence[Attribute] = (),
 ) -> Iterator[Found]:
     """Yield the number of devices if all are shown, and the setup. `detail` says how much the output shows, such as only an excerpt."""
-    if detail is Detail.EXCERPT and not resources:
+    if detail is FencingDetail.EXCERPT and not resources:
         return
     # The instances of a clone count once. A resource with an unknown agent may be a device.
     by_name: dict[str, Resource] = {}
@@ -38,7 +38,7 @@ def fencing_facts(
         if resource.is_fencing_device or not resource.agent:
             by_name[resource.name] = resource
     devices = list(by_name.values())
-    if detail is not Detail.EXCERPT and all(device.agent for device in devices):
+    if detail is not FencingDetail.EXCERPT and all(device.agent for device in devices):
         yield _count_devices(devices, source)
 
     levels = tuple(levels)

@@ -21,7 +21,7 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, Detail, Level, Placement
+from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, FencingDetail, Level, Placement
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.fencing_levels import PCS_LEVEL, PCS_TARGET, pcs_levels
 from supportable.evidence.readers.pacemaker.location_scores import pcs_placements, widen_shared
@@ -132,7 +132,7 @@ def _read_resources_and_fencing(
         # A device in a group or clone is in both sections. The later entry wins, and only `Resources` shows the group or clone.
         devices + resources,
         complete_device_list or Source(output.file, output.first_line),
-        Detail.CONFIGURATION if complete_device_list else Detail.EXCERPT,
+        FencingDetail.CONFIGURATION if complete_device_list else FencingDetail.EXCERPT,
         members=members,
         levels=levels or (),
         placements=placements,

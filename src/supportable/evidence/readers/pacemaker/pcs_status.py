@@ -19,7 +19,7 @@ import re
 from collections.abc import Iterator
 from itertools import takewhile
 
-from supportable.evidence.fencing.records import Detail
+from supportable.evidence.fencing.records import FencingDetail
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_status
@@ -78,7 +78,7 @@ def _read_fencing(lines: list[str], file: str, checker: LineChecker) -> Iterator
     lists_device = any("(stonith:" in line for line in lines)
     for number, line in enumerate(lines, 1):
         if not lists_device and _NO_DEVICES_WARNING.search(line):
-            yield from fencing_facts([], Source(file, number, "pcs warning"), Detail.STATUS)
+            yield from fencing_facts([], Source(file, number, "pcs warning"), FencingDetail.STATUS)
             return
     yield from read_listed_devices(lines, file, checker)
 

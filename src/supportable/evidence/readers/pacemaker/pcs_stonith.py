@@ -14,7 +14,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.fencing.records import Detail
+from supportable.evidence.fencing.records import FencingDetail
 from supportable.evidence.readers.pacemaker.fencing_levels import pcs_levels
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_resources import resource_facts, status_resource
@@ -49,16 +49,16 @@ def read(evidence: Evidence) -> Iterator[Found]:
     checker = LineChecker(evidence.name, _AGAIN)
     if FENCING_DEVICE.fullmatch(first_text):
         devices = pcs_resources(indented_lines, evidence.name)
-        detail = Detail.DEVICES
+        detail = FencingDetail.DEVICES
         is_whole = checker.of(lines, FENCING_DEVICE, VALUES, _LEVEL)
     else:
         resources = (status_resource(line, Source(evidence.name, number)) for number, line in lines)
         devices = [resource for resource in resources if resource]
-        detail = Detail.STATUS
+        detail = FencingDetail.STATUS
         may_be_excerpt = bool(devices) and "stonith" not in evidence.name.rpartition("/")[2]
         is_whole = not may_be_excerpt and checker.of(lines, _STATUS, _NO_DEVICES, _LEVEL)
     yield from resource_facts(devices)
-    yield from fencing_facts(devices, source, detail if is_whole else Detail.EXCERPT, levels=pcs_levels(lines))
+    yield from fencing_facts(devices, source, detail if is_whole else FencingDetail.EXCERPT, levels=pcs_levels(lines))
     checker.settle()
 
 

@@ -14,7 +14,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.fencing.records import Detail
+from supportable.evidence.fencing.records import FencingDetail
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, hidden_resource, status_resource
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker
@@ -51,13 +51,13 @@ def read_listed_devices(lines: list[str], file: str, checker: LineChecker) -> It
         first_line = find_line(map(str.strip, lines), _CLONE.fullmatch)
     if not first_line:
         if zero_count_line := find_line(map(str.strip, lines), _NONE_CONFIGURED.fullmatch):
-            yield from fencing_facts([], Source(file, zero_count_line, "no resources"), Detail.STATUS)
+            yield from fencing_facts([], Source(file, zero_count_line, "no resources"), FencingDetail.STATUS)
         return
     source = Source(file, first_line, "resources of class stonith")
     if heading_line and _is_whole(lines, heading_line, checker):
-        yield from fencing_facts(resources, source, Detail.STATUS)
+        yield from fencing_facts(resources, source, FencingDetail.STATUS)
     else:
-        yield from fencing_facts([*resources, hidden_resource(source)], source, Detail.EXCERPT)
+        yield from fencing_facts([*resources, hidden_resource(source)], source, FencingDetail.EXCERPT)
 
 
 def _is_whole(lines: list[str], heading_line: int, checker: LineChecker) -> bool:
