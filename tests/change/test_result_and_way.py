@@ -11,7 +11,7 @@ from command_runs import without_verdicts
 from schema_checks import validator
 from supportable import Advisor, check_change, read_evidence
 from supportable.errors import UsageError
-from supportable.facts.derived import rules
+from supportable.facts.derived import derivation_rules
 from supportable.facts.fields import FIELDS
 from supportable.mcp.answers import change_reply
 from supportable.policy.tables.platform_values import platform_values
@@ -177,7 +177,7 @@ def test_a_new_platform_names_what_must_change_with_it(checked, facts, changes, 
 def test_each_agent_that_implies_a_platform_is_tied_to_it():
     """Otherwise the agent would bring the old platform back."""
     tied = {entry.value for entry in platform_values() if entry.field == "cluster.fence_agent"}
-    of_platforms = [rule for rule in rules() if rule.field in ("nodes.hypervisor", "nodes.cloud")]
+    of_platforms = [rule for rule in derivation_rules() if rule.field in ("nodes.hypervisor", "nodes.cloud")]
     assert {value for rule in of_platforms for field, test in rule.when if field == "cluster.fence_agent" for value in test.values} <= tied
 
 

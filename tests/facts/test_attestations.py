@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from supportable.facts.assembly import assemble
-from supportable.facts.attestations import ages
+from supportable.facts.attestations import attestation_ages
 from supportable.facts.fact import ABSENT, Known, Observation, Source, Unknown
 
 SOURCE = Source("sample.yaml", 1)
@@ -50,10 +50,10 @@ def test_the_age_is_counted_to_the_evaluation_date(made, as_of):
     """A dated attestation always has an age; an undated or disputed one has none."""
     observed = [Observation("cluster.validation", "passed", REPORT), Observation("cluster.validated_on", made, REPORT)]
 
-    (age,) = ages(assemble("sample", observed).facts, as_of)
+    (age,) = attestation_ages(assemble("sample", observed).facts, as_of)
 
     assert (age.field, age.value, age.made_on) == ("cluster.validation", "passed", made)
     assert age.days == date.fromisoformat(as_of).toordinal() - date.fromisoformat(made).toordinal()
-    assert ages(assemble("sample", observed[:1]).facts, as_of) == ()
+    assert attestation_ages(assemble("sample", observed[:1]).facts, as_of) == ()
     disagreeing = [*observed, Observation("cluster.validated_on", "1999-01-01", SOURCE)]
-    assert ages(assemble("sample", disagreeing).facts, as_of) == ()
+    assert attestation_ages(assemble("sample", disagreeing).facts, as_of) == ()

@@ -7,7 +7,7 @@ from collections import Counter
 from hypothesis import given
 
 from strategies import conditions
-from supportable.facts.conditions import InMatrix, fold, walk, with_renamed_matrices
+from supportable.facts.conditions import InMatrix, rewrite_condition, walk, with_renamed_matrices
 
 
 @given(conditions())
@@ -19,7 +19,7 @@ def test_a_fold_visits_what_a_walk_does_and_keeps_what_it_does_not_rewrite(condi
         visited.append(node)
         return node
 
-    assert repr(fold(condition, note)) == repr(condition)
+    assert repr(rewrite_condition(condition, note)) == repr(condition)
     assert Counter(visited) == Counter(walk(condition))
     assert visited[-1] == condition
 

@@ -6,7 +6,7 @@ import pytest
 
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import derive
-from supportable.facts.derived import rules
+from supportable.facts.derived import derivation_rules
 from supportable.facts.fact import ABSENT, Absent, Known, Observation, Source, Unknown
 from supportable.facts.fields import FIELDS
 
@@ -99,7 +99,7 @@ def test_usual_values_are_not_derived():
     assert value(answer, "nodes.workload_release") == "2019"
 
 
-@pytest.mark.parametrize("rule", rules(), ids=lambda rule: f"{rule.field}: {rule.why}")
+@pytest.mark.parametrize("rule", derivation_rules(), ids=lambda rule: f"{rule.field}: {rule.why}")
 def test_each_rule_gives_a_value_of_its_field(rule):
     """Every derivation rule uses existing fields and values, and has a reason."""
     for name, values in ((rule.field, (rule.value,)), *((field, getattr(test, "values", ())) for field, test in rule.when)):

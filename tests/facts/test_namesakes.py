@@ -11,7 +11,7 @@ from supportable.evidence.exported_values import values_from
 from supportable.evidence.merging import merged
 from supportable.evidence.plain_values import with_answers
 from supportable.facts import snapshot
-from supportable.facts.updating import with_newer
+from supportable.facts.updating import update_deployment
 
 DAYS = {"as_of": "2027-01-02", "known": "2027-01-02"}
 FOLDER = INPUTS / "namesakes"
@@ -86,7 +86,7 @@ def test_they_stay_apart_when_facts_are_stored_exported_merged_or_updated():
     virtual = with_answers(stored, {"nodes.virtual": True})
 
     assert list_systems(exported) == list_systems(merged([stored, both])) == {NORTH: "rhel-8", SOUTH: "rhel-9"}
-    assert list_systems(with_newer(stored, one)) == {NORTH: "rhel-8", SOUTH: "rhel-10"}
+    assert list_systems(update_deployment(stored, one)) == {NORTH: "rhel-8", SOUTH: "rhel-10"}
     assert [node.values["nodes.virtual"] for node in virtual.nodes] == [True, True]
 
 

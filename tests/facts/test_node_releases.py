@@ -9,7 +9,7 @@ from supportable.evidence.plain_values import with_answers
 from supportable.facts import snapshot
 from supportable.facts.deployment import derive
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.facts.updating import derive_again, with_newer
+from supportable.facts.updating import derive_again, update_deployment
 
 OLD, NEW = "postgresql-12", "postgresql-17"
 
@@ -57,7 +57,7 @@ def test_the_derived_release_follows_the_nodes():
     one_upgraded = old.with_facts({NODE_WORKLOAD_RELEASE: Known(NEW)}, on=["n0"])
 
     assert releases_of(derive_again(one_upgraded, newer=[NODE_WORKLOAD_RELEASE], before=old)) == [None, NEW, OLD]
-    assert releases_of(with_newer(old, cluster(NEW, NEW))) == [NEW, NEW, NEW]
+    assert releases_of(update_deployment(old, cluster(NEW, NEW))) == [NEW, NEW, NEW]
     assert releases_of(with_answers(old, {NODE_WORKLOAD_RELEASE: NEW})) == [NEW, NEW, NEW]
 
 

@@ -49,7 +49,7 @@ def test_a_reused_pack_is_what_parsing_again_gives(folder):
 )
 def test_only_new_products_leave_the_built_in_packs_alone(family, is_reused):
     """A rule on a family begins at its first release, and `none` is otherwise absence."""
-    vocabulary.add([Vocabulary("ours", "1", families=(family,))])
+    vocabulary.add_vocabularies([Vocabulary("ours", "1", families=(family,))])
 
     assert built_in_packs_are_unaffected() is is_reused
 
@@ -57,6 +57,6 @@ def test_only_new_products_leave_the_built_in_packs_alone(family, is_reused):
 def test_dates_for_a_built_in_document_affect_the_built_in_packs():
     """Their tables take rows from these dates."""
     dated = next(shipped for shipped in vocabulary.SHIPPED if vocabulary.RELEASE_DATES in dict(shipped.tables))
-    vocabulary.add([Vocabulary("ours", "1", tables=dated.tables)])
+    vocabulary.add_vocabularies([Vocabulary("ours", "1", tables=dated.tables)])
 
     assert not built_in_packs_are_unaffected()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from supportable.evidence.names.index import ways_to_write
-from supportable.facts.derived import is_derived, rules
+from supportable.facts.derived import derivation_rules, is_derived
 from supportable.facts.fact import Known, Source
 from supportable.facts.fields import TOPICS, topic_called
 from supportable.facts.vocabulary import all_names
@@ -14,7 +14,7 @@ def test_a_fact_stored_with_a_former_reason_is_still_derived():
     stored = Known("mysql", (Source("cluster.yaml", 3, "workload.release: the release is one of it"),))
     assert is_derived("workload.product", stored)
     assert not is_derived("workload.edition", stored)
-    for rule in rules():
+    for rule in derivation_rules():
         for why in (rule.why, *rule.formerly):
             assert is_derived(rule.field, Known(True, (Source("cluster.yaml", 3, why),))), why
 

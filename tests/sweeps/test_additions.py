@@ -63,7 +63,7 @@ def list_systems() -> Iterator[Case]:
         yield Case(failing.clause.id, write_file(failing.read(), in_words=False), example.as_of or DAY, example.known or DAY)
     for name, facts in systems().items():
         if name.startswith("typical"):
-            stated = deployment_from(facts).keeping(lambda field, fact: not is_derived(field, fact))
+            stated = deployment_from(facts).filter_facts(lambda field, fact: not is_derived(field, fact))
             yield Case(name, values_from(stated))
 
 

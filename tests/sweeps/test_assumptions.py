@@ -22,7 +22,7 @@ from supportable.evidence.phrases.features import product_names, read_words
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, TOPICS
-from supportable.facts.topic_fields import definitions
+from supportable.facts.topic_fields import topic_definitions
 from supportable.language.templates import CHOICE, EXACT, WORD
 from supportable.language.words import word_list
 from supportable.policy.tables.defaults import defaults, defaults_of, traps
@@ -170,7 +170,7 @@ def find_words(fault):
     names = [label(field), *FIELDS[field].keys, *(entry.says.removeprefix("no ") for entry in defaults_of([field]))]
     if isinstance(value, str):
         names += [name_of(field, value), f"{name_of(field, value)} {label(field)}"]
-    for topic, definition in definitions().items():
+    for topic, definition in topic_definitions().items():
         if any(setting.field == field for case in definition.cases for setting in case):
             names.append(TOPICS[topic].meaning)
     known = fault.known

@@ -50,7 +50,7 @@ from supportable.errors import Place
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
 from supportable.facts.shared_names import displaced_names
-from supportable.facts.vocabulary import latest, use_only
+from supportable.facts.vocabulary import latest_vocabulary, use_only
 from supportable.files.yaml_checks import near
 from supportable.plan.make import load_model, planner_for
 from supportable.policy.cache import Cache
@@ -207,7 +207,7 @@ def _find_harmless_traps(loaded_pack: _LoadedPack, linted: Sequence[_LoadedPack]
 
 def _list_topics(pack_name: str) -> list[str]:
     """Return the topics that a pack's vocabulary defines."""
-    vocabulary = latest(pack_name)
+    vocabulary = latest_vocabulary(pack_name)
     return [topic.name for topic in vocabulary.topics] if vocabulary else []
 
 

@@ -27,11 +27,11 @@ from supportable.facts.field_names import (
     WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS, THIRD_PARTY
-from supportable.facts.named_components import Found
+from supportable.facts.named_components import ResolvedComponent
 from supportable.facts.node_releases import with_own_version
 from supportable.facts.restating import restate
 from supportable.facts.single_server import UNNAMED_NODES
-from supportable.facts.updating import derive_again, remaining_doubts, with_newer
+from supportable.facts.updating import derive_again, remaining_doubts, update_deployment
 from supportable.upgrades.outdated import outdated_by_upgrade
 from supportable.upgrades.releases import UPDATES_OF
 
@@ -83,10 +83,10 @@ def changed(deployment: Deployment, change: Change) -> Deployment:
     return derive(_with_values(after, lost, source)) if lost else after
 
 
-def _with_component(deployment: Deployment, component: Found, source: Source) -> Deployment:
+def _with_component(deployment: Deployment, component: ResolvedComponent, source: Source) -> Deployment:
     added = assemble(deployment.name, list(component.observations(source, component.item)))
     before = deployment.listing(THIRD_PARTY)
-    items = with_newer(deployment, added).listing(THIRD_PARTY).items
+    items = update_deployment(deployment, added).listing(THIRD_PARTY).items
     return derive(deployment.with_listing(THIRD_PARTY, before._replace(items=items)))
 
 

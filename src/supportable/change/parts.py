@@ -9,7 +9,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.problem import Problem
 from supportable.facts.fact import Absence, Value
-from supportable.facts.named_components import Found
+from supportable.facts.named_components import ResolvedComponent
 from supportable.policy.tables.procedures import Source
 from supportable.upgrades.checklist import Outline
 from supportable.upgrades.parts import Prerequisite
@@ -22,7 +22,7 @@ class Change(NamedTuple):
 
     words: str
     facts: Facts
-    component: Found | None = None
+    component: ResolvedComponent | None = None
     meaning: str = ""
     """How the words were understood, where they leave a choice."""
     dropped: tuple[str, ...] = ()

@@ -27,7 +27,7 @@ from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Absence, Absent, Known, Value
 from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, THIRD_PARTY, UNKNOWN_KEY
-from supportable.facts.named_components import Found, named
+from supportable.facts.named_components import ResolvedComponent, resolve_component
 from supportable.facts.restating import restate
 from supportable.facts.updating import stated_fields
 from supportable.plan.model.program_limits import find_named_programs
@@ -77,8 +77,8 @@ def read_name(typed_text: str, deployment: Deployment, today: str) -> Change:
     return _interpret_for_node(change, present, today)
 
 
-def _make_change(typed_text: str, value_read: WrittenValue | Found, present: Values) -> Change:
-    if isinstance(value_read, Found):  # A third party's component.
+def _make_change(typed_text: str, value_read: WrittenValue | ResolvedComponent, present: Values) -> Change:
+    if isinstance(value_read, ResolvedComponent):  # A third party's component.
         return Change(typed_text, dict(value_read.implies), value_read)
     implied = dict(value_read.implied)
     if present.get("nodes.hypervisor_host") is True:
@@ -99,7 +99,7 @@ def _list_settled_fields(deployment: Deployment) -> set[str]:
     return settled
 
 
-def _read_assignment(text: str, present: Values) -> WrittenValue | Found:
+def _read_assignment(text: str, present: Values) -> WrittenValue | ResolvedComponent:
     key, _, value = (part.strip() for part in text.partition("="))
     if not value:
         raise UsageError(f"the change `{text}` has no value", hint=_FORMS_HINT, form_hint=_HINT_IN_A_FORM)
@@ -151,11 +151,11 @@ def _read_as_file(value: str, key: str, text: str) -> Deployment:
     return deployment
 
 
-def _read_product_name(text: str, present: Values, settled: Set[str]) -> WrittenValue | Found:
+def _read_product_name(text: str, present: Values, settled: Set[str]) -> WrittenValue | ResolvedComponent:
     parsed = understand(text, known=_select_context(present))
     has_meaning = bool(parsed.fields or parsed.questions)
     if parsed.left or parsed.corrections or not has_meaning:
-        if other := named(text) or _read_as_value(text):
+        if other := resolve_component(text) or _read_as_value(text):
             return other
         if parsed.corrections and not parsed.left:
             _, corrected = parsed.corrections[0]
@@ -203,8 +203,8 @@ def _choose_meaning(meanings: Sequence[Facts], settled: Set[str], text: str) -> 
     raise UsageError(f"the change `{text}` has several meanings", hint=f"add the name of the product, or write {choices}")
 
 
-def _find_component(name: str, text: str) -> Found:
-    if component := named(name):
+def _find_component(name: str, text: str) -> ResolvedComponent:
+    if component := resolve_component(name):
         return component
     suggestion = nearest(name, [product.name for product in products() if product.name], 0.75)
     raise _not_understood(text, f"did you mean `{suggestion}`?" if suggestion else None)

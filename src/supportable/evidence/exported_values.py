@@ -12,7 +12,7 @@ from supportable.evidence.names.written import absent_text
 from supportable.evidence.node_reports.losses import find_losses
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import Absence, ParsedPhrase, UnclearInput, UnclearReason, Unknown, Value
-from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, PROGRAMS, UNCLEAR, in_order
+from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, PROGRAMS, UNCLEAR, sort_field_names
 from supportable.facts.namesakes import unmark
 from supportable.facts.programs import Program
 from supportable.facts.unsettled import list_unclear_inputs, spell_doubt
@@ -107,7 +107,7 @@ def spell_values(values: Values) -> dict[str, Value]:
 def _store_nested(target: dict[str, object], prefix: str, values: Values) -> None:
     """Store each value in nested dictionaries, following the segments of its field name."""
     file_values = spell_values(values)
-    for field in in_order(file_values):
+    for field in sort_field_names(file_values):
         *groups, last = field.removeprefix(prefix).split(".")
         table: dict[str, object] = target
         for group in groups:

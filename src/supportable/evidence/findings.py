@@ -16,7 +16,7 @@ from functools import cached_property
 from typing import Any, TypeVar, overload
 
 from supportable.evidence.readers.reader import Found, Hint
-from supportable.facts.attribution import attributed
+from supportable.facts.attribution import attribute_to_nodes
 from supportable.facts.fact import THIS_MACHINE, Absence, NameList, NodeReport, Observation, ParsedPhrase, UnclearInput, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
@@ -104,7 +104,7 @@ class EvidenceRecords:
 
     def assign_to_nodes(self, observations: Iterable[Observation]) -> list[Observation]:
         """Return observations with the node in place of `THIS_MACHINE`. Those whose node these records leave open are omitted."""
-        assigned, _ = attributed(list(observations), self.member_lists(), self.of(NodeReport))
+        assigned, _ = attribute_to_nodes(list(observations), self.member_lists(), self.of(NodeReport))
         return assigned
 
     def machine_of(self, entry: Observation | Hint | UnclearInput) -> str:

@@ -23,10 +23,10 @@ def without_foreign_facts(reading: Reading) -> Reading:
     if active_scope().catalogue is PROCESS.catalogue:
         return reading
     # Which facts were derived shows only where all the rules are known.
-    stated = PROCESS.run(reading.deployment.keeping, lambda field, fact: not is_derived(field, fact))
-    filtered = stated.keeping(_advisor_knows_fact)
+    stated = PROCESS.run(reading.deployment.filter_facts, lambda field, fact: not is_derived(field, fact))
+    filtered = stated.filter_facts(_advisor_knows_fact)
     for listing in filtered.listings:
-        filtered = filtered.map_items(listing, partial(Item.keeping, is_kept=_advisor_knows_fact))
+        filtered = filtered.map_items(listing, partial(Item.filter_facts, is_kept=_advisor_knows_fact))
     filtered = filtered.with_phrases(dict.fromkeys(_list_phrases(stated)))
     unsettled = [doubt for doubt in filtered.unclear_inputs if _advisor_knows_all(doubt.possible_values)]
     filtered = filtered._replace(unattributed=_drop_foreign(filtered.unattributed), unclear_inputs=tuple(unsettled))

@@ -22,7 +22,7 @@ from supportable.facts.field_names import NODE_VERSION_FIELDS
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
 from supportable.facts.reported_versions import list_reporting_nodes
-from supportable.facts.updating import stated_facts, with_newer
+from supportable.facts.updating import stated_facts, update_deployment
 
 
 def merged(parts: Sequence[Deployment]) -> Deployment:
@@ -44,7 +44,7 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
 
     for part in parts:
         whole = _with_unknown_facts_of(part, whole)
-    derived_again = with_newer(whole, deployment_of("", {})).with_programs(programs)
+    derived_again = update_deployment(whole, deployment_of("", {})).with_programs(programs)
     unattributed = tuple(observation for part in parts for observation in part.unattributed)
     unsettled = tuple(record for part in parts for record in part.unclear_inputs)
     collected = tuple(record for part in parts for record in part.collected)

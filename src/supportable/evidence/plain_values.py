@@ -35,7 +35,7 @@ from supportable.facts.fields import FIELDS, LISTINGS, PROGRAMS
 from supportable.facts.item_names import item_key
 from supportable.facts.node_releases import agreed_release
 from supportable.facts.programs import Program
-from supportable.facts.restating import make_room
+from supportable.facts.restating import drop_outdated_details
 from supportable.facts.single_server import UNNAMED_NODES, drop_second_node, says_no_cluster
 from supportable.facts.topic_spellings import without_outdated
 from supportable.facts.updating import remaining_doubts, remaining_phrases
@@ -127,7 +127,7 @@ def with_answers(deployment: Deployment, answers: Answers, *, about: Deployment 
     changed = _set_facts(changed, entries)
     if NODE_WORKLOAD_RELEASE in answered_fields:
         # A release of the cluster that was derived from the nodes' old releases is out of date.
-        changed = changed.keeping(lambda field, fact: field != WORKLOAD_RELEASE or not is_derived(field, fact))
+        changed = changed.filter_facts(lambda field, fact: field != WORKLOAD_RELEASE or not is_derived(field, fact))
     if not deployment.nodes or (deployment.nodes[0].facts and not says_no_cluster(deployment.values)):
         # A caller that passes only the nodes' names may know that they differ.
         changed = drop_second_node(changed)
@@ -161,7 +161,7 @@ def _set_facts(deployment: Deployment, entries: Sequence[Entry]) -> Deployment:
     """Set the answered facts on the deployment and its nodes, and empty each list for which the answer is `none`."""
     facts = _facts_by_node(entries)
     answered_nodes = (item_of(key, node_facts) for key, node_facts in facts.items() if key is not None)
-    changed = make_room(deployment, deployment_of("", facts.get(None, {})).with_nodes(answered_nodes))
+    changed = drop_outdated_details(deployment, deployment_of("", facts.get(None, {})).with_nodes(answered_nodes))
     changed = _with_cluster_answers(changed, facts.get(None, {}))
     changed = changed.map_nodes(lambda node: node.with_facts(facts.get(item_key(NODES, node.name), {})))
     for entry in entries:

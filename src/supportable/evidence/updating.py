@@ -1,6 +1,6 @@
 """Updates a deployment (the facts about one system) with files that were read later.
 
-`with_newer` lets new facts replace old ones. Two kinds of old facts must go although nothing replaces them, and are removed here first:
+`update_deployment` lets new facts replace old ones. Two kinds of old facts must go although nothing replaces them, and are removed here first:
 
 - the operating system of a node that now shows one which no policy mentions;
 - the unnamed machine that a line such as `OS: RHEL 9` stood for, once a real node shows its operating system.
@@ -13,7 +13,7 @@ from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import SourceKind
 from supportable.facts.field_names import NODES, OS_RELEASE
 from supportable.facts.item_names import UNNAMED_MACHINE, item_key
-from supportable.facts.updating import stated_facts, with_newer
+from supportable.facts.updating import stated_facts, update_deployment
 
 
 def with_reading(old: Deployment, reading: Reading) -> Deployment:
@@ -22,7 +22,7 @@ def with_reading(old: Deployment, reading: Reading) -> Deployment:
     old = old.map_nodes(lambda node: _without_os(node) if item_key(NODES, node.name) in keys else node)
     if any(OS_RELEASE in node.facts for node in reading.deployment.nodes):
         old = _without_labelled_machine(old)
-    return with_newer(old, reading.deployment)
+    return update_deployment(old, reading.deployment)
 
 
 def _without_labelled_machine(old: Deployment) -> Deployment:
@@ -54,4 +54,4 @@ def _list_nodes_with_unrecognised_os(old: Deployment, reading: Reading) -> list[
 
 
 def _without_os(node: Item) -> Item:
-    return node.keeping(lambda field, _: not field.startswith("nodes.os."))
+    return node.filter_facts(lambda field, _: not field.startswith("nodes.os."))

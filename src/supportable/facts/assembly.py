@@ -9,9 +9,9 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from supportable.facts.addresses import drop_address_nodes
 from supportable.facts.attestations import validation_after
-from supportable.facts.attribution import attributed, with_node_name
+from supportable.facts.attribution import attribute_to_nodes, with_node_name
 from supportable.facts.deployment import Deployment, Item, Listing, add_component_facts, deployment_of, item_of
-from supportable.facts.derived import conclude
+from supportable.facts.derived import add_derived_facts
 from supportable.facts.disputed_values import describe_dispute
 from supportable.facts.fact import (
     ABSENT,
@@ -35,7 +35,7 @@ from supportable.facts.fact import (
 from supportable.facts.field_names import NODES, OS_RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, THIRD_PARTY, UNCLEAR
 from supportable.facts.item_names import item_key
-from supportable.facts.namesakes import tell_apart
+from supportable.facts.namesakes import mark_namesake_entries
 from supportable.facts.programs import Program
 from supportable.facts.shared_names import displaced_names, field_for
 from supportable.facts.versions import version_key
@@ -70,7 +70,7 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     >>> made.fact("cluster.service")
     Known(value='mscs', sources=(Source(file='a.yaml', line=2, place=None),))
     """
-    entries = _drop_overruled_inferences(list(tell_apart(list(observations))))
+    entries = _drop_overruled_inferences(list(mark_namesake_entries(list(observations))))
     if displaced_names():
         entries = [entry._replace(field=field_for(entry.field, entry.value)) if type(entry) is Observation else entry for entry in entries]
     name_lists = [entry for entry in entries if isinstance(entry, NameList)]
@@ -78,7 +78,7 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     name_lists = [entry for entry in name_lists if entry.listing not in (ACCEPT_UNCHECKED, UNCLEAR)]
     node_reports = [entry for entry in entries if isinstance(entry, NodeReport)]
     entries = _rename_hosts_to_nodes(entries, node_reports)
-    assigned, unattributed = attributed([entry for entry in entries if isinstance(entry, Observation)], name_lists, node_reports)
+    assigned, unattributed = attribute_to_nodes([entry for entry in entries if isinstance(entry, Observation)], name_lists, node_reports)
     assigned, name_lists = drop_address_nodes(assigned, name_lists)
 
     facts = facts_by_field(observation for observation in assigned if observation.item is None)
@@ -86,7 +86,7 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     if any(map(is_unknown_value, entries)):
         # An unrecognised value is assigned to its node in the same way as a fact.
         values: list[Observation | UnclearInput] = [entry for entry in entries if isinstance(entry, Observation) or is_unknown_value(entry)]
-        on_nodes, on_no_node = attributed(values, name_lists, node_reports)
+        on_nodes, on_no_node = attribute_to_nodes(values, name_lists, node_reports)
         _record_unrecognised(drafts[NODES].facts, on_nodes, on_no_node)
     _add_derived_facts(facts, drafts)
 
@@ -124,7 +124,7 @@ def facts_by_field(observations: Iterable[Observation]) -> dict[str, Fact]:
     by_field: dict[str, list[Observation]] = {}
     for observation in observations:
         by_field.setdefault(observation.field, []).append(observation)
-    return {field: fact_of(of_field) for field, of_field in by_field.items()}
+    return {field: merge_observations(of_field) for field, of_field in by_field.items()}
 
 
 def _draft_listings(observations: Sequence[Observation], name_lists: Sequence[NameList]) -> dict[str, _DraftListing]:
@@ -141,7 +141,7 @@ def _draft_listings(observations: Sequence[Observation], name_lists: Sequence[Na
         if observation.field in FIELDS:
             by_item_and_field.setdefault((listing, key, observation.field), []).append(observation)
     for (listing, key, field), of_field in by_item_and_field.items():
-        drafts[listing].facts[key][field] = fact_of(of_field)
+        drafts[listing].facts[key][field] = merge_observations(of_field)
 
     for entry in name_lists:
         drafts[entry.listing].lists.append(entry)
@@ -157,7 +157,7 @@ def _add_derived_facts(facts: dict[str, Fact], drafts: Mapping[str, _DraftListin
     add_component_facts(tuple(drafts[THIRD_PARTY].facts.values()), facts, node_facts)
 
     bare_nodes = tuple(Item(name, {}, {}) for name in nodes.names.values())
-    conclude(facts, node_facts, are_all_nodes=_make_listing(NODES, bare_nodes, nodes.lists).complete)
+    add_derived_facts(facts, node_facts, are_all_nodes=_make_listing(NODES, bare_nodes, nodes.lists).complete)
 
     for change in drafts["changes"].facts.values():
         validation = validation_after(change, facts)
@@ -254,7 +254,7 @@ def _make_listing(listing: str, items: tuple[Item, ...], lists: list[NameList]) 
     return Listing(items=items, complete=True, reason="", sources=sources)
 
 
-def fact_of(observations: Sequence[Observation]) -> Fact:
+def merge_observations(observations: Sequence[Observation]) -> Fact:
     """Merge one or more observations of the same field and item into a fact."""
     name = observations[0].field
     if len(observations) == 1:

@@ -13,7 +13,7 @@ MADE_ON = {"cluster.validation": "cluster.validated_on", "hardware.catalog_listi
 """The field that holds the date of each attestation."""
 
 
-class Age(NamedTuple):
+class AttestationAge(NamedTuple):
     """A dated attestation: its field, value, date, and age in days on the evaluation date."""
 
     field: str
@@ -22,14 +22,14 @@ class Age(NamedTuple):
     days: int
 
 
-def ages(facts: Mapping[str, Fact], as_of: str) -> tuple[Age, ...]:
+def attestation_ages(facts: Mapping[str, Fact], as_of: str) -> tuple[AttestationAge, ...]:
     """Return the age of each attestation on a date. The age is negative if the attestation was made later."""
 
     attested = []
     for field, date_field in MADE_ON.items():
         fact, made_on = facts.get(field), facts.get(date_field)
         if isinstance(fact, Known) and isinstance(made_on, Known):
-            attested.append(Age(field, str(fact.value), str(made_on.value), days_between(str(made_on.value), as_of)))
+            attested.append(AttestationAge(field, str(fact.value), str(made_on.value), days_between(str(made_on.value), as_of)))
     return tuple(attested)
 
 

@@ -19,7 +19,7 @@ _Machines = dict[str, str]
 """The names of machines, by `item_key`."""
 
 
-def attributed(
+def attribute_to_nodes(
     observations: list[_Entry], name_lists: list[NameList], collected: Sequence[NodeReport]
 ) -> tuple[list[_Entry], list[_Entry]]:
     """Assign `THIS_MACHINE` observations to a node; return the assigned observations, in order, and the remaining ones.

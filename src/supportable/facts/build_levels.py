@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.facts.builds import SERVICE_PACK, VERSION
-from supportable.facts.derived import conclude
+from supportable.facts.derived import add_derived_facts
 from supportable.facts.fact import Known, Observation, Value
 from supportable.facts.field_names import NODE_LEVEL_FIELDS, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
@@ -23,7 +23,7 @@ def find_levels(product: str, version: str) -> dict[str, Value]:
     possible_releases = (f"{product}-{'.'.join(numbers[:count])}" for count in (2, 1))
     if release := next((name for name in possible_releases if name in FIELDS[WORKLOAD_RELEASE].values), None):
         facts[WORKLOAD_RELEASE] = Known(release)
-    conclude(facts, ())
+    add_derived_facts(facts, ())
     return {field: fact.value for field in NODE_LEVEL_FIELDS if isinstance(fact := facts.get(field), Known)}
 
 

@@ -12,17 +12,17 @@ LEVELS = {SERVICE_PACK: "SP", CUMULATIVE_UPDATE: "CU", ROLLUP: "RU"}
 """The fields that the name of an update gives, with their abbreviations."""
 VERSION, DIRECTORY_BUILD, NODE_BUILD = "workload.version", "workload.build", "nodes.workload_build"
 PREVIEW = "uses.preview-build"
-ORIGINAL = "RTM"
+ORIGINAL_BUILD = "RTM"
 """The name of the first released build."""
 
-Numbers = tuple[int, ...]
+BuildNumbers = tuple[int, ...]
 _NUMBERS = re.compile(r"[0-9]{1,6}(?:\.[0-9]{1,6}){2,3}")
 
 
-def numbers_of(build: object) -> Numbers:
+def build_numbers(build: object) -> BuildNumbers:
     """Return the three or four numbers of a build, without a final 0; nothing if the text only names a release.
 
-    >>> numbers_of("15.01.2375.007"), numbers_of("14.3.513.0"), numbers_of("15.0"), numbers_of("15.0.0.0")
+    >>> build_numbers("15.01.2375.007"), build_numbers("14.3.513.0"), build_numbers("15.0"), build_numbers("15.0.0.0")
     ((15, 1, 2375, 7), (14, 3, 513), (), ())
     """
     match = _NUMBERS.match(str(build))
@@ -32,7 +32,7 @@ def numbers_of(build: object) -> Numbers:
     return numbers if numbers[-1] else numbers[:3]
 
 
-def dotted(numbers: Numbers) -> str:
+def dotted(numbers: BuildNumbers) -> str:
     """Return numbers as a version."""
     return ".".join(map(str, numbers))
 
@@ -40,9 +40,9 @@ def dotted(numbers: Numbers) -> str:
 class Build(NamedTuple):
     """A released build. The name of its `update` and its release date are empty if no source gives them."""
 
-    numbers: Numbers
+    numbers: BuildNumbers
     update: str = ""
-    out: str = ""
+    released_on: str = ""
     branch: str = ""
     """A line of builds that is updated separately; empty for the main one."""
 
@@ -63,19 +63,19 @@ class ReleaseBuilds(NamedTuple):
     as_of: str
     builds: tuple[Build, ...]
     levels: tuple[str, ...] = ()
-    start: Numbers = ()
-    end: Numbers = ()
+    start: BuildNumbers = ()
+    end: BuildNumbers = ()
 
-    def has(self, numbers: Numbers) -> bool:
+    def has(self, numbers: BuildNumbers) -> bool:
         """Return whether a version belongs to this release."""
         return self.start <= numbers < self.end
 
-    def is_preview(self, numbers: Numbers) -> bool:
+    def is_preview(self, numbers: BuildNumbers) -> bool:
         """Return whether a build came before the first released one."""
         first = self.builds[0]
-        return first.update == ORIGINAL and self.start <= numbers < first.numbers[: len(numbers)]
+        return first.update == ORIGINAL_BUILD and self.start <= numbers < first.numbers[: len(numbers)]
 
-    def listed(self, numbers: Numbers) -> Build | None:
+    def find_listed(self, numbers: BuildNumbers) -> Build | None:
         """Return the entry of a build, or else the closest one that differs only in the fourth number."""
         same_three_numbers = [build for build in self.builds if build.numbers[:3] == numbers[:3]]
         if not same_three_numbers or self.is_preview(numbers):
@@ -84,7 +84,7 @@ class ReleaseBuilds(NamedTuple):
 
     def released_by(self, day: str) -> list[Build]:
         """Return the builds that were out on a day. One without a date counts from the date of the table."""
-        return [build for build in self.builds if (build.out or self.as_of) <= day]
+        return [build for build in self.builds if (build.released_on or self.as_of) <= day]
 
     def level(self, field: str, build: Build) -> int | None:
         """Return a listed build's number of one kind of update, such as its service pack."""
@@ -94,11 +94,11 @@ class ReleaseBuilds(NamedTuple):
         # A directory keeps the build of the service pack when a rollup is installed, so that build does not mean "no rollup".
         return 0 if number is None and field != ROLLUP else number
 
-    def value(self, field: str, numbers: Numbers) -> int | None:
+    def value(self, field: str, numbers: BuildNumbers) -> int | None:
         """Return a build's number of one kind of update, or whether it is a preview; `None` if the table does not say."""
         if field == PREVIEW:
             return self.is_preview(numbers) or None
-        if build := self.listed(numbers):
+        if build := self.find_listed(numbers):
             return self.level(field, build)
         place = bisect_right(self.builds, numbers, key=lambda build: build.numbers)
         before = self.level(field, self.builds[place - 1]) if place else None
@@ -119,7 +119,7 @@ def builds_by_release() -> dict[str, ReleaseBuilds]:
     return {entry.release: entry for entries in tables_of_all_revisions(BUILDS) for entry in entries}
 
 
-def release_with(product: str, numbers: Numbers) -> ReleaseBuilds | None:
+def release_of_build(product: str, numbers: BuildNumbers) -> ReleaseBuilds | None:
     """Return the release of a product to which a version belongs."""
     return next((entry for entry in builds_by_release().values() if entry.product == product and entry.has(numbers)), None)
 
@@ -132,9 +132,11 @@ class BuildLookup(NamedTuple):
 
     def gives_way(self, build: object, version: object) -> bool:
         """Return whether a node's build does not count, because the application's version is an older one of the same release."""
-        numbers = numbers_of(version)
-        return self.field == NODE_BUILD and builds_by_release()[self.release].has(numbers) and numbers < numbers_of(build)[: len(numbers)]
+        numbers = build_numbers(version)
+        return (
+            self.field == NODE_BUILD and builds_by_release()[self.release].has(numbers) and numbers < build_numbers(build)[: len(numbers)]
+        )
 
     def value(self, target: str, build: object) -> int | None:
         """Return the value of the field `target` for a build."""
-        return builds_by_release()[self.release].value(target, numbers_of(build))
+        return builds_by_release()[self.release].value(target, build_numbers(build))

@@ -1,6 +1,6 @@
 """Looks up third-party products and their kinds in the packs' tables `third_party_products` and `component_kinds`.
 
-A product is found by its name (`product_named`), by a package or driver that it installs (`product_with`), or within a sentence
+A product is found by its name (`product_named`), by a package or driver that it installs (`product_by_trace`), or within a sentence
 (`products_in`). SIOS DataKeeper, for example, is a product, and storage software is a kind.
 """
 
@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
 from supportable.facts.fact import Absence, Value
-from supportable.facts.patterns import matches
+from supportable.facts.patterns import matches_wildcard
 from supportable.facts.vocabulary import all_names, per_catalogue, table
 
 FieldValues = Mapping[str, Value | Absence]
@@ -21,7 +21,7 @@ _WORDS_MAX = 6
 """The maximum number of words in a product name."""
 
 
-class Trace(StrEnum):
+class NameKind(StrEnum):
     """A kind of name by which evidence shows a product."""
 
     PACKAGE = "package"
@@ -78,14 +78,14 @@ class Product(NamedTuple):
     services: tuple[str, ...] = ()
     libraries: tuple[str, ...] = ()
 
-    def names_in(self, trace: Trace) -> tuple[str, ...]:
+    def names_in(self, trace: NameKind) -> tuple[str, ...]:
         """Return its names of one kind."""
         return {
-            Trace.PACKAGE: self.packages,
-            Trace.MODULE: self.modules,
-            Trace.DRIVER: self.drivers,
-            Trace.SERVICE: self.services,
-            Trace.LIBRARY: self.libraries,
+            NameKind.PACKAGE: self.packages,
+            NameKind.MODULE: self.modules,
+            NameKind.DRIVER: self.drivers,
+            NameKind.SERVICE: self.services,
+            NameKind.LIBRARY: self.libraries,
         }[trace]
 
 
@@ -148,10 +148,10 @@ def _products_by_name() -> dict[str, Product]:
     return {name_key(text): product for text, product in spellings}
 
 
-def product_with(trace: Trace, name: str) -> Product | None:
+def product_by_trace(trace: NameKind, name: str) -> Product | None:
     """Return the product that has this package, kernel module, driver, service or library, ignoring case.
 
-    >>> product_with(Trace.MODULE, "falcon_lsm_pinned_11110").name, product_with(Trace.PACKAGE, "bash")
+    >>> product_by_trace(NameKind.MODULE, "falcon_lsm_pinned_11110").name, product_by_trace(NameKind.PACKAGE, "bash")
     ('CrowdStrike', None)
     """
     name = name.casefold()
@@ -159,13 +159,13 @@ def product_with(trace: Trace, name: str) -> Product | None:
     if name in exact:
         return exact[name]
     for start, pattern, product in patterns:
-        if name.startswith(start) and matches(name, pattern):
+        if name.startswith(start) and matches_wildcard(name, pattern):
             return product
     return None
 
 
 @per_catalogue
-def _products_by_trace(trace: Trace) -> tuple[dict[str, Product], list[tuple[str, str, Product]]]:
+def _products_by_trace(trace: NameKind) -> tuple[dict[str, Product], list[tuple[str, str, Product]]]:
     """Return the products by exact name, and those with a pattern, each after the literal start of that pattern."""
     exact: dict[str, Product] = {}
     patterns = []

@@ -1,6 +1,6 @@
 """The condition tree: a closed set of node types that evaluators, printers and planners handle with `match`.
 
-Code that treats only some kinds of node uses `walk` to read a tree and `fold` to rewrite it.
+Code that treats only some kinds of node uses `walk` to read a tree and `rewrite_condition` to rewrite it.
 
 A condition tests the facts of a deployment or, under `Every` and `Some`, of one item of a listing. The digests in stored waivers depend
 on the order of the fields of these classes (`policy/engine/digests.py`).
@@ -259,22 +259,22 @@ def parts_of(condition: Condition) -> tuple[Condition, ...]:
     return ()
 
 
-def fold(condition: Condition, rewrite: Callable[[Condition], Condition]) -> Condition:
+def rewrite_condition(condition: Condition, rewrite: Callable[[Condition], Condition]) -> Condition:
     """Rewrite a tree from its leaves up: `rewrite` gets each node once, with its parts already rewritten.
 
-    >>> fold(Not(Present("a")), lambda node: Present("b") if isinstance(node, Present) else node)
+    >>> rewrite_condition(Not(Present("a")), lambda node: Present("b") if isinstance(node, Present) else node)
     Not(part=Present(field='b'))
     """
     if isinstance(condition, (All, Any)):
-        condition = condition._replace(parts=tuple(fold(part, rewrite) for part in condition.parts))
+        condition = condition._replace(parts=tuple(rewrite_condition(part, rewrite) for part in condition.parts))
     elif isinstance(condition, (Not, Every, Some)):
-        condition = condition._replace(part=fold(condition.part, rewrite))
+        condition = condition._replace(part=rewrite_condition(condition.part, rewrite))
     return rewrite(condition)
 
 
-def shared(condition: Condition, interned: dict[Condition, Condition]) -> Condition:
+def intern_condition(condition: Condition, interned: dict[Condition, Condition]) -> Condition:
     """Return the condition with equal subtrees interned in `interned`, which can be shared between conditions."""
-    return fold(condition, lambda node: interned.setdefault(node, node))
+    return rewrite_condition(condition, lambda node: interned.setdefault(node, node))
 
 
 def with_renamed_matrices(condition: Condition, names: Mapping[str, str]) -> Condition:
@@ -283,7 +283,7 @@ def with_renamed_matrices(condition: Condition, names: Mapping[str, str]) -> Con
     def renamed(node: Condition) -> Condition:
         return InMatrix(names.get(node.matrix, node.matrix)) if isinstance(node, InMatrix) else node
 
-    return fold(condition, renamed)
+    return rewrite_condition(condition, renamed)
 
 
 def is_for_later_releases(condition: Condition) -> bool:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from supportable.facts.builds import VERSION
 from supportable.facts.collapsed_nodes import keeping_count
-from supportable.facts.derived import IS_LISTED, conclude
+from supportable.facts.derived import IS_LISTED, add_derived_facts
 from supportable.facts.fact import (
     ABSENT,
     DISAGREE,
@@ -61,7 +61,7 @@ class Item(NamedTuple):
         facts = {field: fact for field, fact in self.facts.items() if field not in fields}
         return Item(self.name, facts, {field: value for field, value in self.values.items() if field not in fields})
 
-    def keeping(self, is_kept: Callable[[str, Fact], bool]) -> "Item":
+    def filter_facts(self, is_kept: Callable[[str, Fact], bool]) -> "Item":
         """Return the item with only the facts that pass a test."""
         return item_of(self.name, {field: fact for field, fact in self.facts.items() if is_kept(field, fact)})
 
@@ -202,10 +202,10 @@ class Deployment(NamedTuple):
             changed = changed.map_items(listing, partial(Item.without, fields=removed), on=on)
         return changed
 
-    def keeping(self, is_kept: Callable[[str, Fact], bool]) -> "Deployment":
+    def filter_facts(self, is_kept: Callable[[str, Fact], bool]) -> "Deployment":
         """Return the deployment with only those of its own and its nodes' facts that pass a test."""
         kept = {field: fact for field, fact in self.facts.items() if is_kept(field, fact)}
-        return self.with_own_facts(kept).map_nodes(lambda node: node.keeping(is_kept))
+        return self.with_own_facts(kept).map_nodes(lambda node: node.filter_facts(is_kept))
 
     def with_name(self, name: str) -> "Deployment":
         """Return the deployment under another name. A question thereby becomes a system of its own."""
@@ -325,7 +325,7 @@ def derive(deployment: Deployment, *, for_answer: bool = False) -> Deployment:
     """
     facts, node_facts = dict(deployment.facts), [dict(node.facts) for node in deployment.nodes]
     has_implied = add_component_facts([item.facts for item in deployment.listing(THIRD_PARTY).items], facts, node_facts)
-    has_derived = conclude(facts, node_facts, usual=for_answer, are_all_nodes=deployment.node_list.complete)
+    has_derived = add_derived_facts(facts, node_facts, usual=for_answer, are_all_nodes=deployment.node_list.complete)
     if not has_implied and not has_derived:
         return deployment
     return deployment.with_own_facts(facts).with_node_facts(node_facts)

@@ -13,7 +13,7 @@ from functools import reduce
 from operator import or_
 from typing import NamedTuple
 
-from supportable.facts.builds import VERSION, BuildLookup, numbers_of
+from supportable.facts.builds import VERSION, BuildLookup, build_numbers
 from supportable.facts.catalogue import BUILT_IN
 from supportable.facts.conditions import Condition, Is, Present
 from supportable.facts.fact import ABSENT, DISAGREE, Absence, Absent, Fact, Known, Source, Unknown, Value
@@ -26,16 +26,16 @@ from supportable.facts.shared_names import displaced_names
 from supportable.facts.topic_fields import (
     BY_TOPIC,
     BY_UNUSED_TOPIC,
+    FactOwners,
     Facts,
-    Owners,
     add_fields_of_topics,
-    definitions,
-    described,
-    is_open,
+    describe_stated_fact,
+    may_be_derived,
     meets,
+    topic_definitions,
     with_reason,
 )
-from supportable.facts.vocabulary import own_vocabularies, per_catalogue, ranked
+from supportable.facts.vocabulary import own_vocabularies, per_catalogue, ranked_table
 
 IS_LISTED = "it is among the third-party components"
 """The reason recorded when a listed component implies a fact. Stored deployments are matched against it, so it must not change."""
@@ -67,7 +67,7 @@ class Quotient(NamedTuple):
         return dividend // divisor
 
 
-class Rule(NamedTuple):
+class DerivationRule(NamedTuple):
     """If all of `when` holds, `field` has `value`. `why` is a short phrase that completes "follows, because ...".
 
     `when` pairs each field with a condition on it. In a deployment-level rule, a condition on a node field needs one matching node.
@@ -98,13 +98,13 @@ CLASHES: tuple[Clash, ...] = (
 IS_HOST = Is("nodes.hypervisor_host", (True,))
 
 
-def rules() -> tuple[Rule, ...]:
+def derivation_rules() -> tuple[DerivationRule, ...]:
     """Return the rules by rank. If two rules set the same field, the first wins."""
-    return (*ranked("derived"), *_link_topics_of_one_name())
+    return (*ranked_table("derived"), *_link_topics_of_one_name())
 
 
 @per_catalogue
-def _link_topics_of_one_name() -> list[Rule]:
+def _link_topics_of_one_name() -> list[DerivationRule]:
     """Return rules by which a user's topic and a built-in one follow from each other, if they differ in id but are called the same."""
     own_topics = [topic for vocabulary in own_vocabularies() for topic in vocabulary.topics if topic.name not in BUILT_IN.topics]
     links = []
@@ -117,18 +117,18 @@ def _link_topics_of_one_name() -> list[Rule]:
     return links
 
 
-def _link(topic: str, source: str) -> Rule:
-    return Rule(topic, True, ((source, Is(source, (True,))),), BY_TOPIC, usual=False, value_of=None, rank=0)
+def _link(topic: str, source: str) -> DerivationRule:
+    return DerivationRule(topic, True, ((source, Is(source, (True,))),), BY_TOPIC, usual=False, value_of=None, rank=0)
 
 
 @per_catalogue
-def _list_rules_with_inputs() -> list[tuple[Rule, frozenset[str]]]:
+def _list_rules_with_inputs() -> list[tuple[DerivationRule, frozenset[str]]]:
     """Return the rules that hold by definition, each with the fields that it tests."""
-    certain = [rule for rule in rules() if not rule.usual]
+    certain = [rule for rule in derivation_rules() if not rule.usual]
     return [(rule, frozenset(field for field, _ in rule.when)) for rule in certain]
 
 
-def _is_in_use(rule: Rule, usual: bool) -> bool:
+def _is_in_use(rule: DerivationRule, usual: bool) -> bool:
     if rule.usual:
         return usual
     # Beside usual values there may be assumed ones, and an assumption must not bring in the rules about a topic.
@@ -139,13 +139,13 @@ def topics_from(fields: Iterable[str]) -> list[str]:
     """Return the topics among these fields, and those that may follow from their values."""
     present = set(fields)
     present.update([displaced for name, displaced in displaced_names().items() if name in present & TOPICS.keys()])
-    for field in [name for name in present if name in definitions()]:
-        present.update(setting.field for setting in definitions()[field].says)
+    for field in [name for name in present if name in topic_definitions()]:
+        present.update(setting.field for setting in topic_definitions()[field].values_if_used)
     to_fixed_point(lambda rule: rule.field not in present, present)
     return sorted(present & TOPICS.keys())
 
 
-def to_fixed_point(apply: Callable[[Rule], bool], present: set[str]) -> bool:
+def to_fixed_point(apply: Callable[[DerivationRule], bool], present: set[str]) -> bool:
     """Apply the rules repeatedly until nothing changes; return whether anything was added.
 
     `apply` returns whether a rule added a fact. `present` holds the fields that have a value, which lets most rules be skipped.
@@ -171,17 +171,17 @@ def to_fixed_point(apply: Callable[[Rule], bool], present: set[str]) -> bool:
 
 
 @per_catalogue
-def _index_rules() -> RuleIndex[Rule]:
-    return RuleIndex([(rule, rule.when) for rule in rules()], _is_in_use)
+def _index_rules() -> RuleIndex[DerivationRule]:
+    return RuleIndex([(rule, rule.when) for rule in derivation_rules()], _is_in_use)
 
 
-def conclude(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False, are_all_nodes: bool = False) -> bool:
+def add_derived_facts(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False, are_all_nodes: bool = False) -> bool:
     """Add derived facts in place and return whether anything changed.
 
     `usual` also adds typical values, and takes the known nodes for all of them.
     """
     # Usual values are added to a deployment whose contradictions are settled, and which may hold assumptions.
-    changed = add_fields_of_topics(Owners(whole, nodes), dispute=not usual)
+    changed = add_fields_of_topics(FactOwners(whole, nodes), dispute=not usual)
     for node in nodes:
         changed |= _dispute_clashes(node)
     if follows_nodes(whole.get(ROLLING_UPGRADE)):
@@ -194,7 +194,7 @@ def conclude(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False, are_a
     return changed
 
 
-def list_signs_of_layers() -> list[Rule]:
+def list_signs_of_layers() -> list[DerivationRule]:
     """Return the rules by which `cluster.rolling_upgrade: true` names what is upgraded although the nodes' versions are equal."""
     return [
         rule for rule in rules_by_field().get(ROLLING_UPGRADE, ()) if (ROLLING_UPGRADE, Is(ROLLING_UPGRADE, (IN_PROGRESS,))) in rule.when
@@ -230,7 +230,7 @@ def _apply_rules(whole: Facts, nodes: Sequence[Facts], *, usual: bool) -> bool:
             is_about_nodes = FIELDS[rule.field].listing
             targets = all_numbers[1:] if is_about_nodes else (0,)
             for target in targets:
-                if not is_open(owners[target].get(rule.field)):
+                if not may_be_derived(owners[target].get(rule.field)):
                     continue
                 # A node's fact follows from the deployment and that node. The deployment's may follow from any node.
                 consulted = (0, target) if is_about_nodes else all_numbers
@@ -246,7 +246,7 @@ def _apply_rules(whole: Facts, nodes: Sequence[Facts], *, usual: bool) -> bool:
     return changed
 
 
-def _derive_fact(rule: Rule, bits: Sequence[int], owners: Sequence[tuple[Facts, int]]) -> Fact | None:
+def _derive_fact(rule: DerivationRule, bits: Sequence[int], owners: Sequence[tuple[Facts, int]]) -> Fact | None:
     """Return the fact that a rule derives, if some owner satisfies each condition.
 
     `bits` has the bit of each condition. `owners` pairs facts with their mask, and begins with the deployment's.
@@ -286,7 +286,7 @@ def _derive_fact(rule: Rule, bits: Sequence[int], owners: Sequence[tuple[Facts, 
 def _find_oldest_build(field: str, bit: int, owners: Sequence[tuple[Facts, int]]) -> tuple[int, Value]:
     """Return the oldest build that satisfies the condition with this bit, after the place of its owner."""
     builds = [(facts[field], place) for place, (facts, mask) in enumerate(owners) if mask & bit]
-    _, place, build = min((numbers_of(fact.value), place, fact.value) for fact, place in builds if isinstance(fact, Known))
+    _, place, build = min((build_numbers(fact.value), place, fact.value) for fact, place in builds if isinstance(fact, Known))
     return place, build
 
 
@@ -300,10 +300,10 @@ def _derive_quotient(fields: Quotient, facts: Facts, why: str) -> Fact | None:
 
 
 @per_catalogue
-def rules_by_field() -> Mapping[str, Sequence[Rule]]:
+def rules_by_field() -> Mapping[str, Sequence[DerivationRule]]:
     """Return the rules that set each field, by rank."""
-    by_field: dict[str, list[Rule]] = {}
-    for rule in rules():
+    by_field: dict[str, list[DerivationRule]] = {}
+    for rule in derivation_rules():
         by_field.setdefault(rule.field, []).append(rule)
     return by_field
 
@@ -311,7 +311,7 @@ def rules_by_field() -> Mapping[str, Sequence[Rule]]:
 @per_catalogue
 def reasons_for(field: str | None = None) -> tuple[str, ...]:
     """Return the texts with which the source of a derived fact may end, for one field or for any."""
-    relevant_rules = rules() if field is None else rules_by_field().get(field, ())
+    relevant_rules = derivation_rules() if field is None else rules_by_field().get(field, ())
     of_rules = (why for rule in relevant_rules for why in (rule.why, *rule.formerly))
     return tuple(dict.fromkeys((IS_LISTED, NODES_AGREE, BY_TOPIC, BY_UNUSED_TOPIC, *of_rules)))
 
@@ -343,7 +343,7 @@ def _dispute_clashes(node: Facts) -> bool:
         # A host is a physical machine, and the hypervisor is what it runs.
         if meets(node, IS_HOST.field, IS_HOST):
             continue
-        details = "; ".join(described(test.field, node[test.field]) for test in clash)
+        details = "; ".join(describe_stated_fact(test.field, node[test.field]) for test in clash)
         sources = tuple(dict.fromkeys((*node[first.field].sources, *node[second.field].sources)))
         for test in clash:
             node[test.field] = Unknown(f"{DISAGREE}: {details}", sources)

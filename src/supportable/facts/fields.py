@@ -160,7 +160,7 @@ def _index_topics_by_name() -> dict[str, str]:
     return by_name
 
 
-def in_order(names: Collection[str]) -> list[str]:
+def sort_field_names(names: Collection[str]) -> list[str]:
     """Return the names of fields in the order of the catalogue, with topics last."""
     return [*(name for name in FIELDS if name in names), *topics_in(names)]
 
@@ -175,10 +175,10 @@ def family_of(value: object, field: str = "nodes.os.release") -> str:
     return next((name for name, family in zip(definition.family_names, definition.families, strict=False) if value in family), "")
 
 
-def fold(text: str) -> str:
+def fold_name(text: str) -> str:
     """Return a comparison key for a name, ignoring only case and extra white space.
 
-    >>> fold("  Windows  Server 2008 ") == fold("WINDOWS SERVER 2008")
+    >>> fold_name("  Windows  Server 2008 ") == fold_name("WINDOWS SERVER 2008")
     True
     """
     return " ".join(text.lower().split())

@@ -4,10 +4,19 @@ import re
 from typing import NamedTuple
 
 from supportable.errors import nearest
-from supportable.facts.component_tables import Product, Trace, component_kinds, name_key, product_named, product_with, products, products_in
+from supportable.facts.component_tables import (
+    NameKind,
+    Product,
+    component_kinds,
+    name_key,
+    product_by_trace,
+    product_named,
+    products,
+    products_in,
+)
 from supportable.facts.fact import ParsedPhrase, Source
 from supportable.facts.field_names import REPLICATION_PRODUCT
-from supportable.facts.named_components import COMPONENT_PRODUCT, KIND, Found, named, of_kind, of_product
+from supportable.facts.named_components import COMPONENT_PRODUCT, KIND, ResolvedComponent, of_kind, of_product, resolve_component
 
 _ANY_KIND = "software"
 """The kind of a component of which only the name is known."""
@@ -22,35 +31,35 @@ _SIMILARITY_MIN = 0.87
 class InstalledName(NamedTuple):
     """The component that a name stands for, and the version in that name, if any."""
 
-    found: Found
+    resolved: ResolvedComponent
     version: str = ""
 
     def interpretation(self, words: str, source: Source) -> ParsedPhrase:
         """Return what the user is told about the words that named it."""
-        component = self.found.component
-        name = f"{self.found.item} {self.version}".strip()
+        component = self.resolved.component
+        name = f"{self.resolved.item} {self.version}".strip()
         text = component.noun if words.casefold() == name.casefold() else f"{name} ({component.noun})"
-        identity = {COMPONENT_PRODUCT: component.product} if component.product else {KIND: self.found.kind.id}
-        return ParsedPhrase(words, text, tuple((self.found.implies or identity).items()), source)
+        identity = {COMPONENT_PRODUCT: component.product} if component.product else {KIND: self.resolved.kind.id}
+        return ParsedPhrase(words, text, tuple((self.resolved.implies or identity).items()), source)
 
 
 def installed_name(text: str, maker: str = "") -> InstalledName | None:
     """Return the known product or kind that a name is or contains; `None` if there is none.
 
-    >>> [(name.found.item, name.version) for name in map(installed_name, ("Qualys Cloud Agent", "SIOS DataKeeper 8.10"))]
+    >>> [(name.resolved.item, name.version) for name in map(installed_name, ("Qualys Cloud Agent", "SIOS DataKeeper 8.10"))]
     [('Qualys', ''), ('SIOS DataKeeper', '8.10')]
     >>> installed_name("VMware Tools") is None
     True
     """
     text = " ".join(text.split())
-    if exact := named(text, maker=maker):
+    if exact := resolve_component(text, maker=maker):
         return InstalledName(exact)
     # `products_in` skips cluster services and hypervisors, because "VMware Tools" is no hypervisor. Such a product is found only if
     # its name is all that stands before a version, a bracket or "for".
     leading = _AFTER_THE_NAME.sub("", text)
     mentions = products_in(text[:_NAME_MAX])
     has_longer_name = any(start == 0 and end > len(leading) for start, end, _ in mentions)
-    product = product_named(leading) or product_with(Trace.PACKAGE, leading)
+    product = product_named(leading) or product_by_trace(NameKind.PACKAGE, leading)
     if product and not has_longer_name:
         mentions = [(0, len(leading), product), *mentions]
     if not mentions:
@@ -65,16 +74,16 @@ def installed_name(text: str, maker: str = "") -> InstalledName | None:
     return InstalledName(identified, version[1] if version else "")
 
 
-def unknown_component(text: str, maker: str = "") -> Found:
+def unknown_component(text: str, maker: str = "") -> ResolvedComponent:
     """Return the component for a name that contains no known product. It is listed, and no rule applies to it."""
     kind = next(kind for kind in component_kinds() if kind.id == _ANY_KIND)
     return of_kind(kind, " ".join(text.split()), " ".join(maker.split()))
 
 
-def near_miss(text: str) -> Product | None:
+def find_misspelt_product(text: str) -> Product | None:
     """Return the product with rules of its own that a name may be a misspelling of.
 
-    >>> near_miss("SIOS DataKeper 8").name, near_miss("DRDB").name, near_miss("ZooKeeper"), near_miss("Tanum")
+    >>> find_misspelt_product("SIOS DataKeper 8").name, find_misspelt_product("DRDB").name, find_misspelt_product("ZooKeeper"), find_misspelt_product("Tanum")
     ('SIOS DataKeeper', 'DRBD', None, None)
     """
     product_by_key = _index_products_with_rules()

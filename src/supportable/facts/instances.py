@@ -58,6 +58,6 @@ def _switch_cluster(changed: Deployment, first: Deployment, other: Deployment) -
     if not changed.nodes:
         return switched
     first_node_fields = {field for node in first.nodes for field in node.facts}
-    common = changed.nodes[0].keeping(lambda field, fact: all(node.fact(field) == fact for node in changed.nodes))
+    common = changed.nodes[0].filter_facts(lambda field, fact: all(node.fact(field) == fact for node in changed.nodes))
     added_to_nodes = common.without(first_node_fields).facts
     return switched.map_nodes(lambda node: node.with_facts({**added_to_nodes, **node.facts}))

@@ -2,9 +2,9 @@
 
 A name is that of a product or of a kind of component:
 
->>> named("datakeeper").item, named("volume manager").item
+>>> resolve_component("datakeeper").item, resolve_component("volume manager").item
 ('SIOS DataKeeper', 'storage software')
->>> named("volume manager").implies
+>>> resolve_component("volume manager").implies
 {'nodes.third_party_storage_software': True}
 """
 
@@ -19,7 +19,7 @@ from supportable.facts.fields import FIELDS, THIRD_PARTY
 KIND, COMPONENT_PRODUCT, MAKER, LOADED = (f"{THIRD_PARTY}.{key}" for key in ("kind", "product", "maker", "loaded"))
 
 
-class Found(NamedTuple):
+class ResolvedComponent(NamedTuple):
     """A component with its table entries. `product` is `None` if the product is in no table."""
 
     component: Component
@@ -65,7 +65,7 @@ def _read_version(name: str) -> dict[str, str]:
     return versions
 
 
-def of_product(product: Product, maker: str = "") -> Found:
+def of_product(product: Product, maker: str = "") -> ResolvedComponent:
     """Return the component for a product. `maker` is used if the table has none."""
     kind = next(kind for kind in component_kinds() if kind.id == product.kinds[0])
     noun = product.noun or kind.noun
@@ -73,7 +73,7 @@ def of_product(product: Product, maker: str = "") -> Found:
     return _identify(component, kind, product)
 
 
-def of_kind(kind: ComponentKind, name: str = "", maker: str = "") -> Found:
+def of_kind(kind: ComponentKind, name: str = "", maker: str = "") -> ResolvedComponent:
     """Return a component whose product is in no table, or is not named."""
     # Kind ids are reserved for unnamed components.
     own_id = slug(name)
@@ -82,14 +82,14 @@ def of_kind(kind: ComponentKind, name: str = "", maker: str = "") -> Found:
     return _identify(Component(own_id or kind.id, (kind.id,), kind.noun, kind.party, name, maker), kind, None)
 
 
-def _identify(component: Component, kind: ComponentKind, product: Product | None) -> Found:
+def _identify(component: Component, kind: ComponentKind, product: Product | None) -> ResolvedComponent:
     if kind.id == CLUSTER_SERVICE.id:
         # Other code recognises the cluster service by this id, whichever product it is.
         component = component._replace(id=kind.id)
-    return Found(component, kind, product)
+    return ResolvedComponent(component, kind, product)
 
 
-def named(text: str, kind_name: str = "", maker: str = "") -> Found | None:
+def resolve_component(text: str, kind_name: str = "", maker: str = "") -> ResolvedComponent | None:
     """Return the component for a product name or kind name. If a kind is given, any other name is treated as a product."""
     text, maker = " ".join(text.split()), " ".join(maker.split())
     kind = kind_named(kind_name)
@@ -106,11 +106,11 @@ def named(text: str, kind_name: str = "", maker: str = "") -> Found | None:
     return of_kind(kind, text, maker) if kind else None
 
 
-def listed(facts: Mapping[str, Fact]) -> Found | None:
+def resolve_listed_item(facts: Mapping[str, Fact]) -> ResolvedComponent | None:
     """Return the component for an item of the listing, or `None` if its kind is unknown."""
     values = {field: fact.value for field, fact in facts.items() if isinstance(fact, Known)}
     kind, product, maker = (str(values.get(field, "")) for field in (KIND, COMPONENT_PRODUCT, MAKER))
-    identified = named(product, kind, maker)
+    identified = resolve_component(product, kind, maker)
     if identified and LOADED in values:
         return identified._replace(loaded=bool(values[LOADED]))
     return identified
@@ -123,7 +123,7 @@ def add_implied(items: Iterable[Mapping[str, Fact]], whole: dict[str, Fact], nod
     """
     added = False
     for item in items:
-        identified = listed(item)
+        identified = resolve_listed_item(item)
         if identified is None:
             continue
         origin = (item.get(KIND) or item[COMPONENT_PRODUCT]).sources

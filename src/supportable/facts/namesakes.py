@@ -65,7 +65,7 @@ class Namesakes:
         return name.casefold() in self._unclear_hosts
 
 
-def tell_apart(entries: Sequence[_Record]) -> Sequence[_Record]:
+def mark_namesake_entries(entries: Sequence[_Record]) -> Sequence[_Record]:
     """Return the readers' entries with namesakes marked. An entry with their shared short name becomes one of an unnamed machine."""
     namesakes = Namesakes(_list_names(entries))
     if not namesakes:

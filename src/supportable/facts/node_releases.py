@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from supportable.facts.builds import DIRECTORY_BUILD, ROLLUP
 from supportable.facts.fact import Absence, Fact, Known, Source, Value
 from supportable.facts.field_names import NODE_LEVEL_FIELDS, NODE_VERSION_FIELDS, NODE_WORKLOAD_RELEASE
-from supportable.facts.topic_fields import Facts, is_open, with_reason
+from supportable.facts.topic_fields import Facts, may_be_derived, with_reason
 
 NODES_AGREE = "every node runs this release"
 """The reason recorded with the derived release. Stored deployments are matched against it, so it must not change."""
@@ -63,6 +63,6 @@ def add_agreed_levels(whole: Facts, nodes: Sequence[Mapping[str, Fact]]) -> bool
         agreed = agreed_release(nodes, node_field)
         if agreed is None:
             break
-        if is_open(whole.get(field)):
+        if may_be_derived(whole.get(field)):
             whole[field], is_added = agreed, True
     return is_added

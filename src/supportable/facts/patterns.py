@@ -3,6 +3,6 @@
 from fnmatch import fnmatchcase
 
 
-def matches(text: str, pattern: str) -> bool:
+def matches_wildcard(text: str, pattern: str) -> bool:
     """Return whether a short text matches a shell wildcard pattern."""
     return len(text) <= 300 and fnmatchcase(text, pattern)

@@ -34,11 +34,11 @@ from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.item_names import item_key
 from supportable.facts.vocabulary import all_names, per_catalogue
 
-Stated = Mapping[str, Value | Absence]
+StatedValues = Mapping[str, Value | Absence]
 
 _UPDATES = (SERVICE_PACK, "workload.cumulative_update", "workload.update_rollup")
 _OF_RELEASE = (*_UPDATES, "workload.build", "workload.version", "workload.extended_support", "workload.distribution_package")
-DETAILS = {
+DETAILS_BY_OWNER = {
     WORKLOAD_PRODUCT: (WORKLOAD_RELEASE, "workload.edition", "workload.topology", *_OF_RELEASE),
     WORKLOAD_RELEASE: _OF_RELEASE,
     "workload.cumulative_update": ("workload.build",),
@@ -55,32 +55,32 @@ DETAILS = {
     HYPERVISOR: (HYPERVISOR_VERSION, "nodes.hypervisor_validated"),
 }
 """For each product, release or update, the fields that mean nothing for another one. `list_details` has more for another product."""
-OWNERS = (WORKLOAD_PRODUCT, OS_RELEASE, HYPERVISOR, SERVICE)
+OWNER_FIELDS = (WORKLOAD_PRODUCT, OS_RELEASE, HYPERVISOR, SERVICE)
 
 
-class Restated(NamedTuple):
+class Restatement(NamedTuple):
     """The effects of new values: the new product (`owner`) if they only imply it, and the fields that they make `outdated`."""
 
     owner: Values
     outdated: frozenset[str]
 
 
-def restate(old: Stated, new: Stated) -> Restated:
+def restate(old: StatedValues, new: StatedValues) -> Restatement:
     """Return what to write and what to forget when new values replace old ones. Both are of one machine, with those of its cluster.
 
     Naming a product that was unknown replaces nothing.
     """
     before, after = with_product(old), with_product(new)
-    changed = {field for field in DETAILS if field in before and field in after and before[field] != after[field]}
+    changed = {field for field in DETAILS_BY_OWNER if field in before and field in after and before[field] != after[field]}
     outdated = set(changed)
     for field in changed:
         is_later_release = field == OS_RELEASE and family_of(before[field]) == family_of(after[field])
-        outdated.update(DETAILS[field] if is_later_release else list_details(field))
+        outdated.update(DETAILS_BY_OWNER[field] if is_later_release else list_details(field))
     if WORKLOAD_RELEASE in changed and before.get(NODE_WORKLOAD_RELEASE, before[WORKLOAD_RELEASE]) == before[WORKLOAD_RELEASE]:
         # The node had the release of its cluster, and follows it.
-        outdated.update(DETAILS[NODE_WORKLOAD_RELEASE])
+        outdated.update(DETAILS_BY_OWNER[NODE_WORKLOAD_RELEASE])
     owner = {WORKLOAD_PRODUCT: after[WORKLOAD_PRODUCT]} if WORKLOAD_PRODUCT in changed and WORKLOAD_PRODUCT not in new else {}
-    return Restated(owner, frozenset(outdated))
+    return Restatement(owner, frozenset(outdated))
 
 
 @per_catalogue
@@ -98,10 +98,10 @@ def list_details(field: str) -> tuple[str, ...]:
         # The version of a suite that contains the hypervisor would bring the old version back.
         for rule in rules_by_field().get(HYPERVISOR_VERSION, ()):
             extra_fields += [name for name, _ in rule.when if FIELDS[name].kind == "version"]
-    return tuple(dict.fromkeys((*DETAILS.get(field, ()), *extra_fields)))
+    return tuple(dict.fromkeys((*DETAILS_BY_OWNER.get(field, ()), *extra_fields)))
 
 
-def with_product(values: Stated) -> Stated:
+def with_product(values: StatedValues) -> StatedValues:
     """Return the values with the application's product, where only a release names it."""
     product = product_of(values.get(WORKLOAD_RELEASE)) or product_of(values.get(NODE_WORKLOAD_RELEASE))
     return {WORKLOAD_PRODUCT: product, **values} if product else values
@@ -139,12 +139,12 @@ def _map_implied_products() -> dict[str, str | None]:
     return {name.value: dict(name.implies).get(WORKLOAD_PRODUCT) for name in all_names() if name.field == WORKLOAD_RELEASE}
 
 
-def make_room(old: Deployment, new: Deployment) -> Deployment:
+def drop_outdated_details(old: Deployment, new: Deployment) -> Deployment:
     """Return the old deployment, ready to take the new one's facts: `restate` is applied to its cluster and to each node.
 
     If anything is outdated, the derived facts are gone too, and the caller derives them again.
     """
-    if DETAILS.keys().isdisjoint(field for view in new.node_views() for field in view):
+    if DETAILS_BY_OWNER.keys().isdisjoint(field for view in new.node_views() for field in view):
         return old
     of_cluster = restate(_list_owners(old, old.node_views()[0]), new.node_views()[0])
     outdated = set(of_cluster.outdated)
@@ -161,7 +161,7 @@ def make_room(old: Deployment, new: Deployment) -> Deployment:
         return old
 
     kept = {field: fact for field, fact in old.facts.items() if field not in outdated}
-    cleared = old.with_own_facts(kept).with_nodes(nodes).keeping(lambda field, fact: not is_derived(field, fact))
+    cleared = old.with_own_facts(kept).with_nodes(nodes).filter_facts(lambda field, fact: not is_derived(field, fact))
     # The release is named for the cluster, or else on the first node.
     sources = (
         new.fact(WORKLOAD_RELEASE) if WORKLOAD_RELEASE in new.values or not new.nodes else new.nodes[0].fact(NODE_WORKLOAD_RELEASE)
@@ -169,7 +169,7 @@ def make_room(old: Deployment, new: Deployment) -> Deployment:
     return cleared.with_facts({field: Known(str(product), sources) for field, product in of_cluster.owner.items()})
 
 
-def _list_owners(deployment: Deployment, values: Stated, node: Item | None = None) -> Stated:
+def _list_owners(deployment: Deployment, values: StatedValues, node: Item | None = None) -> StatedValues:
     """Return the values, with a stand-in for a product on which sources disagree: its version may be that of either."""
     facts = {SERVICE: deployment.fact(SERVICE), HYPERVISOR: node.fact(HYPERVISOR) if node else None}
     disputed = [field for field, fact in facts.items() if isinstance(fact, Unknown) and fact.disputed]

@@ -30,7 +30,7 @@ FIELDS_OF_LAYER = {
     WORKLOAD_LAYER: (*NODE_LEVEL_FIELDS.values(), NODE_BUILD),
 }
 """The fields of a node that an upgrade of each layer changes, the coarsest first."""
-FOLLOWING_NODES = (IN_PROGRESS, BOTH_LAYERS)
+UNSPECIFIC_UPGRADES = (IN_PROGRESS, BOTH_LAYERS)
 """The values that do not single out a layer."""
 _BY_THE_NODES = "`true` stands for what differs between the nodes"
 """The reason recorded with the value. Stored deployments are matched against it, so it must not change."""
@@ -59,7 +59,7 @@ def _differ(field: str, whole: _Values, nodes: Sequence[_Values]) -> bool:
     return len(values - {None, ABSENT}) > 1
 
 
-def choose_value(layers: Iterable[object]) -> str:
+def value_for_layers(layers: Iterable[object]) -> str:
     """Return the value for an upgrade of these layers."""
     upgraded: Collection[str] = FIELDS_OF_LAYER.keys() & set(layers)
     if len(upgraded) > 1:
@@ -69,7 +69,7 @@ def choose_value(layers: Iterable[object]) -> str:
 
 def follows_nodes(fact: Fact | None) -> bool:
     """Return whether an upgrade was stated without its layer."""
-    return isinstance(fact, Known) and (fact.value in FOLLOWING_NODES or _has_reason(fact))
+    return isinstance(fact, Known) and (fact.value in UNSPECIFIC_UPGRADES or _has_reason(fact))
 
 
 def _has_reason(fact: Known) -> bool:
@@ -78,7 +78,7 @@ def _has_reason(fact: Known) -> bool:
 
 def name_layers(whole: dict[str, Fact], layers: Iterable[object]) -> bool:
     """Give the stated upgrade the value for these layers, in place. Return whether that changed it."""
-    fact, value = whole[ROLLING_UPGRADE], choose_value(layers)
+    fact, value = whole[ROLLING_UPGRADE], value_for_layers(layers)
     if not isinstance(fact, Known) or fact.value == value:
         return False
     sources = fact.sources if _has_reason(fact) else with_reason(fact.sources or (Source(USER_INPUT),), _BY_THE_NODES)

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from supportable.facts.fact import Absence, Value
-from supportable.facts.patterns import matches
+from supportable.facts.patterns import matches_wildcard
 from supportable.facts.vocabulary import per_catalogue, table
 
 KINDS = (
@@ -54,7 +54,7 @@ class Sign(NamedTuple):
     def accepts(self, parameters: Mapping[str, str]) -> bool:
         """Return whether a resource with these parameters has the sign."""
         return all(
-            name in parameters and any(matches(parameters[name].casefold(), pattern) for pattern in patterns)
+            name in parameters and any(matches_wildcard(parameters[name].casefold(), pattern) for pattern in patterns)
             for name, patterns in self.parameters
         )
 
@@ -68,7 +68,7 @@ def signs_named(kind: str, name: str) -> list[Sign]:
     exact, patterns = _index(kind)
     name = name.casefold()
     likely = ((pattern, sign) for parts, pattern, sign in patterns if all(map(name.__contains__, parts)))
-    return [*exact.get(name, ()), *(sign for pattern, sign in likely if matches(name, pattern))]
+    return [*exact.get(name, ()), *(sign for pattern, sign in likely if matches_wildcard(name, pattern))]
 
 
 @per_catalogue

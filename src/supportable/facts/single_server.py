@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from supportable.facts.deployment import Deployment, Listing, derive, item_of
-from supportable.facts.derived import rules
+from supportable.facts.derived import derivation_rules
 from supportable.facts.fact import ABSENT, USER_INPUT, Absent, Unknown
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.fields import TOPIC_LIST, UNKNOWN_KEY
@@ -62,7 +62,7 @@ def may_be_a_machine(deployment: Deployment) -> bool:
         if not implies_cluster(field) or value is ABSENT:
             continue
         # That an old release lacks a cluster feature is derived from the release alone, and shows no cluster.
-        may_be_derived = value is False and any(rule.field == field for rule in rules())
+        may_be_derived = value is False and any(rule.field == field for rule in derivation_rules())
         if not may_be_derived:
             return False
     typed = (phrase for phrase in deployment.parsed_phrases if phrase.source.file == USER_INPUT)

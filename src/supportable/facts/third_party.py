@@ -17,10 +17,10 @@ from supportable.facts.deployment import Deployment, Values, deployment_of, item
 from supportable.facts.fact import ABSENT, Absent, Fact, fact_for
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.fields import THIRD_PARTY
-from supportable.facts.named_components import Found, listed, named, of_kind, of_product
+from supportable.facts.named_components import ResolvedComponent, of_kind, of_product, resolve_component, resolve_listed_item
 from supportable.facts.scopes import atoms_of, fits
 from supportable.facts.truth import TRUE
-from supportable.facts.updating import with_newer
+from supportable.facts.updating import update_deployment
 from supportable.redaction.text import redact
 
 __all__ = ["component_kinds", "component_named", "components_of", "drop_words_of_absence", "is_called", "without_component"]
@@ -33,7 +33,7 @@ def components_of(deployment: Deployment, issuer: str = "") -> tuple[Component, 
     return tuple(entry.component for entry in _find_all(deployment) if not _comes_from(entry, issuer))
 
 
-def _comes_from(entry: Found, issuer: str) -> bool:
+def _comes_from(entry: ResolvedComponent, issuer: str) -> bool:
     if not issuer or entry.product is None:
         return False
     return issuer in (entry.product.issuer, *entry.product.shipped_by)
@@ -45,7 +45,7 @@ def component_named(text: str, *, kind: str = "", maker: str = "") -> Component 
     >>> component_named("datakeeper").maker, component_named("Acme Shield", kind="virus scanner").id, component_named("Acme Shield")
     ('SIOS', 'acme-shield', None)
     """
-    entry = named(redact(text), kind, redact(maker))
+    entry = resolve_component(redact(text), kind, redact(maker))
     return entry.component if entry else None
 
 
@@ -84,7 +84,7 @@ def without_component(deployment: Deployment, component: Component) -> Deploymen
     nodes = tuple(item_of(node.name, _facts_after_removal(node.values, removed, kept_fields)) for node in deployment.nodes)
     listings = {NODES: deployment.node_list._replace(items=nodes)} if nodes else {}
     own_facts = _facts_after_removal(deployment.values, removed, kept_fields)
-    return with_newer(unlisted, deployment_of(deployment.name, own_facts, listings))
+    return update_deployment(unlisted, deployment_of(deployment.name, own_facts, listings))
 
 
 def _remove_from_listing(deployment: Deployment, component: Component) -> Deployment:
@@ -93,18 +93,18 @@ def _remove_from_listing(deployment: Deployment, component: Component) -> Deploy
     listing = deployment.listing(THIRD_PARTY)
     kept = []
     for item in listing.items:
-        entry = listed(item.facts)
+        entry = resolve_listed_item(item.facts)
         if entry is None or not _stands_for(entry, component):
             kept.append(item)
     return deployment.with_listing(THIRD_PARTY, listing._replace(items=tuple(kept)))
 
 
-def _stands_for(entry: Found, component: Component) -> bool:
+def _stands_for(entry: ResolvedComponent, component: Component) -> bool:
     # A deployment has only one component of a `single` kind, such as the cluster service, so the kind identifies it.
     return entry.component.id == component.id or (entry.kind.single and entry.kind.id in component.kinds)
 
 
-def _facts_after_removal(values: Values, removed: Sequence[Found], kept_fields: set[str]) -> dict[str, Fact]:
+def _facts_after_removal(values: Values, removed: Sequence[ResolvedComponent], kept_fields: set[str]) -> dict[str, Fact]:
     """Return the replacement facts for the deployment or for one node."""
     replacements: Values = {}
     for entry in removed:
@@ -130,16 +130,16 @@ def _values_without_kind(kind: ComponentKind, values: Values) -> Values:
     return replacements
 
 
-def _find_all(deployment: Deployment) -> list[Found]:
+def _find_all(deployment: Deployment) -> list[ResolvedComponent]:
     """Return each component once, in the order of the kinds: those with a product name, and unnamed ones of the remaining kinds."""
     views = deployment.node_views()
-    in_listing = list(filter(None, (listed(item.facts) for item in deployment.listing(THIRD_PARTY).items)))
+    in_listing = list(filter(None, (resolve_listed_item(item.facts) for item in deployment.listing(THIRD_PARTY).items)))
     in_facts = list(_find_products_in_facts(views))
     # For a `single` kind, rules evaluate the facts, so a product in the facts overrides the list.
     overridden_kinds = {entry.kind.id for entry in in_facts if entry.kind.single}
     candidates = [entry for entry in in_listing if entry.kind.id not in overridden_kinds] + in_facts
 
-    by_id: dict[str, Found] = {}
+    by_id: dict[str, ResolvedComponent] = {}
     for entry in candidates:
         if entry.component.product:
             by_id.setdefault(entry.component.id, entry)
@@ -153,7 +153,7 @@ def _find_all(deployment: Deployment) -> list[Found]:
     return sorted(by_id.values(), key=lambda entry: places[entry.kind.id])
 
 
-def _is_shown(kind: ComponentKind, views: Sequence[Values], others: Sequence[Found]) -> bool:
+def _is_shown(kind: ComponentKind, views: Sequence[Values], others: Sequence[ResolvedComponent]) -> bool:
     """Return whether facts that no other component implies indicate a component of this kind."""
     implied = {pair for other in others for pair in other.implies.items()}
     for view in views:
@@ -164,7 +164,7 @@ def _is_shown(kind: ComponentKind, views: Sequence[Values], others: Sequence[Fou
     return False
 
 
-def _find_products_in_facts(views: Sequence[Values]) -> Iterator[Found]:
+def _find_products_in_facts(views: Sequence[Values]) -> Iterator[ResolvedComponent]:
     """Yield the products whose identifying fact holds on some node."""
     # An entry with `when` is more specific than one for the same fact without it, so it comes first.
     for product in sorted(products(), key=lambda product: product.when is None):

@@ -25,7 +25,7 @@ UNSTATED = Known(False)
 """The fact of a topic that counts as unused because nobody stated it. Unlike a stated "no", it says nothing about a field."""
 
 
-class Own(Enum):
+class TopicValue(Enum):
     """Stands for the value of a topic that has one, such as a number of instances."""
 
     VALUE = "$1"
@@ -39,12 +39,12 @@ class Setting(NamedTuple):
     """A field with one of its values."""
 
     field: str
-    value: Value | Absence | Own
+    value: Value | Absence | TopicValue
 
     @property
     def test(self) -> Test:
         """The condition that the field has this value."""
-        return Present(self.field) if isinstance(self.value, Own) else Is(self.field, (self.value,))
+        return Present(self.field) if isinstance(self.value, TopicValue) else Is(self.field, (self.value,))
 
     @property
     def contradiction(self) -> Test:
@@ -63,7 +63,7 @@ Settings = tuple[Setting, ...]
 """Values that hold together. The last one is the subject; those before it limit the scope, such as the product."""
 
 
-class Definition(NamedTuple):
+class TopicDefinition(NamedTuple):
     """How a topic relates to fields: it is the same as `means`, a special case of `sets`, and each of `includes` is a case of it.
 
     An `ordinary` topic needs no rule that allows it.
@@ -76,12 +76,12 @@ class Definition(NamedTuple):
     ordinary: bool = False
 
     @property
-    def says(self) -> Settings:
+    def values_if_used(self) -> Settings:
         """The values that follow if the topic is used."""
         return (*self.means[-1:], *self.sets)
 
     @property
-    def denies(self) -> Settings:
+    def values_if_unused(self) -> Settings:
         """The values that follow if the topic is not used. Only a topic that is a yes/no field has any."""
         is_switch = len(self.means) == 1 and isinstance(self.means[0].value, bool)
         return (Setting(self.means[0].field, not self.means[0].value),) if is_switch else ()
@@ -98,24 +98,24 @@ class Definition(NamedTuple):
 
 
 @per_catalogue
-def definitions() -> Mapping[str, Definition]:
+def topic_definitions() -> Mapping[str, TopicDefinition]:
     """Return the definition of each topic that has one, in the order of the topics' names."""
-    by_topic: dict[str, Definition] = {}
+    by_topic: dict[str, TopicDefinition] = {}
     for definition in sorted(table("topic_fields"), key=lambda entry: entry.topic):
         users_definition = by_topic.get(definition.topic)
         by_topic[definition.topic] = definition if users_definition is None else _join(users_definition, definition)
     return by_topic
 
 
-def _join(users_definition: Definition, built_in: Definition) -> Definition:
+def _join(users_definition: TopicDefinition, built_in: TopicDefinition) -> TopicDefinition:
     """Return the definition of a topic that a user's pack has too. It stands for the fields of both."""
-    built_in_fields = {setting.field for setting in built_in.says}
-    sets = [setting for setting in users_definition.says if setting.field not in built_in_fields]
+    built_in_fields = {setting.field for setting in built_in.values_if_used}
+    sets = [setting for setting in users_definition.values_if_used if setting.field not in built_in_fields]
     includes = [case for case in users_definition.cases if case not in built_in.cases]
     return built_in._replace(sets=(*built_in.sets, *sets), includes=(*built_in.includes, *includes))
 
 
-class Owners(NamedTuple):
+class FactOwners(NamedTuple):
     """The facts of a deployment and those of each of its nodes."""
 
     whole: Facts
@@ -133,7 +133,7 @@ class Owners(NamedTuple):
         """Return whether each value is the deployment's or some node's."""
         return all(self.meeting(setting.test) for setting in settings)
 
-    def show(self, definition: Definition) -> bool:
+    def show(self, definition: TopicDefinition) -> bool:
         """Return whether the fields say that a topic is used."""
         return any(map(self.have, definition.cases))
 
@@ -142,14 +142,14 @@ class Owners(NamedTuple):
         return 0 < len(self.meeting(setting.contradiction)) == len(self.of(setting.field))
 
 
-def add_fields_of_topics(owners: Owners, *, dispute: bool) -> bool:
+def add_fields_of_topics(owners: FactOwners, *, dispute: bool) -> bool:
     """Add the values that the stated topics stand for, in place, and return whether anything changed.
 
     With `dispute`, a topic and a field that contradict each other both become unknown, as when two sources disagree.
     """
     changed = _doubt_displaced_topics(owners.whole)
-    for topic in sorted(definitions().keys() & owners.whole.keys()):
-        definition, fact = definitions()[topic], owners.whole[topic]
+    for topic in sorted(topic_definitions().keys() & owners.whole.keys()):
+        definition, fact = topic_definitions()[topic], owners.whole[topic]
         if isinstance(fact, Unknown) or fact is UNSTATED:
             continue
         if contradicting := contradictions(definition, owners):
@@ -157,10 +157,10 @@ def add_fields_of_topics(owners: Owners, *, dispute: bool) -> bool:
                 _dispute(topic, contradicting, owners)
                 changed = True
         elif not is_used(fact):
-            for setting in definition.denies:
+            for setting in definition.values_if_unused:
                 changed |= _add(setting, with_reason(fact.sources, BY_UNUSED_TOPIC), owners)
         elif not owners.show(definition):
-            for setting in definition.says:
+            for setting in definition.values_if_used:
                 if not owners.meeting(setting.test):
                     changed |= _add(setting, with_reason(fact.sources, BY_TOPIC), owners)
     return changed
@@ -176,28 +176,28 @@ def _doubt_displaced_topics(facts: Facts) -> bool:
     return changed
 
 
-def contradictions(definition: Definition, owners: Owners) -> list[Test]:
+def contradictions(definition: TopicDefinition, owners: FactOwners) -> list[Test]:
     """Return the conditions on fields that hold and contradict what is stated of a topic."""
     if not is_used(owners.whole[definition.topic]):
         return [case[-1].test for case in definition.cases if owners.have(case)]
     if owners.show(definition):
         return []
-    return [setting.contradiction for setting in definition.says if owners.contradict(setting)]
+    return [setting.contradiction for setting in definition.values_if_used if owners.contradict(setting)]
 
 
-def _add(setting: Setting, sources: tuple[Source, ...], owners: Owners) -> bool:
-    if isinstance(setting.value, Own):
+def _add(setting: Setting, sources: tuple[Source, ...], owners: FactOwners) -> bool:
+    if isinstance(setting.value, TopicValue):
         # A derived fact copies the value.
         return False
-    lacking = [facts for facts in owners.of(setting.field) if is_open(facts.get(setting.field))]
+    lacking = [facts for facts in owners.of(setting.field) if may_be_derived(facts.get(setting.field))]
     for facts in lacking:
         facts[setting.field] = Absent(sources) if isinstance(setting.value, Absence) else Known(setting.value, sources)
     return bool(lacking)
 
 
-def _dispute(topic: str, contradicting: Sequence[Test], owners: Owners) -> None:
+def _dispute(topic: str, contradicting: Sequence[Test], owners: FactOwners) -> None:
     places = [(owners.whole, topic), *((facts, test.field) for test in contradicting for facts in owners.meeting(test))]
-    details = dict.fromkeys(described(field, facts[field]) for facts, field in places)
+    details = dict.fromkeys(describe_stated_fact(field, facts[field]) for facts, field in places)
     sources = dict.fromkeys(source for facts, field in places for source in facts[field].sources)
     unknown = Unknown(f"{DISAGREE}: {'; '.join(details)}", tuple(sources))
     for facts, field in places:
@@ -215,7 +215,7 @@ def meets(facts: Mapping[str, Fact], field: str, test: Condition) -> bool:
     return isinstance(fact, (Known, Absent)) and fits(test, {field: fact.value if isinstance(fact, Known) else ABSENT})
 
 
-def is_open(fact: Fact | None) -> bool:
+def may_be_derived(fact: Fact | None) -> bool:
     """Return whether a derived value may take the place of a fact. It never overrides a conflict between sources."""
     return fact is None or (isinstance(fact, Unknown) and not fact.sources and not fact.disputed)
 
@@ -225,7 +225,7 @@ def with_reason(sources: Sequence[Source], why: str) -> tuple[Source, ...]:
     return tuple(source._replace(place=f"{source.place}: {why}" if source.place else why) for source in sources)
 
 
-def described(field: str, fact: Fact) -> str:
+def describe_stated_fact(field: str, fact: Fact) -> str:
     """Describe one side of a contradiction, with the place where it is stated."""
     value = spell_value(fact.value) if isinstance(fact, Known) else "none"
     where = f" in {fact.sources[0]}" if fact.sources else ""

@@ -25,7 +25,7 @@ from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import mark_namesakes
 from supportable.facts.programs import Presence, Program
 from supportable.facts.reported_versions import gather_versions, separate_versions
-from supportable.facts.restating import DETAILS, find_foreign_releases, list_details, make_room, restate
+from supportable.facts.restating import DETAILS_BY_OWNER, drop_outdated_details, find_foreign_releases, list_details, restate
 from supportable.facts.topic_spellings import without_outdated
 
 _EXCLUDED_FIELDS = {
@@ -33,11 +33,11 @@ _EXCLUDED_FIELDS = {
     "nodes.fencing_obstacle": ("nodes.fencing_device",),
     "nodes.virtual": ("nodes.hypervisor", "nodes.hypervisor_version"),
 }
-DEPENDENT_FIELDS = {**DETAILS, **_EXCLUDED_FIELDS}
+DEPENDENT_FIELDS = {**DETAILS_BY_OWNER, **_EXCLUDED_FIELDS}
 """For each field, the fields whose old values no longer hold when it changes."""
 
 
-def with_newer(old: Deployment, new: Deployment) -> Deployment:
+def update_deployment(old: Deployment, new: Deployment) -> Deployment:
     """Return the old deployment updated with the new one's facts. A complete new list determines which items remain."""
     # First both sides must agree on which machine a name means, and on which nodes a version is about.
     old, new = mark_namesakes(old, new), mark_namesakes(new, old)
@@ -47,7 +47,7 @@ def with_newer(old: Deployment, new: Deployment) -> Deployment:
     if any(name in TOPICS and new.values.get(name) is True for name in restated):
         # Naming a feature that is in use also replaces the words in the old list of features that were not recognised.
         restated.add(TOPIC_LIST)
-    merged = _merge(make_room(old, new), new, restated)
+    merged = _merge(drop_outdated_details(old, new), new, restated)
 
     states_cluster_version = not restated.isdisjoint(NODE_VERSION_FIELDS)
     states_node_version = not restated.isdisjoint(NODE_VERSION_FIELDS.values())
@@ -79,13 +79,13 @@ def _without_overruled_inferences(new: Deployment, old: Deployment) -> Deploymen
     inferred = {field for field, fact in new.facts.items() if fact.sources == (INFERRED,)}
     if all(field not in old.facts or old.facts[field].sources == (INFERRED,) for field in inferred):
         return new
-    stated = new.keeping(lambda field, fact: fact.sources != (INFERRED,) and not is_derived(field, fact))
+    stated = new.filter_facts(lambda field, fact: fact.sources != (INFERRED,) and not is_derived(field, fact))
     return stated.with_phrases(phrase for phrase in new.parsed_phrases if phrase.source != INFERRED)
 
 
 def derive_again(changed: Deployment, *, newer: Collection[str], before: Deployment) -> Deployment:
     """Return a deployment whose `newer` fields were changed, with the facts and topics that follow now in place of the earlier ones."""
-    stated = changed.keeping(lambda field, fact: not is_derived(field, fact))
+    stated = changed.filter_facts(lambda field, fact: not is_derived(field, fact))
     return derive(without_outdated(stated, newer=newer, before=before))
 
 

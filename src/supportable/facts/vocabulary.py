@@ -84,11 +84,11 @@ def own_vocabularies() -> list[Vocabulary]:
     return [vocabulary for vocabulary in added_vocabularies() if not is_built_in(vocabulary)]
 
 
-def add(vocabularies: Iterable[Vocabulary]) -> None:
+def add_vocabularies(vocabularies: Iterable[Vocabulary]) -> None:
     """Add vocabularies to the active scope. Adding one again makes it the latest."""
     with LOCK:
         scope = active_scope()
-        new = tuple(vocabulary for vocabulary in vocabularies if vocabulary != latest(vocabulary.pack))
+        new = tuple(vocabulary for vocabulary in vocabularies if vocabulary != latest_vocabulary(vocabulary.pack))
         scope.catalogue = _extension_of(scope.catalogue, new)
 
 
@@ -110,7 +110,7 @@ def _extension_of(catalogue: Catalogue, new: tuple[Vocabulary, ...]) -> Catalogu
     return extension
 
 
-def latest(pack: str) -> Vocabulary | None:
+def latest_vocabulary(pack: str) -> Vocabulary | None:
     """Return the current vocabulary of a pack."""
     return next((vocabulary for vocabulary in reversed(all_vocabularies()) if vocabulary.pack == pack), None)
 
@@ -178,6 +178,6 @@ def names_from(vocabulary: Vocabulary) -> list[Name]:
 
 
 @per_catalogue
-def ranked(key: str) -> tuple[Any, ...]:
+def ranked_table(key: str) -> tuple[Any, ...]:
     """Return a table's entries by ascending `rank`. Entries of the same pack and rank keep their order."""
     return tuple(sorted(table(key), key=lambda entry: entry.rank))

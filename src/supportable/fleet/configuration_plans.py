@@ -129,7 +129,7 @@ def plan_configuration(planning: Planning, deployment: Deployment, before: Answe
 
 def _plan_without_application(planning: Planning, deployment: Deployment, before: Answer | None) -> ConfigurationPlan | None:
     """Plan as if the application were not given, and remind the user to check it. Return `None` if that gives no task."""
-    other_facts = deployment.keeping(lambda field, _: field != WORKLOAD_PRODUCT)
+    other_facts = deployment.filter_facts(lambda field, _: field != WORKLOAD_PRODUCT)
     other_cells = (cell for cell in deployment.parsed_phrases if cell.field != WORKLOAD_PRODUCT)
     planned = planning.plan(derive(other_facts.with_phrases(other_cells)), among_many=True, before=before)
     plan = summarise_plan(planned)

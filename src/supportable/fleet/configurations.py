@@ -14,7 +14,7 @@ from supportable.facts.conditions import Is, Order, Present, Same, holds
 from supportable.facts.deployment import Deployment, Item, Listing
 from supportable.facts.fact import ABSENT, Absence, Unknown, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE
-from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, in_order
+from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, sort_field_names
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.scopes import atoms_of
 from supportable.facts.unsettled import list_unclear_inputs
@@ -65,7 +65,7 @@ class FactCodes:
                         self._tests_by_field.setdefault(condition.field, {})[condition] = None
                     elif isinstance(condition, Same):
                         compared_across_items.add(condition.field)
-        self.fields = tuple(in_order(relevant_fields))
+        self.fields = tuple(sort_field_names(relevant_fields))
         relevant_listings = {FIELDS[name].listing for name in self.fields} | relevant_fields
         self.listings = tuple(name for name in LISTINGS if name in relevant_listings)
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_FIELD_OF
-from supportable.facts.fields import FIELDS, in_order
+from supportable.facts.fields import FIELDS, sort_field_names
 from supportable.facts.updating import DEPENDENT_FIELDS
 
 _FIELDS_NAMED_MAX = 3
@@ -83,5 +83,5 @@ def describe_loss(lost: list[str], gone: Mapping[str, Sequence[str]]) -> str:
 
 
 def _describe_missing_fields(fields: list[str]) -> str:
-    labels = [label(field) for field in in_order(fields) or fields]
+    labels = [label(field) for field in sort_field_names(fields) or fields]
     return f"No longer known: {', '.join(labels[:_FIELDS_NAMED_MAX])}."

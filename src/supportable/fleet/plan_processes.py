@@ -105,5 +105,5 @@ class PortablePlanner(NamedTuple):
 
     def opened(self) -> Planner:
         """Add the fields of the user's packs to this process, and load the packs."""
-        vocabulary.add(self.vocabularies)
+        vocabulary.add_vocabularies(self.vocabularies)
         return Planner(Planning(self.request, self.question, topics=self.topics))

@@ -81,7 +81,7 @@ class PortableAnswerer(NamedTuple):
 
     def opened(self) -> RowAnswerer:
         """Add the fields of the user's packs to this process, and compile the packs."""
-        vocabulary.add(self.vocabularies)
+        vocabulary.add_vocabularies(self.vocabularies)
         packs = [compile_pack(pack) for pack in self.packs]
         return RowAnswerer(packs, self.as_of, names_releases=self.names_releases, needs_rows=self.needs_rows)
 

@@ -61,7 +61,7 @@ from supportable.facts.field_names import (
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
-from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, in_order
+from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, sort_field_names
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.namesakes import mark_namesakes
 from supportable.facts.programs import Presence, Program
@@ -205,7 +205,7 @@ def columns_read(packs: Iterable[Pack]) -> tuple[tuple[str, ...], tuple[str, ...
     for pack in packs:
         for clause in pack.clauses:
             names.update(fields_read(clause, pack.matrices))
-    fields = tuple(in_order(names))
+    fields = tuple(sort_field_names(names))
     listings_of_fields = {FIELDS[field].listing for field in fields}
     needed = listings_of_fields | names
     listings = tuple(name for name in LISTINGS if name in needed)
@@ -332,7 +332,7 @@ def _read_item(item: Mapping[str, Any], number: int, sources: tuple[Source, ...]
 def _list_fields_in(columns: tuple[str, ...], *, of_item: bool) -> list[tuple[str, str]]:
     """Return the fields that these columns describe, in catalogue order, each with its `|absent` column."""
     names = {column.partition("|")[0] for column in columns}
-    fields = [name for name in in_order(names) if name in FIELDS]
+    fields = [name for name in sort_field_names(names) if name in FIELDS]
     return [(field, absent_column(field)) for field in fields if (FIELDS[field].listing is not None) == of_item]
 
 

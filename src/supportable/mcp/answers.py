@@ -18,7 +18,7 @@ from supportable.change.words import changes_in_words, replacement_in_words
 from supportable.evidence.names.written import absent_text
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.fields import in_order
+from supportable.facts.fields import sort_field_names
 from supportable.facts.single_server import UNNAMED_NODES
 from supportable.mcp.replies import TEXT_MAX, Reply
 from supportable.plan.output.short_steps import shorten_steps
@@ -147,7 +147,7 @@ def facts_in_words(deployment: Deployment) -> Iterator[str]:
     if names:
         yield f"nodes: {', '.join(names)}"
     fact_sets = [deployment.values, *(node.values for node in nodes)]
-    for field in in_order({field for facts in fact_sets for field in facts}):
+    for field in sort_field_names({field for facts in fact_sets for field in facts}):
         absent = absent_text(field) or "none"
         values = [facts[field] for facts in fact_sets if field in facts]
         texts = [absent if value is ABSENT else str(value).lower() for value in values]

@@ -112,8 +112,8 @@ def _write_values(old: str, path: Path, values: Mapping[FactRef, Current]) -> st
 
 def differences(before: Deployment, after: Deployment) -> dict[FactRef, Current]:
     """Return the facts that are stated differently afterwards. One that is no longer stated gets its derived value, if it has one."""
-    stated = after.keeping(_is_stated)
-    old, new = _values_of(before.keeping(_is_stated)), _values_of(stated)
+    stated = after.filter_facts(_is_stated)
+    old, new = _values_of(before.filter_facts(_is_stated)), _values_of(stated)
     with_derived = _values_of(after)
     changes = {fact_ref: with_derived.get(fact_ref) for fact_ref in {**old, **new} if new.get(fact_ref) != old.get(fact_ref)}
     changes = _drop_lasting_absences(changes, old, before)
@@ -148,7 +148,7 @@ def reset_reminders(solution: Alternative, deployment: Deployment) -> list[str]:
     """Return one reminder per stated field that the plan resets without choosing a new value."""
     after = _values_of(solution.after)
     items_by_field: dict[str, list[str]] = {}
-    for field, item in _values_of(deployment.keeping(_is_stated)):
+    for field, item in _values_of(deployment.filter_facts(_is_stated)):
         if (field, item) not in after:
             items = items_by_field.setdefault(field, [])
             if item is not None:

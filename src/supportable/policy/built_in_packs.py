@@ -25,7 +25,7 @@ def load_with_displaced_fields(name: str, load: Callable[[], Pack]) -> Pack:
     displaced = displaced_names()
     if not displaced or not (SHIPPED / name).is_dir():
         return load()
-    loaded = vocabulary.latest(name)
+    loaded = vocabulary.latest_vocabulary(name)
     if loaded is not None and not is_built_in(loaded):
         return load()
     with Scope(without_displacing()).activate():

@@ -92,7 +92,7 @@ def load_vocabularies(extra: Sequence[Path | str]) -> None:
         if vocabularies is None:
             vocabularies = _parse(_read_files(user_folders), beside=vocabulary.own_vocabularies())
             entries.save("vocabulary", vocabularies)
-        vocabulary.add(vocabularies)
+        vocabulary.add_vocabularies(vocabularies)
 
 
 def open_scope(extra: Sequence[Path | str]) -> Scope:
@@ -102,7 +102,7 @@ def open_scope(extra: Sequence[Path | str]) -> Scope:
     """
     scope = Scope()
     scope.run(load_vocabularies, extra)
-    vocabulary.add(scope.catalogue.added)
+    vocabulary.add_vocabularies(scope.catalogue.added)
     return scope
 
 
@@ -121,9 +121,9 @@ def add_stored(*packs: Files) -> None:
     with vocabulary.LOCK:
         vocabularies = []
         for stored in _parse(new):
-            loaded = vocabulary.latest(stored.pack)
+            loaded = vocabulary.latest_vocabulary(stored.pack)
             vocabularies.append(stored if loaded is None else stored._replace(tables=loaded.tables))
-        vocabulary.add(vocabularies)
+        vocabulary.add_vocabularies(vocabularies)
 
 
 def _read_files(folders: Sequence[str]) -> list[Files]:

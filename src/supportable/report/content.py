@@ -15,7 +15,7 @@ from supportable.answer.judgement import Judgement, not_judged
 from supportable.answer.problems.findings import describe_failure
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import collect, describe_fact_ref, shown
-from supportable.facts.attestations import Age, ages
+from supportable.facts.attestations import AttestationAge, attestation_ages
 from supportable.facts.fact import Known, Source, Unknown
 from supportable.facts.fields import LISTINGS
 from supportable.facts.truth import Truth
@@ -75,7 +75,7 @@ def outline(judgement: Judgement, every_clause: bool = True, *, by_vendor: bool 
     if not judgement.empty:
         sections = _issuer_reports(judgement, every_clause=every_clause)
         left_out = [(what, _long_dates(why)) for what, why in not_judged(judgement)]
-    attested = ages(judgement.deployment.facts, judgement.as_of)
+    attested = attestation_ages(judgement.deployment.facts, judgement.as_of)
     return Report(
         deployment=printable(judgement.deployment.name),
         as_of=judgement.as_of,
@@ -106,7 +106,7 @@ def _issuer_reports(judgement: Judgement, *, every_clause: bool) -> list[IssuerR
     return [_issuer_report(verdict, every_clause, with_excluding_facts, deciding=answer is None) for verdict in involved]
 
 
-def _describe_attestation(age: Age) -> str:
+def _describe_attestation(age: AttestationAge) -> str:
     offset = f"{counted(abs(age.days), 'day')} {'before' if age.days >= 0 else 'after'} the date of the check"
     return f"{age.field} = {age.value} was attested on {_long_dates(age.made_on)}, {offset}"
 

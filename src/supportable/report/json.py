@@ -12,7 +12,7 @@ from typing import Any
 from supportable.answer.judgement import Judgement, not_judged
 from supportable.answer.output.json import plain_of
 from supportable.evidence.output.formatting import collect
-from supportable.facts.attestations import ages
+from supportable.facts.attestations import attestation_ages
 from supportable.facts.fact import Known
 from supportable.facts.fields import LISTINGS
 from supportable.policy.engine.condition_words import condition_lines
@@ -39,7 +39,7 @@ def plain_judgement(judgement: Judgement) -> dict[str, Any]:
     involved = judgement.answer.involved if judgement.answer is not None else [verdict.issuer for verdict in judgement.verdicts]
     attestations = [
         {"field": age.field, "value": age.value, "made_on": age.made_on, "age_days": age.days}
-        for age in ages(judgement.deployment.facts, judgement.as_of)
+        for age in attestation_ages(judgement.deployment.facts, judgement.as_of)
     ]
     return {
         "schema": SCHEMA,

@@ -29,7 +29,7 @@ from supportable.evidence.output.formatting import summarise_files_read
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Fact, Source, Unknown
 from supportable.facts.field_names import NODES
-from supportable.facts.fields import THIRD_PARTY, in_order
+from supportable.facts.fields import THIRD_PARTY, sort_field_names
 from supportable.pages.words import and_more, joined
 from supportable.report.content_parts import Report
 from supportable.report.fact_words import fact_label, is_derived, value_in_words
@@ -157,7 +157,7 @@ def _name_nodes(deployment: Deployment) -> str:
 
 def _stated_facts(deployment: Deployment) -> Iterator[tuple[StatedFact, Sequence[Source]]]:
     """Yield each fact with its sources, once for all items that agree. The answer itself lists the third parties' components."""
-    for field in in_order(deployment.facts):
+    for field in sort_field_names(deployment.facts):
         fact = deployment.facts[field]
         if _is_stated(fact):
             yield StatedFact(fact_label(field), value_in_words(field, fact)), fact.sources
@@ -172,7 +172,7 @@ def _stated_facts(deployment: Deployment) -> Iterator[tuple[StatedFact, Sequence
 def _facts_of_items(deployment: Deployment, listing: str) -> Iterator[tuple[StatedFact, Sequence[Source]]]:
     """Yield the facts of the items in one list, such as the nodes: one for each field and value."""
     items = deployment.listings[listing].items
-    for field in in_order({field for item in items for field in item.facts}):
+    for field in sort_field_names({field for item in items for field in item.facts}):
         by_value: dict[str, dict[str, Fact]] = {}
         for item in items:
             fact = item.fact(field)

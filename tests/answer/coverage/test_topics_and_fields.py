@@ -22,8 +22,8 @@ from supportable.facts.derived import is_derived, topics_from
 from supportable.facts.fact import ABSENT, Absent, Known, Source
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS, TOPICS
-from supportable.facts.topic_fields import Own, definitions
-from supportable.facts.updating import with_newer
+from supportable.facts.topic_fields import TopicValue, topic_definitions
+from supportable.facts.updating import update_deployment
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.derived import possible_topics, with_derived
 from supportable.fleet.row_answers import RowAnswerer
@@ -84,7 +84,7 @@ def spellings(seed):
     """Yield each topic with `means`, and systems that state it as the topic and as the field: typical, varied and incomplete ones."""
     random = Random(seed)
     switches = [name for name, field in FIELDS.items() if field.kind == "boolean" and field.listing in (None, "nodes")]
-    for topic, definition in definitions().items():
+    for topic, definition in topic_definitions().items():
         if not definition.means:
             continue
         *scope, (field, value) = definition.means
@@ -96,8 +96,8 @@ def spellings(seed):
             if number == 3 and OS_RELEASE not in (field, *dict(scope)):
                 base = base.without([OS_RELEASE])
             amount = random.choice([1, 30, 60])
-            pairs = [(amount, amount) if isinstance(value, Own) else (True, value)]
-            pairs += [(False, opposite) for _, opposite in definition.denies if number < 2]
+            pairs = [(amount, amount) if isinstance(value, TopicValue) else (True, value)]
+            pairs += [(False, opposite) for _, opposite in definition.values_if_unused if number < 2]
             for of_topic, of_field in pairs:
                 yield topic, stating(base, {topic: of_topic}), stating(base, {field: of_field})
 
@@ -122,25 +122,25 @@ def test_a_topic_and_its_field_give_the_same_answer(part):
 def test_each_relation_gives_the_other_spelling():
     """A topic gives the values that it means or sets, each case that it includes gives the topic, and deriving again adds nothing."""
     empty = deployment_of("a", {}, {"nodes": Listing((Item("A", {}, {}),), complete=True)})
-    for topic, definition in definitions().items():
+    for topic, definition in topic_definitions().items():
         own = {"boolean": True, "integer": 3}.get(TOPICS[topic].kind) or next(iter(TOPICS[topic].values), "3")
         stated = derive(stating(empty, {topic: own}))
-        assert all(has(stated, field, own if isinstance(value, Own) else value) for field, value in definition.says), topic
+        assert all(has(stated, field, own if isinstance(value, TopicValue) else value) for field, value in definition.values_if_used), topic
         for case in definition.cases:
-            shown = derive(stating(empty, {field: own if isinstance(value, Own) else value for field, value in case}))
+            shown = derive(stating(empty, {field: own if isinstance(value, TopicValue) else value for field, value in case}))
             assert shown.values.get(topic) == own, topic
             assert derive(shown).values == shown.values, topic
 
 
 def test_columns_agree_with_single_deployments():
     """The column engines get the same facts and topics as `check`, also where spellings contradict each other."""
-    random, topics = Random(7), [topic for topic in definitions() if TOPICS[topic].kind in ("boolean", "integer")]
+    random, topics = Random(7), [topic for topic in topic_definitions() if TOPICS[topic].kind in ("boolean", "integer")]
 
     def drawn(definition, listing):
         facts = {}
         for field, value in (*definition.says, *(setting for case in definition.cases for setting in case)):
             others = {"boolean": [True, False], "integer": [0, 2]}.get(FIELDS[field].kind) or [ABSENT, FIELDS[field].values[0]]
-            chosen = random.choice([None, None, *others, *([] if isinstance(value, Own) else [value] * 2)])
+            chosen = random.choice([None, None, *others, *([] if isinstance(value, TopicValue) else [value] * 2)])
             if FIELDS[field].listing == listing and chosen is not None:
                 facts[field] = Absent() if chosen is ABSENT else Known(chosen)
         return facts
@@ -148,10 +148,10 @@ def test_columns_agree_with_single_deployments():
     def row(number):
         whole, nodes = {}, [{} for _ in range(random.choice([0, 1, 2, 3]))]
         for topic in random.sample(topics, 3):
-            whole |= drawn(definitions()[topic], None)
+            whole |= drawn(topic_definitions()[topic], None)
             whole |= random.choice([{}, *({topic: Known(value)} for value in ([True, False] if TOPICS[topic].kind == "boolean" else [5]))])
             for node in nodes:
-                node |= drawn(definitions()[topic], "nodes")
+                node |= drawn(topic_definitions()[topic], "nodes")
         items = tuple(Item(f"n{place}", own, values_of(own)) for place, own in enumerate(nodes))
         return row_of(deployment_of(f"d{number}", whole, {"nodes": Listing(items, complete=True)}))
 
@@ -261,7 +261,7 @@ def test_one_problem_is_reported_once():
 )
 def test_newer_facts_replace_the_other_spelling(old, new, used):
     """Cases and the console update a system in this way. A newer statement also settles a contradiction."""
-    updated = with_newer(deployment_from({**EXCHANGE, **old}), deployment_from(new))
+    updated = update_deployment(deployment_from({**EXCHANGE, **old}), deployment_from(new))
 
     assert topics_of(updated) == ({"uses.vm-snapshots"} if used else set())
     assert [node.values.get(SNAPSHOTS) for node in updated.listing("nodes").items] == [used, used]

@@ -12,7 +12,7 @@ from supportable import Advisor, read_evidence, read_files
 from supportable.answer.output.support_bars import support_bar
 from supportable.facts.fact import Unknown
 from supportable.facts.snapshot import restore_snapshot, snapshot_of
-from supportable.facts.updating import with_newer
+from supportable.facts.updating import update_deployment
 
 DAY = "2027-01-02"
 MIXED = INPUTS / "mixed"
@@ -158,7 +158,7 @@ def test_a_stored_dispute_ends_with_the_nodes_next_reports():
     stored = stored.with_facts({"workload.release": dispute})
     groups = []
     for node in ("n1", "n2", "n3"):
-        stored = restore_snapshot(snapshot_of(with_newer(stored, read_files(terminal(node, "10.11.14")).deployment)))
+        stored = restore_snapshot(snapshot_of(update_deployment(stored, read_files(terminal(node, "10.11.14")).deployment)))
         groups.append(check(stored).group)
 
     # The nodes that have not reported again still have their ended build.
@@ -350,7 +350,7 @@ def test_a_later_report_of_a_client_does_not_replace_the_server(server, client, 
     stored = read_files({"c.yaml": GALERA} | terminal("n1", server) | terminal("n2", "10.11.14") | terminal("n3", "10.11.14"))
     shown = f"[root@n1 ~]# mysql --version\nmysql  Ver 15.1 Distrib {client}-MariaDB, for Linux (x86_64) using readline 5.1\n"
 
-    assert check(with_newer(stored.deployment, read_files({"a.txt": shown}).deployment)).group == group
+    assert check(update_deployment(stored.deployment, read_files({"a.txt": shown}).deployment)).group == group
 
 
 def test_the_log_of_a_local_express_instance_is_a_question():

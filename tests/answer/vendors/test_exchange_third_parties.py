@@ -7,7 +7,7 @@ from supportable.ask.deployments.reading import deployment_of_words
 from supportable.cli import main
 from supportable.facts.component_tables import products
 from supportable.facts.field_names import REPLICATION, REPLICATION_PRODUCT
-from supportable.facts.installed_names import near_miss
+from supportable.facts.installed_names import find_misspelt_product
 
 ADVISOR = Advisor()
 DAY = "2026-12-26"
@@ -79,7 +79,7 @@ def test_other_words_about_replication_accuse_nobody():
     ]
 
     assert [words for words in wordings if deployment_of_words(f"{DAG}, {words}").values.get(REPLICATION) == "third-party"] == []
-    assert near_miss("Acme Zero Trust Agent") is None
+    assert find_misspelt_product("Acme Zero Trust Agent") is None
 
 
 def test_no_reply_takes_back_a_stated_replication():

@@ -8,7 +8,7 @@ from itertools import combinations
 import pytest
 
 from command_runs import json_answer, this_process
-from supportable.facts.derived import conclude
+from supportable.facts.derived import add_derived_facts
 from supportable.facts.fact import Known
 from supportable.facts.fields import FIELDS
 
@@ -62,7 +62,7 @@ def test_the_rule_is_in_no_answer_or_verdict_unless_releases_are_known_to_differ
 def test_any_two_releases_of_postgresql_are_seen_to_differ():
     def differ(pair):
         whole = {}
-        conclude(whole, [{"nodes.workload_release": Known(release, ())} for release in pair])
+        add_derived_facts(whole, [{"nodes.workload_release": Known(release, ())} for release in pair])
         return "uses.different-postgresql-releases" in whole
 
     releases = [release for release in FIELDS["workload.release"].values if release.startswith("postgresql-")]

@@ -8,7 +8,7 @@ from supportable.answer.output.reply_entries import list_open_points
 from supportable.evidence.collectors.script import script
 from supportable.evidence.read import read_files
 from supportable.facts.health import FaultKind, find_faults
-from supportable.facts.updating import with_newer
+from supportable.facts.updating import update_deployment
 
 DAY = "2026-12-29"
 ADVISOR = Advisor()
@@ -133,7 +133,7 @@ def test_the_faults_of_a_windows_cluster_are_named_until_newer_evidence_lacks_th
     answer = ADVISOR.check(broken, as_of=DAY, known=DAY).answer
 
     assert "elm is offline; the quorum witness (Cloud Witness) is not online" in answer.remarks.fault_warning
-    assert not find_faults(with_newer(broken.deployment, repaired.deployment))
+    assert not find_faults(update_deployment(broken.deployment, repaired.deployment))
 
 
 def test_the_script_for_sql_server_says_how_to_reach_an_instance():

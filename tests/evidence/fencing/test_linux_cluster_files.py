@@ -9,7 +9,7 @@ from prerequisites import INPUTS
 from supportable.evidence.read import read_files
 from supportable.evidence.readers.pacemaker.fencing_levels import pcs_levels
 from supportable.evidence.readers.pacemaker.location_scores import pcs_placements
-from supportable.facts.updating import with_newer
+from supportable.facts.updating import update_deployment
 
 FOLDER = INPUTS / "linux-clusters"
 DAY = ("--as-of", "2026-12-30")
@@ -105,7 +105,7 @@ def test_the_levels_and_constraints_of_newer_pcs():
 
 def test_newer_evidence_removes_the_obstacle_even_if_the_device_lists_no_hosts():
     broken = (FOLDER / "sbd-not-running" / "cib.xml").read_text()
-    cured = with_newer(read_text(broken), read_text(broken.replace('value="false"', 'value="true"')))
+    cured = update_deployment(read_text(broken), read_text(broken.replace('value="false"', 'value="true"')))
 
     assert [node.values.get("nodes.fencing_device") for node in cured.nodes] == [None, None]
     assert "uses.unfenceable-node" not in cured.values

@@ -15,7 +15,7 @@ from supportable.evidence.plain_values import with_answers
 from supportable.facts import snapshot
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
-from supportable.facts.updating import with_newer
+from supportable.facts.updating import update_deployment
 
 pytestmark = pytest.mark.quick
 
@@ -159,8 +159,8 @@ def test_a_name_without_its_release_is_not_called_unknown():
 def test_an_unread_value_stays_until_its_field_is_stated_again():
     """It survives storage in a case, newer evidence and answers about other fields."""
     stored = snapshot.restore_snapshot(snapshot.snapshot_of(written(RHEL + "storage: Zorblax")))
-    later = with_answers(with_newer(stored, written("sites: 1")), {"cluster.fencing_enabled": True})
-    corrected = (with_newer(later, written("storage: SAN")), with_answers(later, {"cluster.storage": "SAN"}))
+    later = with_answers(update_deployment(stored, written("sites: 1")), {"cluster.fencing_enabled": True})
+    corrected = (update_deployment(later, written("storage: SAN")), with_answers(later, {"cluster.storage": "SAN"}))
 
     assert [words.typed for words in later.parsed_phrases if not words.values] == ["Zorblax"]
     assert [words for deployment in corrected for words in deployment.parsed_phrases if not words.values] == []
@@ -170,8 +170,8 @@ def test_an_unknown_topic_stays_until_the_topics_are_stated_again():
     """Otherwise a corrected file could never clear it."""
     first = written(RHEL + "uses: [Zorblax mode]")
 
-    assert [words.typed for words in with_newer(first, written("sites: 1")).parsed_phrases if not words.values] == ["Zorblax mode"]
-    assert [words for words in with_newer(first, written("uses: [gfs2]")).parsed_phrases if not words.values] == []
+    assert [words.typed for words in update_deployment(first, written("sites: 1")).parsed_phrases if not words.values] == ["Zorblax mode"]
+    assert [words for words in update_deployment(first, written("uses: [gfs2]")).parsed_phrases if not words.values] == []
 
 
 def test_a_conflict_in_plain_values_names_both_places():

@@ -11,7 +11,7 @@ import pytest
 
 from arrow_tables import row_of
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, item_of, values_of
-from supportable.facts.derived import CLASHES, rules
+from supportable.facts.derived import CLASHES, derivation_rules
 from supportable.facts.fact import Absent, Known
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
@@ -23,14 +23,15 @@ from supportable.policy.engine.topics import with_unused
 
 TOUCHED = list(
     dict.fromkeys(
-        [name for rule in rules() for name in (rule.field, *dict(rule.when))] + [test.field for clash in CLASHES for test in clash]
+        [name for rule in derivation_rules() for name in (rule.field, *dict(rule.when))]
+        + [test.field for clash in CLASHES for test in clash]
     )
 )
 
 
 @cache
 def _values(name: str) -> list:
-    tests = [test for rule in rules() for field, test in rule.when if field == name]
+    tests = [test for rule in derivation_rules() for field, test in rule.when if field == name]
     asked = [value for test in tests for value in FIELDS[name].values if fits(test, {name: value})]
     by_kind = {"boolean": [True, False], "integer": [0, 1], "version": ["2022"], "text": ["short", "a-name-that-is-too-long"]}
     return by_kind.get(FIELDS[name].kind) or [*asked[:3], *FIELDS[name].values]

@@ -8,7 +8,7 @@ from arrow_tables import table_of
 from fleets import numbered
 from shipped import shipped_packs
 from supportable import read_files
-from supportable.facts.conditions import All, Any, Is, fold, is_for_later_releases, walk
+from supportable.facts.conditions import All, Any, Is, is_for_later_releases, rewrite_condition, walk
 from supportable.facts.vocabulary import use_only
 from supportable.policy.engine.clauses import select
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, compile_pack, listings_of
@@ -141,7 +141,7 @@ def test_built_in_rules_keep_their_digests_and_their_meaning_for_all_other_relea
         for old, new in zip(with_all_topics(before).clauses, with_all_topics(after).clauses, strict=True):
             if new.requires and any(map(is_for_later_releases, walk(new.requires))):
                 opened.add(new.id)
-                assert (fold(new.requires, without_additions), new.digest) == (old.requires, old.digest), new.id
+                assert (rewrite_condition(new.requires, without_additions), new.digest) == (old.requires, old.digest), new.id
     assert opened >= {"kb810986.versions-in-table", "exchange-matrix.windows", "cluster-rolling-upgrade.next-release"}
 
 

@@ -124,7 +124,7 @@ derived:
   - {when: {cluster.workgroup: {is_not: false}}, then: {nodes.saved_state: true}, why: second}
   - {when: {cluster.links: {at_least: 2, at_most: 3}}, then: {cluster.workgroup: true}, why: first}
 """)["derived"]
-    monkeypatch.setattr(derived, "ranked", lambda key: tuple(rules))
+    monkeypatch.setattr(derived, "ranked_table", lambda key: tuple(rules))
     monkeypatch.setattr(PROCESS, "catalogue", PROCESS.catalogue.copy())
     node = {"nodes.virtual": Known(True)}
     nodes = {"nodes": Listing(tuple(Item(name, node, values_of(node)) for name in "ab"), True, "")}

@@ -88,7 +88,7 @@ def _copy_from_other_nodes(filled: FilledNodes) -> FilledNodes:
         return filled
     described_nodes = [node for node in deployment.nodes if OS_RELEASE in node.facts]
     model = item_of(_name_nodes(described_nodes, "the others"), _common_facts(described_nodes, deployment))
-    os_facts = model.keeping(lambda field, _: field.startswith(OS_PREFIX))
+    os_facts = model.filter_facts(lambda field, _: field.startswith(OS_PREFIX))
     nodes = [node for node in undescribed_nodes if not _differs(node, os_facts)]
     if OS_RELEASE not in model.values or not nodes:
         return filled

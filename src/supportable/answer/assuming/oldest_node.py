@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 
 from supportable.answer.assuming.defaults import is_assumed
-from supportable.facts.assembly import fact_of
+from supportable.facts.assembly import merge_observations
 from supportable.facts.build_levels import find_levels
 from supportable.facts.builds import NODE_BUILD, VERSION
 from supportable.facts.deployment import Deployment, Item, Values, deployment_of, derive
@@ -26,7 +26,7 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.fields import FIELDS
 from supportable.facts.node_releases import list_finer_fields
-from supportable.facts.topic_fields import is_open
+from supportable.facts.topic_fields import may_be_derived
 from supportable.upgrades.unfinished import differ_in
 
 
@@ -39,7 +39,7 @@ def find_own_facts(node: Item) -> dict[str, Fact]:
         if node_field not in node.facts:
             continue
         fact = node.facts[node_field]
-        if not is_open(fact) and not is_assumed(fact):
+        if not may_be_derived(fact) and not is_assumed(fact):
             own_facts[field] = fact
     return own_facts
 
@@ -64,7 +64,7 @@ def with_oldest_version(deployment: Deployment) -> Deployment:
     oldest_facts = _find_oldest(deployment)
     facts = dict(deployment.facts)
     for field, fact in oldest_facts.items():
-        if is_open(facts.get(field)):
+        if may_be_derived(facts.get(field)):
             facts[field] = fact
         elif not _has_value_of(fact, facts[field]):
             break  # What follows belongs to another version than the cluster's.
@@ -159,7 +159,7 @@ def _mark_disputed(deployment: Deployment, field: str) -> Deployment:
     for name in list_finer_fields(field):
         if name in kept_facts and is_derived(name, kept_facts[name]):
             del kept_facts[name]
-    return deployment.with_own_facts({**kept_facts, field: fact_of(claims)})
+    return deployment.with_own_facts({**kept_facts, field: merge_observations(claims)})
 
 
 def _has_value_of(fact: Fact, other: Fact) -> bool:

@@ -19,7 +19,7 @@ from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.fact import ABSENT, Source
 from supportable.facts.field_names import CLOUD, HYPERVISOR, OS_RELEASE, OS_SERVICE_PACK, SERVICE_PACK, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, THIRD_PARTY
-from supportable.facts.named_components import LOADED, listed
+from supportable.facts.named_components import LOADED, resolve_listed_item
 from supportable.facts.node_releases import with_own_version
 from supportable.facts.scopes import fits
 from supportable.facts.third_party import components_of
@@ -204,7 +204,7 @@ def shipped_with_system(known: Deployment) -> set[str]:
 def _find_listed_origin(field: str, known: Deployment) -> _Origin | None:
     """Return the name and vendor that the list of third-party components gives for the value `other`."""
     for item in known.listing(THIRD_PARTY).items:
-        listed_component = listed(item.facts)
+        listed_component = resolve_listed_item(item.facts)
         if listed_component and listed_component.component.product and listed_component.implies.get(field) == OTHER:
             return _Origin(listed_component.component.maker, name=listed_component.component.product)
     return None
@@ -246,7 +246,7 @@ def component_products(known: Deployment) -> Iterator[Product]:
     facts = {product.id: product.fact for product in products()}
     items = []
     for item in known.listing(THIRD_PARTY).items:
-        if entry := listed(item.facts):
+        if entry := resolve_listed_item(item.facts):
             items.append((entry, item))
     for component in components_of(known):
         if component.kinds[0] in kinds_with_own_layer:

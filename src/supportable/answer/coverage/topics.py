@@ -23,7 +23,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.derived import follows_from_a_component
 from supportable.facts.fact import SourceKind
 from supportable.facts.fields import FIELDS, topics_in
-from supportable.facts.topic_fields import Definition, definitions
+from supportable.facts.topic_fields import TopicDefinition, topic_definitions
 from supportable.facts.topic_spellings import fields_saying, owners_of
 from supportable.facts.truth import Truth
 from supportable.policy.engine.clauses import Clause, fields_in
@@ -82,7 +82,7 @@ def topic_results(with_defaults: WithDefaults, known: Deployment, *, read: Colle
 
 def _is_left_to_fields(topic: str, known: Deployment, read: Collection[str]) -> bool:
     """Return whether a topic needs no rule of its own, because a field says the same, and the rules and defaults of that field decide."""
-    definition, owners = definitions().get(topic, Definition(topic)), owners_of(known)
+    definition, owners = topic_definitions().get(topic, TopicDefinition(topic)), owners_of(known)
     is_shown_by_fields = topic in known.values and owners.show(definition)
     if not is_shown_by_fields:
         return False
@@ -119,9 +119,9 @@ def _list_missing_fields(outcome: ClauseOutcome, with_defaults: WithDefaults) ->
 
 def _contradicting_fields(topic: str, known: Deployment) -> list[str]:
     """Return the fields that were stated against a topic, so that both are unknown."""
-    if topic in known.values or topic not in definitions():
+    if topic in known.values or topic not in topic_definitions():
         return []
-    definition, owners = definitions()[topic], owners_of(known)
+    definition, owners = topic_definitions()[topic], owners_of(known)
     contradicting = []
     for field in sorted(definition.subjects):
         # Both hold the same `Unknown`, which records the dispute.

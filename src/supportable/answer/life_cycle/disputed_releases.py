@@ -85,7 +85,7 @@ def _suppose(deployment: Deployment, field: str, fact: Known, names: Collection[
         is_unsettled_on_node = name in on_nodes and isinstance(old, Unknown)
         return name not in replaced_fields and not is_unsettled_on_node
 
-    remaining = deployment.keeping(is_kept)
+    remaining = deployment.filter_facts(is_kept)
     return derive(remaining.with_own_facts({**remaining.facts, field: fact}))
 
 

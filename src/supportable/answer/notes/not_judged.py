@@ -18,7 +18,7 @@ from supportable.facts import derived
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT, Fact, Unknown
 from supportable.facts.field_names import CLUSTER_FIELD_OF, DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, ROLLING_UPGRADE
-from supportable.facts.fields import FIELDS, TOPICS, in_order
+from supportable.facts.fields import FIELDS, TOPICS, sort_field_names
 from supportable.facts.scopes import atoms_of, fits
 from supportable.facts.topic_spellings import fields_saying, fields_showing
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
@@ -82,7 +82,7 @@ def not_judged(deployment: Deployment, reads: Reads) -> tuple[str, ...]:
     judged_fields = list_read_fields(reads) | _list_judged_without_a_rule(deployment)
     fields = {field for field in _list_fields_with_a_value(value_maps) - judged_fields if not _is_unused_feature(field, value_maps)}
     topics = topics_of(deployment) - judged_fields
-    return tuple(in_order(_keep_stated(fields | topics, deployment)))
+    return tuple(sort_field_names(_keep_stated(fields | topics, deployment)))
 
 
 def _list_judged_without_a_rule(deployment: Deployment) -> set[str]:

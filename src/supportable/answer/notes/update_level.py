@@ -15,14 +15,14 @@ from supportable.facts.builds import (
     CUMULATIVE_UPDATE,
     DIRECTORY_BUILD,
     NODE_BUILD,
-    ORIGINAL,
+    ORIGINAL_BUILD,
     VERSION,
     Build,
-    Numbers,
+    BuildNumbers,
     ReleaseBuilds,
+    build_numbers,
     builds_by_release,
     dotted,
-    numbers_of,
 )
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import WORKLOAD_RELEASE
@@ -48,7 +48,7 @@ def update_level(known: Deployment, as_of: str) -> UpdateLevel | None:
     if builds and table.is_preview(builds[0]):
         return None
     installed = _identify_by_build(builds[0], table) if builds else _identify_by_update(known, table)
-    if installed is None or installed.build.out > as_of:
+    if installed is None or installed.build.released_on > as_of:
         return None
     known_on = min(as_of, table.as_of)
     released = [build for build in table.released_by(known_on) if build.branch == installed.build.branch]
@@ -77,17 +77,17 @@ def find_superseded_update(known: Deployment, outcomes: Sequence[ClauseOutcome],
     newest = max((build.named_level(CUMULATIVE_UPDATE) or 0 for build in table.released_by(as_of)), default=0)
     if newest < installed + 2:
         return None
-    update = f"CU{installed}" if installed else ORIGINAL
+    update = f"CU{installed}" if installed else ORIGINAL_BUILD
     return SupersededUpdate(f"{name_of(WORKLOAD_RELEASE, table.release)} {update}", f"CU{newest}", rule.document)
 
 
-def _list_stated_builds(known: Deployment, table: ReleaseBuilds, *fields: str) -> list[Numbers]:
-    stated = {numbers_of(values.get(field)) for values in known.node_views() for field in fields}
+def _list_stated_builds(known: Deployment, table: ReleaseBuilds, *fields: str) -> list[BuildNumbers]:
+    stated = {build_numbers(values.get(field)) for values in known.node_views() for field in fields}
     return sorted(filter(table.has, stated))
 
 
-def _identify_by_build(numbers: Numbers, table: ReleaseBuilds) -> _InstalledBuild:
-    listed_build = table.listed(numbers)
+def _identify_by_build(numbers: BuildNumbers, table: ReleaseBuilds) -> _InstalledBuild:
+    listed_build = table.find_listed(numbers)
     if listed_build is not None and listed_build.numbers == numbers[: len(listed_build.numbers)]:
         return _InstalledBuild(listed_build, is_exact=True)
     if listed_build is not None and len(numbers) < len(listed_build.numbers):
@@ -100,8 +100,8 @@ def _identify_by_update(known: Deployment, table: ReleaseBuilds) -> _InstalledBu
     """Return the first build of the update that the directory or the user names."""
     in_directory = _list_stated_builds(known, table, DIRECTORY_BUILD)
     if in_directory:
-        first = table.listed(in_directory[0])
-        unpatched = table.listed(in_directory[0][:3])
+        first = table.find_listed(in_directory[0])
+        unpatched = table.find_listed(in_directory[0][:3])
         if unpatched is not None and in_directory[0] > unpatched.numbers:
             # The directory never shows a patch, so this is the build of the files.
             return _identify_by_build(in_directory[0], table)
@@ -122,7 +122,7 @@ def _find_first_with_levels(known: Deployment, table: ReleaseBuilds) -> Build | 
 
 
 def _as_update(build: Build) -> Update:
-    return Update(name=build.update or None, build=dotted(build.numbers), released=build.out or None)
+    return Update(name=build.update or None, build=dotted(build.numbers), released=build.released_on or None)
 
 
 def _describe_installed(installed: _InstalledBuild) -> str:
@@ -131,7 +131,7 @@ def _describe_installed(installed: _InstalledBuild) -> str:
         return f"unlisted build {dotted(build.numbers)}"
     if not installed.is_exact:
         return f"{_with_date(build.update, build)}, perhaps with patches"
-    return _with_date(f"{ORIGINAL} with no update" if build.update == ORIGINAL else build.update, build)
+    return _with_date(f"{ORIGINAL_BUILD} with no update" if build.update == ORIGINAL_BUILD else build.update, build)
 
 
 def _describe_newest(newest: Build, installed: _InstalledBuild, known_on: str) -> str:
@@ -147,5 +147,5 @@ def _describe_newest(newest: Build, installed: _InstalledBuild, known_on: str) -
 
 def _with_date(name: str, build: Build) -> str:
     """Return a name with the date of its build, or with its number if it has no date."""
-    detail = day_in_words(build.out) if build.out else dotted(build.numbers)
+    detail = day_in_words(build.released_on) if build.released_on else dotted(build.numbers)
     return name if detail == name else f"{name} ({detail})"

@@ -59,7 +59,7 @@ def _try_on_other_systems(settings: Sequence[str], stated: Deployment, context: 
     # If the nodes show the cause, each family is tried alone. A rule that passes has then merely ignored the cause, and must not outweigh
     # another vendor's rule.
     groups = [[family] for family in families] if any(map(shows_cause, context.known.node_views())) else [families]
-    cluster = stated.keeping(_describes_the_cluster)
+    cluster = stated.filter_facts(_describes_the_cluster)
     failures: list[Failure] = []
     for group in groups:
         failures += failing_on_families(cluster, group, set(settings), context_for, until_allowed=True)

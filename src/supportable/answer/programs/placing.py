@@ -84,7 +84,7 @@ def _read_release(program: Program) -> Facts:
 
 def _without_cluster(stated: Deployment, names: Iterable[str] | None) -> Deployment:
     """Return one machine for each operating system of these nodes, with the purchases and without an application."""
-    without_application = stated.keeping(lambda field, _: field.startswith(OS_PREFIX) or field in _PURCHASE_FIELDS)
+    without_application = stated.filter_facts(lambda field, _: field.startswith(OS_PREFIX) or field in _PURCHASE_FIELDS)
     keys = {item_key(NODES, name) for name in names or ()}
     nodes = [node for node in without_application.nodes if item_key(NODES, node.name) in keys] or without_application.nodes
     distinct = {frozenset(node.values.items()): node for node in reversed(nodes)}
@@ -112,7 +112,7 @@ def place_other_machines(stated: Deployment) -> Iterator[PlacedProgram]:
 
 def place_release(release: Facts, stated: Deployment, source: Source) -> Deployment:
     """Return a machine that has nothing but a release of any kind of product, and the system's purchases."""
-    purchases = stated.keeping(lambda field, _: field in (APPLICATION_EXTENDED_SUPPORT, OS_EXTENDED_SUPPORT, CLOUD))
+    purchases = stated.filter_facts(lambda field, _: field in (APPLICATION_EXTENDED_SUPPORT, OS_EXTENDED_SUPPORT, CLOUD))
     machine = Deployment(purchases.name, purchases.facts, values=purchases.values)
     if purchases.nodes:
         machine = machine.with_all_nodes([purchases.nodes[0]._replace(name=placeholder_name(1))])

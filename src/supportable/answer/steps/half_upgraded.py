@@ -15,7 +15,7 @@ from supportable.answer.evaluation.required_questions import passage_of
 from supportable.answer.problems.trying import supposing
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLUSTER_FIELD_OF, IN_PROGRESS, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
-from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, choose_value, list_differing_layers
+from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_differing_layers, value_for_layers
 from supportable.policy.engine.compile import CODE_TRUE
 from supportable.upgrades.catching_up import find_catch_up, list_members
 from supportable.upgrades.checklist import list_needed_parts, make_checklist
@@ -28,7 +28,7 @@ def suppose_upgrade(assessment: Assessment) -> Assessment:
     """Return the assessment with an upgrade in progress of whatever differs between the nodes."""
     stated = assessment.stated
     layers = list_differing_layers(stated.values, [node.values for node in stated.nodes])
-    return assess(supposing(stated, {ROLLING_UPGRADE: choose_value(layers)}), assessment.normalised.context_for)
+    return assess(supposing(stated, {ROLLING_UPGRADE: value_for_layers(layers)}), assessment.normalised.context_for)
 
 
 def find_half_upgraded(during_upgrade: Assessment) -> HalfUpgraded | None:

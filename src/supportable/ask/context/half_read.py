@@ -135,7 +135,7 @@ def _list_vague_names(statements: Sequence[Statement], context: _DoubtFinder) ->
             continue
         reason = "may mean the nodes or another machine"
         if statement.component:
-            products = list_products_meant(statement.component.found.component)
+            products = list_products_meant(statement.component.resolved.component)
             choices = [product.name for product in products] + ["another"]
             reason = f"names no known product. Say which is meant: {joined(choices, 'or')}"
         yield HalfRead(statement.span, statement.might, reason)

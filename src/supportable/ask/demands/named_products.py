@@ -19,7 +19,7 @@ from supportable.ask.statements.neighbours import find_bare_makers, list_product
 from supportable.evidence.phrases.idioms import blanked, text_of
 from supportable.evidence.phrases.matching import Text
 from supportable.facts.component import Component
-from supportable.facts.component_tables import Product, Trace, name_key, product_with
+from supportable.facts.component_tables import NameKind, Product, name_key, product_by_trace
 from supportable.facts.field_names import TOPOLOGY
 from supportable.facts.named_components import of_product
 from supportable.facts.third_party import components_of
@@ -68,7 +68,7 @@ def owners_of_drivers(words: str) -> tuple[Component, ...]:
     ['CrowdStrike']
     """
     names = [next(filter(None, match.groups())) for match in _FILE_OR_MODULE.finditer(words)]
-    owners = (product_with(trace, name) for name in names for trace in (Trace.DRIVER, Trace.MODULE, Trace.LIBRARY))
+    owners = (product_by_trace(trace, name) for name in names for trace in (NameKind.DRIVER, NameKind.MODULE, NameKind.LIBRARY))
     return tuple(dict.fromkeys(of_product(owner).component for owner in owners if owner))
 
 

@@ -14,7 +14,7 @@ from supportable.evidence.names.written import OTHER
 from supportable.facts.deployment import Deployment, deployment_of, derive
 from supportable.facts.fact import ABSENT, INFERRED, USER_INPUT, ParsedPhrase, Source, fact_for
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.facts.restating import OWNERS, Stated, restate, with_product
+from supportable.facts.restating import OWNER_FIELDS, StatedValues, restate, with_product
 
 _CLAUSE_END = re.compile(r"(?i)[;!?]|\.(?!\w)|,(?! (?:too|as well)\b)(?<!addition,)(?<!additionally,)(?<!also,)| (?:and|but) ")
 _ADDS = re.compile(
@@ -32,23 +32,23 @@ def find_rival_product(deployment: Deployment, parsed: Parsed) -> ParsedPhrase |
         replaced = frozenset.intersection(*(restate(view, phrase_facts).outdated for view in views))
         # A machine has one operating system and one hypervisor, so another of these is a correction unless the words add it.
         is_added = WORKLOAD_PRODUCT in replaced or _is_in_adding_clause(phrase.typed, parsed.text)
-        fields = [field for field in (WORKLOAD_RELEASE, *OWNERS) if field in replaced and field in with_product(phrase_facts)]
+        fields = [field for field in (WORKLOAD_RELEASE, *OWNER_FIELDS) if field in replaced and field in with_product(phrase_facts)]
         if is_added and fields:
             return _make_warning(phrase, fields[0], views[0])
     return None
 
 
-def _list_phrase_facts(phrase: ParsedPhrase) -> Stated:
+def _list_phrase_facts(phrase: ParsedPhrase) -> StatedValues:
     """Return the facts of a phrase, with the product that only its topology names, as in "RAC"."""
     topology = {field: fact_for(value) for field, value in phrase.values if field == TOPOLOGY}
     product = derive(deployment_of("", topology)).values.get(WORKLOAD_PRODUCT) if topology else None
     return {WORKLOAD_PRODUCT: product, **dict(phrase.values)} if product else dict(phrase.values)
 
 
-def _list_named_products(deployment: Deployment, view: Stated) -> Stated:
+def _list_named_products(deployment: Deployment, view: StatedValues) -> StatedValues:
     """Return the products and releases that somebody named. `other`, `none` and what was only inferred give way to any name."""
     products = {}
-    for field in (*OWNERS, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE):
+    for field in (*OWNER_FIELDS, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE):
         if view.get(field, ABSENT) not in (ABSENT, OTHER) and deployment.fact(field).sources != (INFERRED,):
             products[field] = view[field]
     return with_product(products)
@@ -59,7 +59,7 @@ def _is_in_adding_clause(words: str, text: str) -> bool:
     return any(words in clause and _ADDS.search(clause.replace(words, "")) for clause in _CLAUSE_END.split(text))
 
 
-def _make_warning(phrase: ParsedPhrase, field: str, present: Stated) -> ParsedPhrase:
+def _make_warning(phrase: ParsedPhrase, field: str, present: StatedValues) -> ParsedPhrase:
     fields = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) else (field,)
     first = describe_values({name: present[name] for name in fields if name in present})
     warning = f"the text says `{phrase.typed}`, but the system has `{first}`"

@@ -228,7 +228,7 @@ def _with_components(read_items: Sequence[_ReadItem], reading: Statements, state
             kept.append(item)
     for words, entry in components.items():
         source = Source(USER_INPUT, None, words)
-        kept += [*entry.found.observations(source), entry.interpretation(words, source)]
+        kept += [*entry.resolved.observations(source), entry.interpretation(words, source)]
     return kept
 
 

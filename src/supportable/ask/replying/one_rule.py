@@ -143,7 +143,7 @@ def _keep_stated_facts(parsed: Parsed, query: Query | None) -> Deployment:
         return is_one_system and field in IDENTIFYING_FIELDS and isinstance(fact, Known)
 
     # One rule is asked about, so the other words of the text do not count.
-    stated = parsed.deployment.keeping(is_stated)._replace(parsed_phrases=())
+    stated = parsed.deployment.filter_facts(is_stated)._replace(parsed_phrases=())
     if not is_in_text(stated.node_list.sources):
         stated = stated.with_listing(NODES, Listing(stated.nodes))
     return derive(stated)

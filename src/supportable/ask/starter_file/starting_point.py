@@ -49,7 +49,7 @@ def _without_guesses(deployment: Deployment) -> Deployment:
     guesses = [phrase for phrase in inferred if dict(phrase.values).keys().isdisjoint(ALWAYS_WRITTEN)]
     guessed = {name for phrase in guesses for name, _ in phrase.values}
     words = tuple(phrase for phrase in deployment.parsed_phrases if phrase not in guesses)
-    return deployment.keeping(lambda field, _: field not in guessed)._replace(parsed_phrases=words)
+    return deployment.filter_facts(lambda field, _: field not in guessed)._replace(parsed_phrases=words)
 
 
 def stated_first(deployment: Deployment, examples: Mapping[str, Value]) -> Iterator[OpenQuestion]:

@@ -39,11 +39,11 @@ from supportable.ask.starter_file.field_lines import (
 )
 from supportable.evidence.exported_values import write_program
 from supportable.facts.deployment import Deployment, Item, values_of
-from supportable.facts.derived import conclude, rules
+from supportable.facts.derived import add_derived_facts, derivation_rules
 from supportable.facts.fact import ABSENT, USER_INPUT, Absence, ParsedPhrase, SourceKind, UnclearInput, Value
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS, THIRD_PARTY, TOPIC_PREFIX, UNCLEAR, topics_in
 from supportable.facts.item_names import is_only_counted
-from supportable.facts.named_components import Found, listed, named
+from supportable.facts.named_components import ResolvedComponent, resolve_component, resolve_listed_item
 from supportable.facts.programs import Presence, Program
 from supportable.facts.unsettled import list_unclear_inputs, spell_doubt
 from supportable.pages.words import printable
@@ -193,8 +193,8 @@ def _write_components(deployment: Deployment) -> Iterator[str]:
         yield f"  - {_write_component(entry)}"
 
 
-def _list_components(deployment: Deployment) -> list[Found]:
-    components = (listed(item.facts) for item in deployment.listing(THIRD_PARTY).items)
+def _list_components(deployment: Deployment) -> list[ResolvedComponent]:
+    components = (resolve_listed_item(item.facts) for item in deployment.listing(THIRD_PARTY).items)
     return [component for component in components if component]
 
 
@@ -301,9 +301,9 @@ def _write_doubt(record: UnclearInput, deployment: Deployment) -> Iterator[str]:
             yield f"    {key}: {{{', '.join(pairs)}}}"
 
 
-def _write_component(identified: Found) -> str:
+def _write_component(identified: ResolvedComponent) -> str:
     """Return an item of `third_party`: its name alone where that says everything."""
-    if named(identified.item) == identified:
+    if resolve_component(identified.item) == identified:
         return write_text(identified.item)
     parts = {"kind": identified.kind.noun, "product": identified.component.product, "maker": identified.component.maker}
     return "{" + ", ".join(f"{key}: {write_text(text)}" for key, text in parts.items() if text) + "}"
@@ -312,7 +312,7 @@ def _write_component(identified: Found) -> str:
 def _without_derived_facts(deployment: Deployment) -> Deployment:
     """Remove the facts that are derived again when the file is read, except those in `ALWAYS_WRITTEN`."""
     facts, nodes = dict(deployment.facts), [dict(node.facts) for node in deployment.nodes]
-    certain_rules = [rule for rule in rules() if not rule.usual]
+    certain_rules = [rule for rule in derivation_rules() if not rule.usual]
     for field in dict.fromkeys(rule.field for rule in certain_rules if rule.field not in ALWAYS_WRITTEN):
         is_of_nodes = FIELDS[field].listing is not None
         for index, owner in enumerate(nodes if is_of_nodes else [facts]):
@@ -321,7 +321,7 @@ def _without_derived_facts(deployment: Deployment) -> Deployment:
             # Take the fact out, derive on copies, and put it back unless it reappears.
             fact = owner.pop(field)
             derived, derived_nodes = dict(facts), [dict(node) for node in nodes]
-            conclude(derived, derived_nodes, are_all_nodes=deployment.node_list.complete)
+            add_derived_facts(derived, derived_nodes, are_all_nodes=deployment.node_list.complete)
             again = derived_nodes[index].get(field) if is_of_nodes else derived.get(field)
             if again is None or values_of({field: again}) != values_of({field: fact}):
                 owner[field] = fact

@@ -19,7 +19,7 @@ from supportable.evidence.phrases.choosing import Statement, statement_of
 from supportable.evidence.phrases.features import has_phrase
 from supportable.evidence.phrases.matching import Match, Text
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
-from supportable.facts.named_components import named
+from supportable.facts.named_components import resolve_component
 from supportable.language.phrases import Phrase
 from supportable.language.tokens import COMMA, STOP
 
@@ -95,4 +95,4 @@ def is_known(name: str) -> bool:
     # No rule reads a "secondary" product, which has only end dates, so it does not matter beside another system.
     if is_product and not is_secondary(parsed.fields):
         return True
-    return bool(named(name) or feature_named(name)) or has_phrase(name)
+    return bool(resolve_component(name) or feature_named(name)) or has_phrase(name)

@@ -11,8 +11,8 @@ from collections.abc import Iterator
 
 from supportable.evidence.phrases.matching import Text
 from supportable.facts.component_tables import component_kinds, kind_named, products_in
-from supportable.facts.installed_names import near_miss
-from supportable.facts.named_components import Found, of_kind
+from supportable.facts.installed_names import find_misspelt_product
+from supportable.facts.named_components import ResolvedComponent, of_kind
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.words import is_everyday, is_plain
 
@@ -23,7 +23,7 @@ _NAME_IN_SENTENCE = re.compile(rf"(?<=[a-z]) (?:the |your )?({_NAME})")
 _ARTICLE = re.compile(r"(?i)(?:\b(?:an?|the|our|your|with|and)|,) $")
 
 
-def kinds_in(typed: str, tokenised: Text) -> Iterator[tuple[int, int, Found]]:
+def kinds_in(typed: str, tokenised: Text) -> Iterator[tuple[int, int, ResolvedComponent]]:
     """Yield the offsets and the component of each kind that is named, unless it only describes a known product."""
     for match in _kind_names().finditer(typed):
         kind = kind_named(match["kind"])
@@ -52,7 +52,7 @@ def unknown_names(typed: str, tokenised: Text) -> Iterator[tuple[str, str]]:
 def _is_unknown(name: re.Match[str], tokenised: Text) -> bool:
     if any(index in tokenised.name_at for index in tokenised.places(*name.span(1))):
         return False
-    is_product = products_in(name[1]) or near_miss(name[1])
+    is_product = products_in(name[1]) or find_misspelt_product(name[1])
     return not (is_product or is_plain(name[1]) or is_everyday(name[1]))
 
 

@@ -28,7 +28,7 @@ from supportable.facts.component import Component
 from supportable.facts.component_tables import Product, product_named, products, products_in
 from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 from supportable.facts.installed_names import InstalledName, unknown_component
-from supportable.facts.named_components import Found
+from supportable.facts.named_components import ResolvedComponent
 from supportable.language.phrases import OTHER_THING
 from supportable.language.tokens import COMMA, STOP
 
@@ -112,7 +112,7 @@ def list_products_meant(component: Component) -> list[Product]:
     return [product for product in products() if product.maker == component.maker]
 
 
-def _unnamed_product(maker: str) -> Found:
+def _unnamed_product(maker: str) -> ResolvedComponent:
     return unknown_component(f"{maker} software", maker)
 
 

@@ -24,8 +24,8 @@ from supportable.ask.statements.named_kinds import kinds_in
 from supportable.ask.text.text_form import Form
 from supportable.evidence.phrases.choosing import Statement
 from supportable.evidence.phrases.matching import Match, Text
-from supportable.facts.component_tables import Trace, product_with
-from supportable.facts.installed_names import InstalledName, installed_name, near_miss, unknown_component
+from supportable.facts.component_tables import NameKind, product_by_trace
+from supportable.facts.installed_names import InstalledName, find_misspelt_product, installed_name, unknown_component
 from supportable.facts.named_components import of_product
 from supportable.language.phrases import Phrase
 from supportable.language.words import is_part, is_plain, word_list
@@ -62,7 +62,7 @@ def find_products(typed: str, tokenised: Text, form: Form, chosen: Sequence[tupl
             fact_tokens.update(match.taken)
     phrase_tokens = {index for _, match in chosen for index in match.taken}
     for software in software_in(typed, tokenised, form, fact_tokens):
-        span, identified = tokenised.span(software.start, software.end), software.name.found
+        span, identified = tokenised.span(software.start, software.end), software.name.resolved
         if span is None:
             continue
         _, last = span
@@ -150,7 +150,7 @@ class _Finder:
     def find_packages(self, earlier: Sequence[Software]) -> Iterator[Software]:
         """Yield the known products that are listed under the name of their package."""
         for match in _PACKAGE.finditer(self.typed):
-            if product_with(Trace.PACKAGE, match[0]) and self._is_free(*match.span()):
+            if product_by_trace(NameKind.PACKAGE, match[0]) and self._is_free(*match.span()):
                 start, end = match.start(), self._end_of_name(match.end(), len(self.typed))
                 if self._is_new_item(start, end, earlier) and (name := installed_name(self.typed[start:end])):
                     yield Software(start, end, name)
@@ -176,7 +176,7 @@ class _Finder:
             # "..., Veeam, Frobnix", but not "RHEL 9 with Frobnix".
             is_listed = self.form is Form.INVENTORY and self._is_listed_beside(start, end, programs)
             looks_like_program = is_listed and self.fact_tokens.isdisjoint(indexes) and self._has_own_word(indexes)
-        return looks_like_program and not is_known(name) and near_miss(name) is None
+        return looks_like_program and not is_known(name) and find_misspelt_product(name) is None
 
     def _is_listed_beside(self, start: int, end: int, programs: Sequence[Software]) -> bool:
         for program in programs:
@@ -200,7 +200,7 @@ class _Finder:
     def _end_of_package(self, start: int, end: int, limit: int) -> int:
         """Return the end of a product's name, or that of a known package which begins with it."""
         package = _PACKAGE.match(self.typed, start, limit)
-        if package and package.end() > end and product_with(Trace.PACKAGE, package[0]):
+        if package and package.end() > end and product_by_trace(NameKind.PACKAGE, package[0]):
             return package.end()
         return end
 

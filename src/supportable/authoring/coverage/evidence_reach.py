@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.evidence.readers.yielded import YIELDED
 from supportable.facts import derived
-from supportable.facts.component_tables import Trace, products
+from supportable.facts.component_tables import NameKind, products
 from supportable.facts.conditions import (
     All,
     Always,
@@ -36,7 +36,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import THIRD_PARTY, TOPIC_PREFIX, TOPICS
 from supportable.facts.named_components import of_product
 from supportable.facts.scopes import topic_test
-from supportable.facts.topic_fields import Own, definitions
+from supportable.facts.topic_fields import TopicValue, topic_definitions
 from supportable.facts.truth import FALSE, TRUE, Truth, negate
 from supportable.facts.vocabulary import table
 from supportable.policy.engine.clauses import Clause, Level, Pack
@@ -117,7 +117,7 @@ def showable() -> Showable:
     open_fields |= {field for sign in signs for field, _ in sign.numbers}
     open_fields |= {f"{THIRD_PARTY}.{key}" for key in ("kind", "product", "maker", "loaded")}
     facts = {fact for sign in signs for fact in sign.shows}
-    traceable = [product for product in products() if any(map(product.names_in, Trace))]
+    traceable = [product for product in products() if any(map(product.names_in, NameKind))]
     facts |= {fact for product in traceable for fact in of_product(product).implies.items()}
     evidence = Showable(frozenset(open_fields), frozenset(facts))
     while (extended := _with_consequences(evidence)) != evidence:
@@ -128,7 +128,7 @@ def showable() -> Showable:
 def _with_consequences(evidence: Showable) -> Showable:
     """Add what follows in one step, by the rules that derive facts from others and by the definitions of topics."""
     open_fields, facts = set(evidence.open_fields), set(evidence.facts)
-    for rule in derived.rules():
+    for rule in derived.derivation_rules():
         # A `usual` value is only assumed, not shown.
         if rule.usual or not all(evidence.can_be(TRUE, test) for _, test in rule.when):
             continue
@@ -137,9 +137,9 @@ def _with_consequences(evidence: Showable) -> Showable:
             facts.add((rule.field, rule.value))
         else:
             open_fields.add(rule.field)
-    for topic, definition in definitions().items():
+    for topic, definition in topic_definitions().items():
         if evidence.has_topic(topic):
-            facts |= {(setting.field, setting.value) for setting in definition.says if not isinstance(setting.value, Own)}
+            facts |= {(setting.field, setting.value) for setting in definition.values_if_used if not isinstance(setting.value, TopicValue)}
     return Showable(frozenset(open_fields), frozenset(facts))
 
 

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.authoring.dates.build_sources import PATCH, SQL_SERVER, SourceBuild
 from supportable.errors import PackError
-from supportable.facts.builds import BUILDS, CUMULATIVE_UPDATE, LEVELS, ORIGINAL, SERVICE_PACK, Build, ReleaseBuilds, dotted
+from supportable.facts.builds import BUILDS, CUMULATIVE_UPDATE, LEVELS, ORIGINAL_BUILD, SERVICE_PACK, Build, ReleaseBuilds, dotted
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.files.strict_yaml import read_marked
@@ -72,7 +72,7 @@ def _merge_table(table: ReleaseBuilds, source_builds: Sequence[Build], day: str)
     rows = {build.numbers: build for build in table.builds}
     for build in source_builds:
         ours = rows.get(build.numbers) or _make_new_row(table, build)
-        rows[build.numbers] = ours._replace(update=_better_name(ours, build), out=ours.out or build.out)
+        rows[build.numbers] = ours._replace(update=_better_name(ours, build), released_on=ours.released_on or build.released_on)
     builds = sorted(rows.values())
     if table.product == SQL_SERVER:
         builds = _with_security_branches(builds)
@@ -111,7 +111,7 @@ def _name_patch(table: ReleaseBuilds, build: Build) -> str:
     if None in levels.values():
         return ""
     update = " ".join(f"{LEVELS[field]}{number}" for field, number in levels.items() if number)
-    return (update or ORIGINAL) + PATCH
+    return (update or ORIGINAL_BUILD) + PATCH
 
 
 def _with_security_branches(builds: Sequence[Build]) -> list[Build]:
@@ -131,5 +131,5 @@ def _table_lines(table: ReleaseBuilds) -> Iterator[str]:
     yield f'    as_of: "{table.as_of}"'
     yield "    rows:"
     for build in table.builds:
-        cells = {"build": dotted(build.numbers), "update": build.update, "out": build.out, "branch": build.branch}
+        cells = {"build": dotted(build.numbers), "update": build.update, "out": build.released_on, "branch": build.branch}
         yield "      - {" + ", ".join(f"{key}: {json.dumps(value)}" for key, value in cells.items() if value) + "}"

@@ -16,7 +16,7 @@ from datetime import date
 from itertools import pairwise
 from typing import Any, NamedTuple
 
-from supportable.facts.builds import ORIGINAL, SERVICE_PACK, Build, numbers_of, release_with
+from supportable.facts.builds import ORIGINAL_BUILD, SERVICE_PACK, Build, build_numbers, release_of_build
 from supportable.facts.dates import is_date
 from supportable.files.parse_errors import describe_parse_error
 
@@ -55,7 +55,7 @@ def read_build_list(text: str) -> BuildList | None:
     """Return the builds in a text, or `None` if it has neither format."""
     if text.startswith(_EXCHANGE_HEADER):
         builds = list(_exchange_builds(text))
-        return BuildList(builds, "microsoft/Get-ExchangeBuildNumber", max(entry.build.out for entry in builds))
+        return BuildList(builds, "microsoft/Get-ExchangeBuildNumber", max(entry.build.released_on for entry in builds))
     if '"LastUpdated"' not in text[:200]:
         return None
     try:
@@ -72,15 +72,15 @@ def latest_builds(product: str, cycle: Mapping[str, Any]) -> Iterator[SourceBuil
     latest = str(cycle.get("latest")), str(cycle.get("latestReleaseDate"))
     latest_security_only = str(cycle.get("latestGdr")), ""
     for version_text, release_day in (latest, latest_security_only):
-        numbers = numbers_of(version_text)
-        table = release_with(_AT_ENDOFLIFE[product], numbers)
+        numbers = build_numbers(version_text)
+        table = release_of_build(_AT_ENDOFLIFE[product], numbers)
         # For the old releases with service packs, its names contradict the full lists.
         if table is None or table.is_preview(numbers) or SERVICE_PACK in table.levels:
             continue
         update = _LATEST_UPDATE.search(version_text)
         name = " + ".join(filter(None, update.groups())) if update else ""
         # Exchange has its update in the label: `2019 CU15 SU5`. A patch of a listed update is named by its number.
-        if table.listed(numbers) is None and (label_match := _UPDATE_IN_LABEL.search(str(cycle.get("releaseLabel")))):
+        if table.find_listed(numbers) is None and (label_match := _UPDATE_IN_LABEL.search(str(cycle.get("releaseLabel")))):
             name = name or label_match[0]
         significant = numbers[:3] if table.product == SQL_SERVER else numbers
         yield SourceBuild(table.product, table.release, Build(significant, name, release_day if is_date(release_day) else ""))
@@ -92,19 +92,19 @@ def _dbatools_builds(rows: list[dict[str, Any]]) -> Iterator[SourceBuild]:
     for row, next_row in pairwise([*rows, {}]):
         if "Name" in row:
             release, service_pack = f"sql-server-{row['Name'].replace('R2', '-r2')}", ""
-        if re.fullmatch(rf"{ORIGINAL}|SP[0-9]", row.get("SP", "")):
+        if re.fullmatch(rf"{ORIGINAL_BUILD}|SP[0-9]", row.get("SP", "")):
             service_pack, update = row["SP"], ""
         if not service_pack:
             # A preview.
             continue
         numbers = _require_numbers(row["Version"])[:3]
         # An update that was withdrawn and released again has its name only on the second build.
-        was_replaced = row.get("Retired") and numbers_of(next_row.get("Version")) == (*numbers[:2], numbers[2] + 1)
+        was_replaced = row.get("Retired") and build_numbers(next_row.get("Version")) == (*numbers[:2], numbers[2] + 1)
         own_update = row.get("CU") or (next_row.get("CU") if was_replaced else None)
         if own_update and not re.fullmatch("CU[0-9]{1,3}", own_update):
             raise ValueError(own_update)
         update = own_update or update
-        name = update if update and service_pack == ORIGINAL else f"{service_pack} {update}".strip()
+        name = update if update and service_pack == ORIGINAL_BUILD else f"{service_pack} {update}".strip()
         if not own_update and "SP" not in row:
             name += PATCH
         yield SourceBuild(SQL_SERVER, release, Build(numbers, name, _parse_day(row["ReleaseDate"]) if row.get("ReleaseDate") else ""))
@@ -121,7 +121,7 @@ def _exchange_builds(text: str) -> Iterator[SourceBuild]:
             raise ValueError(title)
         release = _EXCHANGE_RELEASES.get(name_match[1], name_match[1])
         # `CU9 (2030H1)` is `CU9`, and `SP1 RTM` is `SP1`.
-        name = re.sub(rf" \(\w+\)|(?<=SP[0-9]) {ORIGINAL}", "", name_match[2])
+        name = re.sub(rf" \(\w+\)|(?<=SP[0-9]) {ORIGINAL_BUILD}", "", name_match[2])
         if release == "2013":
             # Its only service pack is one of its cumulative updates.
             name = name.replace("SP1", "CU4")
@@ -131,9 +131,9 @@ def _exchange_builds(text: str) -> Iterator[SourceBuild]:
 
 
 def _require_numbers(build: str) -> tuple[int, ...]:
-    if not numbers_of(build):
+    if not build_numbers(build):
         raise ValueError(build)
-    return numbers_of(build)
+    return build_numbers(build)
 
 
 def _parse_day(time: str) -> str:

@@ -46,7 +46,7 @@ def build_lines(added: Sequence[SourceBuild]) -> list[str]:
     """Return the section for new builds."""
     items = []
     for product, _, build in added:
-        details = [build.update or "update not named", day_in_words(build.out) if build.out else "no date"]
+        details = [build.update or "update not named", day_in_words(build.released_on) if build.released_on else "no date"]
         items.append(f"  {TITLES[product]} {dotted(build.numbers)}: {', '.join(details)}")
     return ["New builds", *items, ""] if items else []
 

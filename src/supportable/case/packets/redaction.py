@@ -22,7 +22,7 @@ from supportable.evidence.names.acceptance import is_among, name_feature
 from supportable.facts.conditions import Is, Matrix, walk
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
 from supportable.facts.fact import Absence, Fact, Known, Source, UnclearInput, Unknown, Value
-from supportable.facts.fields import FIELDS, LISTINGS, in_order
+from supportable.facts.fields import FIELDS, LISTINGS, sort_field_names
 from supportable.facts.unsettled import list_unclear_inputs
 from supportable.language.words import word_list
 from supportable.policy.engine.clauses import Clause, fields_read
@@ -147,7 +147,7 @@ def fields_to_include(rules: Rules, components: Iterable[str]) -> frozenset[str]
     wanted = set(components)
     # A component may be a group of fields.
     prefixes = tuple(f"{name}." for name in wanted)
-    candidates = in_order({*FIELDS, *wanted})
+    candidates = sort_field_names({*FIELDS, *wanted})
     trial_fields = {name for name in candidates if name in wanted or name.startswith(prefixes)}
     return frozenset(clause_fields | trial_fields)
 

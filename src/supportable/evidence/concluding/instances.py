@@ -15,7 +15,7 @@ from collections.abc import Collection, Mapping, Sequence
 from supportable.evidence.concluding.topologies import is_of_application, list_setups
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import RUNS, Found, Hint
-from supportable.facts.builds import VERSION, Numbers, numbers_of
+from supportable.facts.builds import VERSION, BuildNumbers, build_numbers
 from supportable.facts.fact import CollectedBy, NodeReport, Observation
 from supportable.facts.field_names import EDITION, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import EXPRESS, UNCLUSTERED
@@ -129,8 +129,8 @@ def _mark_by_log(records: EvidenceRecords, logs: Mapping[str, str]) -> EvidenceR
     return records.replace((entry, [entry._replace(instance=logs[entry.source.file])]) for entry in application_records)
 
 
-def _oldest_build(values: _Values) -> Numbers:
-    return min((numbers_of(value) for field, value in values if field == VERSION), default=())
+def _oldest_build(values: _Values) -> BuildNumbers:
+    return min((build_numbers(value) for field, value in values if field == VERSION), default=())
 
 
 def _describe(names: Sequence[str]) -> str:

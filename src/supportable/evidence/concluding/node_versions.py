@@ -19,7 +19,7 @@ from typing import NamedTuple
 from supportable.evidence.concluding.machines import Machines
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, Hint
-from supportable.facts.assembly import fact_of
+from supportable.facts.assembly import merge_observations
 from supportable.facts.build_levels import list_contradicting_packs
 from supportable.facts.builds import DIRECTORY_BUILD
 from supportable.facts.conditions import Order, holds
@@ -174,7 +174,7 @@ def _list_node_versions(by_member: Mapping[str, Sequence[Observation]], names: M
 
 def _differ(observations: Sequence[Observation], field: str) -> bool:
     field_observations = [entry for entry in observations if entry.field == field]
-    return len(field_observations) > 1 and isinstance(fact_of(field_observations), Unknown)
+    return len(field_observations) > 1 and isinstance(merge_observations(field_observations), Unknown)
 
 
 def _find_conflicts(observations: Sequence[Observation]) -> set[str]:

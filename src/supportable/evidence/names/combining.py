@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
-from supportable.facts.topic_fields import Setting, definitions
+from supportable.facts.topic_fields import Setting, topic_definitions
 
 _Facts = Mapping[str, Value | Absence]
 
@@ -51,7 +51,7 @@ def _state_both_values(field: str, one: Value | Absence, other: Value | Absence)
     else:
         return None
     for field_value, topic_value in orders:
-        for topic, meaning in definitions().items():
+        for topic, meaning in topic_definitions().items():
             if (Setting(field, topic_value),) in meaning.cases:
                 return {field: field_value, topic: True}
     return None

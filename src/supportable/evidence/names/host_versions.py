@@ -1,6 +1,6 @@
 """Decides whether a number after a hypervisor's name is its version, that of a suite around it, or counts what follows."""
 
-from supportable.facts.derived import rules
+from supportable.facts.derived import derivation_rules
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION
 from supportable.facts.scopes import fits
@@ -26,7 +26,7 @@ def read_vmware_version(name: str, number: str) -> dict[str, Value | Absence]:
     """
     if name.endswith(_VMWARE_SUITES):
         # Questions and requests look for the hypervisor's version before any fact is derived.
-        for rule in rules():
+        for rule in derivation_rules():
             if rule.field == HYPERVISOR_VERSION and all(fits(test, {_VCF_VERSION: number}) for _, test in rule.when):
                 return {_VCF_VERSION: number, HYPERVISOR_VERSION: rule.value}
     return {HYPERVISOR_VERSION: number}

@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from supportable.evidence.names.atoms import Atom
 from supportable.evidence.names.index import Index
 from supportable.evidence.names.pieces import ATTACHED, Meaning, NameMention, Piece, find_last_value
-from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release, dotted, numbers_of, release_with
+from supportable.facts.builds import CUMULATIVE_UPDATE, build_numbers, builds_by_release, dotted, release_of_build
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 
@@ -141,7 +141,7 @@ def _read_build(number: str, subject: str, mentions: Sequence[NameMention]) -> t
         return (Meaning({"nodes.os.build": number} if number.count(".") > 1 else {}),)
     if subject == "workload" and product and number.count(".") > 1:
         return (Meaning({"workload.version" if product.startswith("sql-server") else "workload.build": number}),)
-    if subject == "workload" and (table := release_with(find_last_value(mentions, "workload.product"), numbers_of(number))):
+    if subject == "workload" and (table := release_of_build(find_last_value(mentions, "workload.product"), build_numbers(number))):
         return (Meaning({"workload.release": table.release, "workload.build": number}),)
     return ()
 

@@ -14,7 +14,7 @@ from supportable.evidence.names.written import OTHER, Facts, read_value
 from supportable.facts.fact import Value
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.restating import OWNERS, product_of, restate, with_product
+from supportable.facts.restating import OWNER_FIELDS, product_of, restate, with_product
 
 
 def name_releases(typed_values: Mapping[str, Value], system_values: Facts) -> dict[str, Value]:
@@ -59,6 +59,6 @@ def refuse_foreign(text: str, field: str, system_values: Facts, *, hint: str) ->
     """Raise `UsageError` if a value for a field names another product than `system_values` do."""
     typed_facts = read_value(text, field).facts
     outdated = restate(system_values, typed_facts).outdated
-    for owner in OWNERS:
+    for owner in OWNER_FIELDS:
         if owner in outdated and owner != field:
             raise UsageError(f"`{text}` does not belong to {name_of(owner, with_product(system_values)[owner])}", hint=hint)

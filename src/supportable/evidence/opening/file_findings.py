@@ -24,7 +24,7 @@ from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, Found, Unopened
 from supportable.facts.asides import KeyNotes, Remark
 from supportable.facts.fact import INFERRED, SPARE_COPY, THIS_MACHINE, ArchiveLoss, NodeReport, Source, UnclearInput, UnreadFile
-from supportable.facts.namesakes import tell_apart
+from supportable.facts.namesakes import mark_namesake_entries
 
 if TYPE_CHECKING:
     from supportable.evidence.archives.survey import SupportArchive, Survey
@@ -59,7 +59,7 @@ class FileFindings:
     @property
     def findings(self) -> EvidenceRecords:
         """What was found so far, for the code that concludes."""
-        return EvidenceRecords(tell_apart(self.found))
+        return EvidenceRecords(mark_namesake_entries(self.found))
 
     def only(self, names: set[str]) -> FileFindings:
         """Return what was found in some of the files."""

@@ -17,7 +17,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.facts.assembly import assemble
-from supportable.facts.attribution import attributed
+from supportable.facts.attribution import attribute_to_nodes
 from supportable.facts.deployment import Deployment, Item, Listing
 from supportable.facts.fact import Fact, Known, NameList, NodeReport, Observation, ParsedPhrase, UnclearInput, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
@@ -88,7 +88,7 @@ def _assign_to_items(
     name: str, observed: list[Observation], listed: list[NameList], collected: list[NodeReport]
 ) -> tuple[list[_Assigned], tuple[Observation, ...]]:
     """Return the observations of one field with their items, and those that could not be assigned to a node."""
-    copies, unassigned = attributed(observed, listed, collected)
+    copies, unassigned = attribute_to_nodes(observed, listed, collected)
     unassigned_ids = set(map(id, unassigned))
     # The copies have their node's name, and are in the order of the originals.
     originals = [observation for observation in observed if id(observation) not in unassigned_ids]

@@ -14,7 +14,7 @@ from functools import partial
 from math import ceil, prod
 
 from supportable.evidence.phrases.matching import Fields, Match, Slot, Text
-from supportable.facts.derived import conclude
+from supportable.facts.derived import add_derived_facts
 from supportable.facts.fact import ABSENT, Absence, Fact, Known, Value, fact_for
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
@@ -87,7 +87,7 @@ def _with_derived(named_facts: tuple[tuple[str, Value | Absence], ...]) -> _Name
     facts: dict[str, Fact] = {field: fact_for(value) for field, value in named_facts}
     node_facts = {field: fact for field, fact in facts.items() if FIELDS[field].listing}
     cluster_facts = {field: fact for field, fact in facts.items() if field not in node_facts}
-    conclude(cluster_facts, [node_facts], usual=True)
+    add_derived_facts(cluster_facts, [node_facts], usual=True)
     values = {field: fact.value if isinstance(fact, Known) else ABSENT for field, fact in (cluster_facts | node_facts).items()}
     return _NamedFacts(values | dict(named_facts))
 

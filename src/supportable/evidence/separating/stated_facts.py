@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
-from supportable.facts.assembly import fact_of
+from supportable.facts.assembly import merge_observations
 from supportable.facts.fact import Observation, ParsedPhrase, Unknown
 from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
@@ -77,4 +77,4 @@ def _values_conflict(field: str, first: Mapping[str | None, Observation], second
     if not pairs and FIELDS[field].listing in (NODES, None):
         pairs = [(one, other) for one in first.values() for other in second.values()]
     # Different values conflict only if they cannot be merged into one known fact.
-    return any(one.value != other.value and isinstance(fact_of([one, other]), Unknown) for one, other in pairs)
+    return any(one.value != other.value and isinstance(merge_observations([one, other]), Unknown) for one, other in pairs)

@@ -20,13 +20,22 @@ import pyarrow as pa
 import pyarrow.compute as pc
 from numpy.typing import NDArray
 
-from supportable.facts.builds import NODE_BUILD, PREVIEW, VERSION, BuildLookup, numbers_of
+from supportable.facts.builds import NODE_BUILD, PREVIEW, VERSION, BuildLookup, build_numbers
 from supportable.facts.conditions import Is, Present
-from supportable.facts.derived import CLASHES, IS_HOST, NameLength, Quotient, Rule, list_signs_of_layers, rules, to_fixed_point
+from supportable.facts.derived import (
+    CLASHES,
+    IS_HOST,
+    DerivationRule,
+    NameLength,
+    Quotient,
+    derivation_rules,
+    list_signs_of_layers,
+    to_fixed_point,
+)
 from supportable.facts.field_names import NODE_LEVEL_FIELDS, NODES, ROLLING_UPGRADE, WORKLOAD_RELEASE
-from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, FOLLOWING_NODES, choose_value, list_differing_layers
+from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, UNSPECIFIC_UPGRADES, list_differing_layers, value_for_layers
 from supportable.facts.scopes import fits
-from supportable.facts.topic_fields import definitions
+from supportable.facts.topic_fields import topic_definitions
 from supportable.fleet.engines.codes import flags_of
 from supportable.fleet.engines.columns import Columns, Rows, as_array, as_flags
 from supportable.fleet.engines.topics import add_fields_of_topics, mark_unused
@@ -37,10 +46,14 @@ _UPGRADED = [field for fields in FIELDS_OF_LAYER.values() for field in fields]
 
 def input_columns() -> set[str]:
     """Return the columns from which facts can be derived."""
-    fields = {field for rule in rules() for field, _ in rule.when} | {IS_HOST.field, *NODE_LEVEL_FIELDS, *NODE_LEVEL_FIELDS.values()}
+    fields = {field for rule in derivation_rules() for field, _ in rule.when} | {
+        IS_HOST.field,
+        *NODE_LEVEL_FIELDS,
+        *NODE_LEVEL_FIELDS.values(),
+    }
     fields |= {ROLLING_UPGRADE, *_UPGRADED}
-    for definition in definitions().values():
-        fields |= {definition.topic, *(setting.field for setting in definition.says)}
+    for definition in topic_definitions().values():
+        fields |= {definition.topic, *(setting.field for setting in definition.values_if_used)}
     return {name for field in fields for name in (field, absent_column(field))} | {complete_column(NODES)}
 
 
@@ -93,7 +106,7 @@ def _dispute_clashes(nodes: Columns) -> None:
 
 
 def _apply_rules(rows: Rows) -> None:
-    tested_fields = {field for rule in rules() for field, _ in rule.when}
+    tested_fields = {field for rule in derivation_rules() for field, _ in rule.when}
     present_fields = set()
     for field in tested_fields:
         columns = rows.of(field)
@@ -106,7 +119,7 @@ def _name_upgraded_layers(rows: Rows) -> None:
     """Where a row states a rolling upgrade but not of what, name the layer in which its nodes differ, such as the operating system."""
     if ROLLING_UPGRADE not in rows.whole.columns:
         return
-    names_no_layer = rows.whole.test(ROLLING_UPGRADE, Is(ROLLING_UPGRADE, FOLLOWING_NODES))
+    names_no_layer = rows.whole.test(ROLLING_UPGRADE, Is(ROLLING_UPGRADE, UNSPECIFIC_UPGRADES))
     deployment_values = rows.whole.list_values(NODE_LEVEL_FIELDS, names_no_layer)
     node_values = iter(rows.nodes.list_values(_UPGRADED, rows.spread(NODE_BUILD, names_no_layer)) if rows.nodes else ())
     node_counts = np.diff(rows.offsets)[names_no_layer]
@@ -120,7 +133,7 @@ def _name_upgraded_layers(rows: Rows) -> None:
         )
         for row in np.flatnonzero(matching_rows[names_no_layer]):
             layers[row].append(rule.value)
-    rows.whole.replace(ROLLING_UPGRADE, list(map(choose_value, layers)), names_no_layer)
+    rows.whole.replace(ROLLING_UPGRADE, list(map(value_for_layers, layers)), names_no_layer)
 
 
 def _add_agreed_levels(rows: Rows) -> bool:
@@ -147,7 +160,7 @@ def _add_agreed_levels(rows: Rows) -> bool:
     return has_added
 
 
-def _apply_rule(rule: Rule, rows: Rows) -> bool:
+def _apply_rule(rule: DerivationRule, rows: Rows) -> bool:
     """Apply a rule to all rows that meet its conditions."""
     target = rows.of(rule.field)
     if target is None:
@@ -173,7 +186,7 @@ def _apply_rule(rule: Rule, rows: Rows) -> bool:
     return target.add(rule.field, value, selected)
 
 
-def _add_name_length(rule: Rule, name_length: NameLength, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_name_length(rule: DerivationRule, name_length: NameLength, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
     """Give each selected row the length of the name in `name_length.field`, if that is above the rule's limit."""
     # The column must exist even if no row gets a value.
     has_added = rows.whole.add(rule.field, 0, np.zeros_like(selected_rows))
@@ -187,7 +200,7 @@ def _add_name_length(rule: Rule, name_length: NameLength, rows: Rows, selected_r
     return has_added
 
 
-def _add_quotient(rule: Rule, fields: Quotient, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_quotient(rule: DerivationRule, fields: Quotient, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
     """Give each selected row the quotient of its two numbers, if they have one."""
     unknown = pa.nulls(rows.whole.rows, pa.int64())
     mask = pa.array(selected_rows)
@@ -197,7 +210,7 @@ def _add_quotient(rule: Rule, fields: Quotient, rows: Rows, selected_rows: NDArr
     return rows.whole.add(rule.field, column, as_flags(column.is_valid()))
 
 
-def _add_value_of_build(rule: Rule, lookup: BuildLookup, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_value_of_build(rule: DerivationRule, lookup: BuildLookup, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
     """Give each selected row the value, such as the service pack, that a table of builds has for the row's oldest build.
 
     Builds are visited oldest first, and a row is settled by the first that it has. A node's build does not count if the application's
@@ -212,7 +225,7 @@ def _add_value_of_build(rule: Rule, lookup: BuildLookup, rows: Rows, selected_ro
         return has_added
     _, in_range = rule.when[-1]
     distinct_builds = build_columns.columns[lookup.field].unique().drop_null().to_pylist()
-    builds = sorted((build for build in distinct_builds if fits(in_range, {lookup.field: build})), key=numbers_of)
+    builds = sorted((build for build in distinct_builds if fits(in_range, {lookup.field: build})), key=build_numbers)
     versions = rows.whole.columns.get(VERSION, pa.nulls(0)).unique().drop_null().to_pylist() if lookup.field == NODE_BUILD else []
 
     def value_and_older_versions(build: str) -> tuple[int | None, tuple[str, ...]]:

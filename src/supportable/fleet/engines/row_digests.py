@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 
 from supportable.facts.conditions import Any as AnyOf
 from supportable.facts.conditions import Is, Same, walk
-from supportable.facts.derived import rules
+from supportable.facts.derived import derivation_rules
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.scopes import atoms_of
 from supportable.facts.single_server import implies_cluster
@@ -118,7 +118,7 @@ def _list_fields_read_outside_clauses(packs: Sequence[Pack]) -> set[str]:
     fields = {name for name, field in FIELDS.items() if field.kind in ("name", "boolean")}
     fields |= fields_of_assumptions() | fields_bought(packs)
     fields |= {atom.field for question in required_questions() for atom in atoms_of(question.when)}
-    for rule in rules():
+    for rule in derivation_rules():
         for field, test in rule.when:
             # If a rule only measures a name, just the length counts. Otherwise no two named rows would share an answer.
             is_measured = rule.length is not None and field == rule.length.field
@@ -131,7 +131,7 @@ def _list_fields_read_outside_clauses(packs: Sequence[Pack]) -> set[str]:
 def _list_special_texts() -> dict[str, list[int]]:
     """Return the digests of the texts from which a fact is derived, such as the domain `WORKGROUP`, by field."""
     special: dict[str, list[int]] = {}
-    for rule in rules():
+    for rule in derivation_rules():
         for field, test in rule.when:
             if isinstance(test, Is) and FIELDS[field].kind == "text":
                 special.setdefault(field, []).extend(_digest(field, value) for value in test.values)
@@ -153,7 +153,7 @@ def _digest_name_lengths(batch: Any) -> Any:
     from supportable.fleet.engines.derived import with_derived
 
     sums = numpy.zeros(batch.num_rows, numpy.uint64)
-    for rule in rules():
+    for rule in derivation_rules():
         if rule.length is None or rule.length.field not in batch.schema.names:
             continue
         lengths = pc.utf8_length(batch.column(rule.length.field).cast("string"))

@@ -70,7 +70,7 @@ def _answer_batches(setup: bytes, batches: Iterable[Any]) -> Iterator[Any]:
     """Replace the packed rows of each chunk with their packed answers; this runs in an executor."""
     portable, answerer = _open_answerer(setup)
     # Another job may have used this Python process since.
-    vocabulary.add(portable.vocabularies)
+    vocabulary.add_vocabularies(portable.vocabularies)
     for batch in batches:
         answers = [_pack(answerer.answers(_unpack(rows))) for rows in batch.column("rows").to_pylist()]
         yield pyarrow.record_batch({"number": batch.column("number"), "answers": pyarrow.array(answers, pyarrow.binary())})

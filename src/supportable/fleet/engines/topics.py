@@ -15,7 +15,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from supportable.facts.scopes import topic_test
-from supportable.facts.topic_fields import Definition, Own, Setting, definitions
+from supportable.facts.topic_fields import Setting, TopicDefinition, TopicValue, topic_definitions
 from supportable.fleet.engines.columns import Columns, Flags, Rows, as_flags
 from supportable.fleet.rows import DOUBTS, topics_among
 from supportable.policy.engine.topics import unused
@@ -28,8 +28,8 @@ def add_fields_of_topics(rows: Rows) -> None:
         if DOUBTS in whole.columns:
             is_doubted = pc.match_substring_regex(whole.columns[DOUBTS].cast(pa.string()), f"(^| ){topic}( |$)")
             whole.dispute((topic,), as_flags(is_doubted) & ~whole.known(topic))
-        if topic in definitions():
-            _add_fields(definitions()[topic], rows)
+        if topic in topic_definitions():
+            _add_fields(topic_definitions()[topic], rows)
 
 
 def mark_unused(whole: Columns, further_topics: Iterable[str]) -> None:
@@ -41,7 +41,7 @@ def mark_unused(whole: Columns, further_topics: Iterable[str]) -> None:
         whole.add(topic, unused(topic), np.ones(whole.rows, np.bool_))
 
 
-def _add_fields(definition: Definition, rows: Rows) -> None:
+def _add_fields(definition: TopicDefinition, rows: Rows) -> None:
     """Apply one topic: first dispute what contradicts it, then fill the fields of the other rows.
 
     `uses.jbod` means that `workload.databases_without_raid` is true. A row with only the topic gets the field, true or false alike. If the
@@ -60,7 +60,7 @@ def _add_fields(definition: Definition, rows: Rows) -> None:
     for case, has_case in zip(definition.cases, rows_by_case, strict=True):
         # The row denies the topic, but its fields show it. The last setting is the subject; those before it only limit the scope.
         contradictions.append((case[-1].test, is_denied & has_case))
-    for setting in definition.says:
+    for setting in definition.values_if_used:
         # The row states the topic, but a field says the opposite, on every node if it is a field of nodes.
         contradictions.append((setting.contradiction, used_without_case & rows.every(setting.field, setting.contradiction)))
     for test, mask in contradictions:
@@ -70,14 +70,14 @@ def _add_fields(definition: Definition, rows: Rows) -> None:
     is_contradicted = rows.any_of(mask for _, mask in contradictions)
     whole.dispute((topic,), is_contradicted)
 
-    for setting in definition.denies:
+    for setting in definition.values_if_unused:
         _fill_setting(setting, is_denied & ~is_contradicted, rows)
-    for setting in definition.says:
+    for setting in definition.values_if_used:
         _fill_setting(setting, used_without_case & ~is_contradicted & ~rows.some(setting.field, setting.test), rows)
 
 
 def _fill_setting(setting: Setting, mask: Flags, rows: Rows) -> None:
     columns = rows.of(setting.field)
-    # `Own` stands for the topic's own value, such as a number of instances. A rule in `derived.py` copies that.
-    if columns is not None and not isinstance(setting.value, Own):
+    # `TopicValue` stands for the topic's own value, such as a number of instances. A rule in `derived.py` copies that.
+    if columns is not None and not isinstance(setting.value, TopicValue):
         columns.add(setting.field, setting.value, rows.spread(setting.field, mask))

@@ -16,7 +16,7 @@ from typing import Any
 
 from supportable.errors import Place
 from supportable.facts.field_names import WORKLOAD_PRODUCT
-from supportable.facts.fields import fold
+from supportable.facts.fields import fold_name
 from supportable.fleet.inventory.cells import any_filled, count_texts, is_among, non_empty, text_column, texts_if_any
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.model import ROW_INDEX, ROW_NUMBER, InventoryMapping
@@ -81,7 +81,7 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
     """Return the rows of a batch without those that have one of these words in these columns."""
     for name, words in leave_out:
         texts = text_column(table.column(name))
-        excluded = {text: rows for text, rows in count_texts(texts).items() if fold(text) in words}
+        excluded = {text: rows for text, rows in count_texts(texts).items() if fold_name(text) in words}
         for text, rows in excluded.items():
             tally.set_aside(place, f"excluded by the mapping: `{name}` is `{text}`", rows=rows, lost=False)
         if excluded:

@@ -16,7 +16,7 @@ from typing import Any
 from supportable.errors import InventoryError, MappingError
 from supportable.evidence.names.applications import split_list
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.facts.fields import fold
+from supportable.facts.fields import fold_name
 from supportable.fleet.inventory.cells import list_texts, text_column
 from supportable.fleet.inventory.columns.shown_cells import list_releases
 from supportable.fleet.inventory.formats import noted_secrets
@@ -72,7 +72,7 @@ def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved_mapp
     names = noted_secrets.number_names(suspects, secrets, mapping)
     replacements = {}
     for name, text in suspects:
-        if fold(text) in secrets:
+        if fold_name(text) in secrets:
             replacements[text] = names[name][text] if name in names else _keep_facts(tables, mapping, name, text)
     return {text: replacement for text, replacement in replacements.items() if replacement != text}
 

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.answer.evaluation.context import Context
 from supportable.answer.problems.findings import Failure, Found
 from supportable.answer.problems.last_guide import find_last_guide
-from supportable.facts.conditions import Condition, Order, Present, fold, holds
+from supportable.facts.conditions import Condition, Order, Present, holds, rewrite_condition
 from supportable.facts.field_names import HYPERVISOR_VERSION
 from supportable.facts.truth import TRUE
 from supportable.policy.engine.clauses import Pack
@@ -56,5 +56,5 @@ def _carry_over(pack: Pack, rules: CarriedRules) -> Compiled | None:
     clauses = []
     for clause in pack.clauses:
         is_carried = clause.id in rules.clauses
-        clauses.append(clause._replace(applies=fold(clause.applies, remove_upper_bound)) if is_carried else clause)
+        clauses.append(clause._replace(applies=rewrite_condition(clause.applies, remove_upper_bound)) if is_carried else clause)
     return compile_pack(pack._replace(clauses=tuple(clauses)))

@@ -25,7 +25,7 @@ from supportable.facts.field_names import (
     WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS, TOPICS, Field
-from supportable.facts.restating import OWNERS, product_of, restate
+from supportable.facts.restating import OWNER_FIELDS, product_of, restate
 from supportable.plan.model.program_limits import find_named_programs, name_product
 from supportable.policy.tables.procedures import NumberedReleases
 from supportable.upgrades.releases import UPDATES_OF, release_of, releases_for
@@ -98,7 +98,7 @@ def _refuse_foreign_details(typed_by_field: Mapping[str, list[str]], known_facts
     # A plan may move to another operating system, if the arguments name that.
     unchanging_facts = {field: value for field, value in known_facts.items() if field != OS_RELEASE or OS_RELEASE not in typed_by_field}
     for field, texts in typed_by_field.items():
-        if field in OWNERS:
+        if field in OWNER_FIELDS:
             continue
         for text in texts:
             if text[:1].isalpha():

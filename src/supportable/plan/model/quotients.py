@@ -10,9 +10,9 @@ from collections.abc import Collection, Iterable, Mapping
 from functools import partial
 from typing import NamedTuple
 
-from supportable.facts.conditions import All, Any, Condition, Is, Not, Order, Present, fold
+from supportable.facts.conditions import All, Any, Condition, Is, Not, Order, Present, rewrite_condition
 from supportable.facts.deployment import Deployment
-from supportable.facts.derived import Quotient, is_derived, rules
+from supportable.facts.derived import Quotient, derivation_rules, is_derived
 from supportable.facts.fact import Absence, Known, Value
 from supportable.facts.vocabulary import per_catalogue
 from supportable.plan.model.cost_model import Model
@@ -31,7 +31,7 @@ class Division(NamedTuple):
 @per_catalogue
 def quotients() -> dict[str, Quotient]:
     """Return the two numbers of each field that is derived by division."""
-    return {rule.field: rule.quotient for rule in rules() if rule.quotient is not None}
+    return {rule.field: rule.quotient for rule in derivation_rules() if rule.quotient is not None}
 
 
 def quotients_of(fields: Collection[str]) -> dict[str, Quotient]:
@@ -79,7 +79,9 @@ def _rewrite_pack(pack: Pack, divisions: tuple[Division, ...]) -> Compiled | Non
     """Return the pack without tests of the quotients, or `None` if it has none."""
     rewrite = partial(_rewrite_test, divisions={division.field: division for division in divisions})
     clauses = tuple(
-        clause._replace(applies=fold(clause.applies, rewrite), requires=clause.requires and fold(clause.requires, rewrite))
+        clause._replace(
+            applies=rewrite_condition(clause.applies, rewrite), requires=clause.requires and rewrite_condition(clause.requires, rewrite)
+        )
         for clause in pack.clauses
     )
     return None if clauses == pack.clauses else compile_pack(pack._replace(clauses=clauses))

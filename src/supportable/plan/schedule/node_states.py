@@ -100,7 +100,7 @@ def states_before_plan(deployment: Deployment, known: Deployment) -> NodeStates:
     assumed_fields: set[str] = set()
     for owner in owners:
         assumed_fields.update(field for field, fact in owner.facts.items() if is_assumed(fact))
-    at_start = list_members(deployment.keeping(lambda _, fact: not is_assumed(fact)))
+    at_start = list_members(deployment.filter_facts(lambda _, fact: not is_assumed(fact)))
     node_count = len(nodes) if known.node_list.complete else 0
     return NodeStates(views, at_start, node_count, assumed_fields)
 

@@ -10,7 +10,7 @@ from supportable.answer.assuming.missing_nodes import fill_missing_nodes, missin
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.facts.builds import NODE_BUILD
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.derived import rules
+from supportable.facts.derived import derivation_rules
 from supportable.facts.fact import ABSENT, INFERRED, fact_for
 from supportable.facts.field_names import EXTENDED_RELEASES, OS_RELEASE, ROLLING_UPGRADE, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.fields import LISTINGS, topics_in
@@ -103,7 +103,7 @@ def _causes_of_topics(chosen_fields: set[str], space: SearchSpace) -> tuple[Fact
     """Return the facts from which a changed topic is derived, such as a version that is too old. They would bring it back."""
     topics = topics_in(chosen_fields)
     causes: list[str] = []
-    for rule in rules() if topics else ():
+    for rule in derivation_rules() if topics else ():
         if rule.field not in topics:
             continue
         tests = [test for _, test in rule.when]

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.facts.conditions import All, Condition, Order, conjuncts
 from supportable.facts.deployment import Deployment, Item, Values
-from supportable.facts.derived import is_derived, rules
+from supportable.facts.derived import derivation_rules, is_derived
 from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.field_names import (
     OS_RELEASE,
@@ -106,7 +106,7 @@ def _derived_fields() -> frozenset[str]:
     """
     changing_fields = (*RELEASES, SERVICE)
     fields = set()
-    for rule in rules():
+    for rule in derivation_rules():
         tests = [test for field, test in rule.when if field in changing_fields]
         # No plan goes back to an earlier release.
         survives_upgrades = all(isinstance(test, Order) and test.operator in ("at_least", "above") for test in tests)

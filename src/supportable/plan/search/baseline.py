@@ -23,7 +23,7 @@ from supportable.answer.moved_deployment import moved
 from supportable.answer.problems.findings import Failure, Found, failing, failures
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.derived import rules
+from supportable.facts.derived import derivation_rules
 from supportable.facts.fact import ABSENT, INFERRED, Absence, Value, fact_for
 from supportable.facts.field_names import (
     NODE_WORKLOAD_RELEASE,
@@ -169,7 +169,7 @@ def _find_derived_faults(assessment: Assessment) -> Iterator[str]:
     """Yield the fields that break a rule, and are derived from a yes/no fact or an absent one. No upgrade changes them."""
     failing_fields = {field for failure in assessment.failures for field in failure.judged.required}
     nodes = assessment.context.known.node_views()
-    for rule in rules():
+    for rule in derivation_rules():
         if rule.field not in failing_fields:
             continue
         follows_switch = any(FIELDS[field].kind == "boolean" for field, _ in rule.when if field in FIELDS)
@@ -208,7 +208,7 @@ def _expand_to_all_nodes(known: Deployment, with_defaults: WithDefaults, unassum
     if isinstance(nodes.items, CollapsedNodes) and len(nodes.items) > len(items):
         items.append(items[0]._replace(name=ANOTHER))
     expanded = with_defaults.deployment.with_nodes(items)
-    return expanded.keeping(lambda field, fact: field not in unassumed or not is_assumed(fact))
+    return expanded.filter_facts(lambda field, fact: field not in unassumed or not is_assumed(fact))
 
 
 def exceptions_of(baseline: Baseline, requirement_set: Requirements) -> SearchExceptions:

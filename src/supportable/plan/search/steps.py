@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Value
-from supportable.facts.fields import LISTINGS, in_order
+from supportable.facts.fields import LISTINGS, sort_field_names
 from supportable.plan.model.changing import Current, changed
 from supportable.plan.model.cost_model import Model, Move, Price
 from supportable.plan.model.releases import choose_new_minors
@@ -241,7 +241,7 @@ class _Work(NamedTuple):
 def _list_steps(planner: Planner, choice: Choice) -> Iterable[Step]:
     """Yield the steps of a choice: checks, then changes, then reset fields, each in catalogue order."""
     space = planner.space
-    fields = [*LISTINGS, *in_order({field for field, _ in choice})]
+    fields = [*LISTINGS, *sort_field_names({field for field, _ in choice})]
     position_of = {field: position for position, field in enumerate(fields)}
     # Assumed values need no step: they already hold, or come with the work.
     fact_refs = [fact_ref for fact_ref in choice if fact_ref not in space.exceptions.usual]

@@ -53,7 +53,7 @@ class Finishing(NamedTuple):
 
 def finish_upgrade(request: Request, scope: Scope) -> Finishing | None:
     """Return the steps for the first product whose nodes can catch up in place, safely and within the limits."""
-    members = list_members(scope.start.baseline.deployment.keeping(lambda _, fact: not is_assumed(fact)))
+    members = list_members(scope.start.baseline.deployment.filter_facts(lambda _, fact: not is_assumed(fact)))
     for field in (WORKLOAD_RELEASE, OS_RELEASE, *sorted(host_fields())):
         catch_up = find_catch_up_among(field, members, in_place=scope.search.terms.in_place)
         if catch_up is None or not catch_up.is_in_place:

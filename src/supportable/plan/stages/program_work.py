@@ -101,7 +101,7 @@ class ProgramPlanner:
         forgotten = [field for field in start.values if FIELDS[field].runs_on and field not in last.values]
         last = last.with_facts({field: start.facts[field] for field in forgotten})
         # A release that ends after that of the nodes would get no row.
-        others = last.keeping(lambda field, _: not field.startswith(OS_PREFIX) and field not in _MAIN_APPLICATION_FIELDS)
+        others = last.filter_facts(lambda field, _: not field.startswith(OS_PREFIX) and field not in _MAIN_APPLICATION_FIELDS)
         for placed in place_other_machines(last):
             program, node = placed.program, placed.alone.node_views()[0]
             need = self._read_need(program, self._answers.answer_for(others))

@@ -24,8 +24,8 @@ from supportable.facts.conditions import (
     Present,
     Same,
     Some,
+    intern_condition,
     parts_of,
-    shared,
     walk,
 )
 from supportable.facts.dates import NO_DATE, UNDATED, ValidityPeriod, next_date
@@ -428,8 +428,8 @@ def calendar_of(pack: Pack) -> Calendar:
 
 
 def _with_shared_conditions(clause: Clause, interned: dict[Condition, Condition]) -> Clause:
-    requires = shared(clause.requires, interned) if clause.requires is not None else None
-    return clause._replace(applies=shared(clause.applies, interned), requires=requires)
+    requires = intern_condition(clause.requires, interned) if clause.requires is not None else None
+    return clause._replace(applies=intern_condition(clause.applies, interned), requires=requires)
 
 
 def _with_precedence(clause: Clause, active: dict[str, Clause]) -> Clause:

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from functools import cached_property, lru_cache
 from typing import Any as Anything
 
-from supportable.facts.conditions import All, Always, Condition, Is, Not, Order, Present, fold, holds
+from supportable.facts.conditions import All, Always, Condition, Is, Not, Order, Present, holds, rewrite_condition
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Absent
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
@@ -206,4 +206,4 @@ def closed(condition: Condition, stated: Collection[str] | None) -> Condition:
             return Always(holds(node, unused(node.field)))
         return node
 
-    return fold(condition, decide_unstated)
+    return rewrite_condition(condition, decide_unstated)

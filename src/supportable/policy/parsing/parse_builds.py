@@ -16,13 +16,13 @@ from supportable.facts.builds import (
     VERSION,
     Build,
     BuildLookup,
-    Numbers,
+    BuildNumbers,
     ReleaseBuilds,
+    build_numbers,
     dotted,
-    numbers_of,
 )
 from supportable.facts.conditions import All, Condition, Is, Order
-from supportable.facts.derived import Rule
+from supportable.facts.derived import DerivationRule
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.files.yaml_checks import Problems, known_keys, place_of
@@ -58,7 +58,7 @@ def parse_builds(file: YamlMapping, problems: Problems) -> list[ReleaseBuilds]:
     return releases
 
 
-def parse_rules_of_builds(file: YamlMapping) -> Iterator[Rule]:
+def parse_rules_of_builds(file: YamlMapping) -> Iterator[DerivationRule]:
     """Yield the rules that derive the release, the updates and a preview from a build. `parse_builds` reports mistakes."""
     for release in parse_builds(file, Problems()):
         is_product = (WORKLOAD_PRODUCT, Is(WORKLOAD_PRODUCT, (release.product,)))
@@ -84,7 +84,7 @@ def parse_newest_builds(file: YamlMapping) -> Iterator[Versions]:
         )
 
 
-def _end_of_range(release: ReleaseBuilds, field: str, target: str) -> Numbers:
+def _end_of_range(release: ReleaseBuilds, field: str, target: str) -> BuildNumbers:
     """Return the first version in a field from which nothing follows about the target."""
     if target == PREVIEW:
         return release.builds[0].numbers
@@ -94,11 +94,11 @@ def _end_of_range(release: ReleaseBuilds, field: str, target: str) -> Numbers:
     return release.end
 
 
-def _make_rule(field: str, when: tuple[tuple[str, Condition], ...], reasons: tuple[str, ...]) -> Rule:
-    return Rule(field, ABSENT, when, why=reasons[0], usual=False, value_of=None, rank=0, formerly=reasons[1:])
+def _make_rule(field: str, when: tuple[tuple[str, Condition], ...], reasons: tuple[str, ...]) -> DerivationRule:
+    return DerivationRule(field, ABSENT, when, why=reasons[0], usual=False, value_of=None, rank=0, formerly=reasons[1:])
 
 
-def _match_range(field: str, start: Numbers, end: Numbers) -> tuple[str, Condition]:
+def _match_range(field: str, start: BuildNumbers, end: BuildNumbers) -> tuple[str, Condition]:
     return field, All((Order(field, "at_least", dotted(start)), Order(field, "below", dotted(end))))
 
 
@@ -120,7 +120,7 @@ def _parse_release(entry: YamlMapping, problems: Problems) -> ReleaseBuilds | No
 def _parse_build(row: YamlMapping, problems: Problems) -> Build:
     known_keys(row, _BUILD, problems)
     text = text_of(row, "build", problems)
-    if text and not numbers_of(text):
+    if text and not build_numbers(text):
         problems.add(f"`{text}` is not a build", place_of(row, "build"), "write three or four numbers, as in 16.0.4265")
     check_day(text_or_empty(row, "out"), row, "out", problems)
-    return Build(numbers_of(text), *(text_or_empty(row, key) for key in ("update", "out", "branch")))
+    return Build(build_numbers(text), *(text_or_empty(row, key) for key in ("update", "out", "branch")))

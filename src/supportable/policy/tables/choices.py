@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.vocabulary import ranked
+from supportable.facts.vocabulary import ranked_table
 from supportable.policy.tables.required_questions import FieldQuestion
 
 
@@ -39,14 +39,14 @@ class Choices(NamedTuple):
 
 def choices_of(field: str) -> list[Choices]:
     """Return the entries about a field; the first that fits counts."""
-    return [entry for entry in ranked("choices") if entry.field == field]
+    return [entry for entry in ranked_table("choices") if entry.field == field]
 
 
 def asked_first() -> tuple[FieldQuestion, ...]:
     """Return the questions asked before the operating system and cluster software, because they narrow those down."""
-    return ranked("ask_first")
+    return ranked_table("ask_first")
 
 
 def asked_last() -> tuple[FieldQuestion, ...]:
     """Return the questions asked before answering "supported", because they decide which common mistakes are listed."""
-    return ranked("ask_last")
+    return ranked_table("ask_last")

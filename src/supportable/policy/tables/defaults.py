@@ -9,7 +9,7 @@ from supportable.facts.conditions import Condition
 from supportable.facts.fact import Absence, Value
 from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.shared_names import displaced_names
-from supportable.facts.vocabulary import per_catalogue, ranked, table
+from supportable.facts.vocabulary import per_catalogue, ranked_table, table
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.tables.choices import Choice
 
@@ -113,7 +113,7 @@ def defaults() -> tuple[Default, ...]:
     """
     displaced = set(displaced_names().values())
     in_use = []
-    for default in ranked("defaults"):
+    for default in ranked_table("defaults"):
         if displaced.isdisjoint(default.values):
             in_use.append(default)
         elif kept_values := {field: usual for field, usual in default.values.items() if field not in displaced}:
@@ -125,7 +125,7 @@ def defaults() -> tuple[Default, ...]:
 
 def traps() -> tuple[Trap, ...]:
     """Return the traps, the likeliest first."""
-    return ranked("traps")
+    return ranked_table("traps")
 
 
 def defaults_of(fields: Iterable[str]) -> list[Default]:

@@ -8,7 +8,7 @@ from supportable.errors import Place
 from supportable.facts.conditions import Condition, Is
 from supportable.facts.fact import Absence, Value
 from supportable.facts.scopes import fits
-from supportable.facts.vocabulary import per_catalogue, ranked, table
+from supportable.facts.vocabulary import per_catalogue, ranked_table, table
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.release_dates import dated_releases
 
@@ -194,12 +194,12 @@ class Setting(NamedTuple):
 
 def procedures() -> tuple[Procedure, ...]:
     """Return the procedures; the first that fits a change counts."""
-    return ranked("procedures")
+    return ranked_table("procedures")
 
 
 def upgrade_paths() -> tuple[UpgradePath, ...]:
     """Return the changes that cannot be made directly; the first that fits counts."""
-    return ranked("upgrade_paths")
+    return ranked_table("upgrade_paths")
 
 
 @per_catalogue

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
-from supportable.facts.vocabulary import per_catalogue, ranked, table
+from supportable.facts.vocabulary import per_catalogue, ranked_table, table
 
 
 class Candidates(NamedTuple):
@@ -91,7 +91,7 @@ class MinorReleases(NamedTuple):
 
 def candidates() -> tuple[Candidates, ...]:
     """Return the candidate values for unknown fields, in the order in which they are tried."""
-    return ranked("candidates")
+    return ranked_table("candidates")
 
 
 def cluster_service(value: object) -> ClusterService:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
 from supportable.facts.fact import Absence, Value
-from supportable.facts.vocabulary import per_catalogue, ranked, table
+from supportable.facts.vocabulary import per_catalogue, ranked_table, table
 
 UNRELEASED = "unreleased-update"
 """The value of `answers` for a statement about releases and updates that do not exist, or not yet."""
@@ -77,12 +77,12 @@ def involved_issuers() -> Mapping[str, tuple[Condition, ...]]:
 
 def required_questions() -> tuple[RequiredQuestion, ...]:
     """Return the questions in the order in which an answer lists them."""
-    return ranked("questions")
+    return ranked_table("questions")
 
 
 def node_differences() -> tuple[FieldQuestion, ...]:
     """Return the fields in which nodes rarely differ. If they do, a requirement that compares them must apply."""
-    return ranked("node_differences")
+    return ranked_table("node_differences")
 
 
 def not_covered_text(field: str, value: Value | Absence) -> str | None:

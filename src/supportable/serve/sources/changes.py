@@ -17,10 +17,10 @@ from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import Deployment, Listing, deployment_of, item_of
 from supportable.facts.fact import Fact, ReportUse
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_FIELD_OF
-from supportable.facts.fields import in_order
+from supportable.facts.fields import sort_field_names
 from supportable.facts.programs import Presence, Program
 from supportable.facts.unsettled import find_doubted, list_unclear_inputs
-from supportable.facts.updating import with_newer
+from supportable.facts.updating import update_deployment
 from supportable.pages.words import day_in_words
 from supportable.report.fact_words import NOT_KNOWN, fact_label, is_derived, value_in_words
 from supportable.serve.sources.program_changes import compare_programs
@@ -142,7 +142,7 @@ def _show_on_nodes(fields: list[str], deployment: Deployment) -> Deployment:
 
 def _compare_doubts(old: Deployment, new: Deployment) -> Iterator[Change]:
     before, after = find_doubted(old), find_doubted(new)
-    for field in in_order(before.keys() ^ after.keys()):
+    for field in sort_field_names(before.keys() ^ after.keys()):
         facts = {**new.facts, **(new.nodes[0].facts if new.nodes else {})}
         value = value_in_words(field, facts.get(field))
         sides = ("in doubt", value) if field in before else (value, "in doubt")
@@ -159,7 +159,7 @@ def _list_newly_set_aside(old: Deployment, new: Deployment) -> Iterator[Change]:
 
 
 def _compare_facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> Iterator[Change]:
-    for field in in_order({*old, *new}):
+    for field in sort_field_names({*old, *new}):
         facts = old.get(field), new.get(field)
         before, after = (value_in_words(field, fact) for fact in facts)
         if before == after:
@@ -285,4 +285,4 @@ def _join_parts(state: _StateParts, template: Knowledge) -> Knowledge:
 
 def derived_again(deployment: Deployment) -> Deployment:
     """Return the deployment with its inferred facts recomputed."""
-    return with_newer(deployment, deployment_of(deployment.name, {}))
+    return update_deployment(deployment, deployment_of(deployment.name, {}))

@@ -28,8 +28,8 @@ from supportable.facts.fact import Fact, Source
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 from supportable.facts.reported_versions import separate_versions
-from supportable.facts.restating import make_room
-from supportable.facts.updating import outdated_by, remaining_phrases, stated_facts, stated_fields, with_newer
+from supportable.facts.restating import drop_outdated_details
+from supportable.facts.updating import outdated_by, remaining_phrases, stated_facts, stated_fields, update_deployment
 from supportable.serve.identifying.citations import is_live
 from supportable.serve.identifying.nodes import is_host_name, matched
 from supportable.serve.sources.changes import derived_again
@@ -84,7 +84,7 @@ def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:
     """Return the facts of both, and those of `upper` where they differ."""
     top = upper.reading.deployment
     bottom = giving_way(lower, top).reading.deployment
-    deployment = with_newer(bottom, top)._replace(
+    deployment = update_deployment(bottom, top)._replace(
         name=top.name, parsed_phrases=(*bottom.parsed_phrases, *top.parsed_phrases), collected=(*bottom.collected, *top.collected)
     )
     return with_deployment(_with_files_of(upper, lower), deployment)
@@ -104,7 +104,7 @@ def giving_way(evidence: Knowledge, newer: Deployment) -> Knowledge:
         return {field: fact for field, fact in facts.items() if field not in outdated}
 
     restated_fields = stated_fields(newer)
-    remaining = with_chosen_facts(make_room(old, newer), without_outdated)
+    remaining = with_chosen_facts(drop_outdated_details(old, newer), without_outdated)
     listings = {name: Listing(listing.items) if newer.listing(name).sources else listing for name, listing in remaining.listings.items()}
     phrases = tuple(phrase for phrase in remaining_phrases(old, restated_fields) if restated_fields.isdisjoint(dict(phrase.values)))
     unattributed = tuple(observation for observation in old.unattributed if observation.field not in restated_fields)

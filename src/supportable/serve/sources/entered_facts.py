@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from supportable.evidence.node_reports.precedence import Entered, is_newer
-from supportable.facts.assembly import fact_of
+from supportable.facts.assembly import merge_observations
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, USER_INPUT, Fact, Known, NodeReport, Observation, Source, SourceKind, Unknown
 from supportable.facts.updating import outdated_by
@@ -84,7 +84,7 @@ def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
         if isinstance(result, Dispute):
             disputes.append(result)
             # Two observations with different values make an unknown fact.
-            winners[fact_key] = fact_of(result)
+            winners[fact_key] = merge_observations(result)
         elif result is not None and result != sent_fact:
             winners[fact_key] = result
     if not winners:
@@ -127,7 +127,7 @@ def _choose_winner(field: str, entered: Fact, time: Entered, *, reported: Fact, 
     if isinstance(reported, Unknown):
         return reported
     by_people, by_reports = _list_observations(field, entered), _list_observations(field, reported._replace(sources=tuple(reports)))
-    merged_fact = fact_of([*by_people, *by_reports])
+    merged_fact = merge_observations([*by_people, *by_reports])
     if isinstance(merged_fact, Unknown):
         # The file says RHEL 8, and the report RHEL 9.
         return Dispute(by_people[0], by_reports[0])

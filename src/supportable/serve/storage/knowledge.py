@@ -22,7 +22,7 @@ from supportable.evidence.names.applications import write_program
 from supportable.evidence.read import Reading
 from supportable.evidence.waiver import Ending, Waiver
 from supportable.facts.asides import EvidenceExtras
-from supportable.facts.assembly import fact_of
+from supportable.facts.assembly import merge_observations
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import (
     ABSENT,
@@ -72,7 +72,7 @@ class Dispute(NamedTuple):
 
     def is_behind(self, field: str, fact: Fact) -> bool:
         """Whether this dispute is the reason why a fact is unknown."""
-        return field == self.entered.field and fact == fact_of(self)
+        return field == self.entered.field and fact == merge_observations(self)
 
 
 class Overruled(NamedTuple):

@@ -9,13 +9,13 @@ from __future__ import annotations
 from supportable.errors import UsageError, unknown_word
 from supportable.evidence.names.written import identifier_value
 from supportable.evidence.plain_values import Answers, with_answers
-from supportable.facts.assembly import fact_of
+from supportable.facts.assembly import merge_observations
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
 from supportable.facts.fact import USER_INPUT, Fact, Observation, Source
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.restating import OWNERS, list_details
-from supportable.facts.updating import remaining_phrases, with_newer
+from supportable.facts.restating import OWNER_FIELDS, list_details
+from supportable.facts.updating import remaining_phrases, update_deployment
 from supportable.serve.sources.changes import derived_again
 from supportable.serve.storage.knowledge import Knowledge
 from supportable.serve.use_cases.merging import apply_answers
@@ -48,7 +48,7 @@ def corrected(evidence: Knowledge, field: str, answers: Answers, *, item: str) -
     elif not chosen:
         raise UsageError(f"`{listing}` has no items", hint="add one in the deployment file first")
     else:
-        new = with_newer(old, _with_item_facts(listing, chosen, stated_values, old))
+        new = update_deployment(old, _with_item_facts(listing, chosen, stated_values, old))
         evidence = evidence._replace(marked_unknown=tuple(name for name in evidence.marked_unknown if name not in stated_values))
     # A typed phrase that gave the old value no longer applies.
     words = tuple(phrase for phrase in remaining_phrases(old, stated_values) if answers.keys().isdisjoint(dict(phrase.values)))
@@ -57,7 +57,7 @@ def corrected(evidence: Knowledge, field: str, answers: Answers, *, item: str) -
 
 def _without_fact(old: Deployment, field: str, items: list[str]) -> Deployment:
     """Clear a fact. A product or release takes its details along, or they would become those of the next one."""
-    details = list_details(field) if field in (*OWNERS, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE) else ()
+    details = list_details(field) if field in (*OWNER_FIELDS, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE) else ()
     is_of_all_nodes = field in (WORKLOAD_PRODUCT, SERVICE)
     return old.without([field], on=items).without(details, on=None if is_of_all_nodes else items)
 
@@ -73,5 +73,5 @@ def _with_item_facts(listing: str, items: list[str], stated_values: Answers, old
             parsed = identifier_value(str(value).lower() if isinstance(value, bool) else str(value), name)
         except ValueError as error:
             raise UsageError(str(error)) from None
-        facts[name] = fact_of([Observation(name, parsed, Source(USER_INPUT))])
+        facts[name] = merge_observations([Observation(name, parsed, Source(USER_INPUT))])
     return deployment_of("", {}, {listing: Listing(tuple(item_of(name, facts) for name in items))})

@@ -18,7 +18,7 @@ from supportable.ask.follow_up.next_question import NextQuestion
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import USER_INPUT, Absent, Fact, Known, Source, UnclearInput, Unknown, Value
-from supportable.facts.fields import FIELDS, LISTINGS, in_order
+from supportable.facts.fields import FIELDS, LISTINGS, sort_field_names
 from supportable.facts.unsettled import find_doubted
 from supportable.report.fact_words import fact_label, is_derived, value_in_words
 from supportable.serve.sources.changes import listing_in_words
@@ -92,7 +92,7 @@ def fact_groups(deployment: Deployment, *, is_saved: bool) -> dict[str, list[Fac
         deployment = fill_missing_nodes(deployment).deployment
     deployment = derive(deployment, for_answer=True)
     groups: dict[str, list[FactRow]] = {}
-    for field in in_order(deployment.facts):
+    for field in sort_field_names(deployment.facts):
         group = "uses" if field.startswith("uses.") else label(field.partition(".")[0])
         groups.setdefault(group, []).extend(_build_rows(deployment, field, {"": deployment.facts[field]}, is_saved=is_saved))
     for name, listing in deployment.listings.items():
@@ -102,7 +102,7 @@ def fact_groups(deployment: Deployment, *, is_saved: bool) -> dict[str, list[Fac
                 name, label(name), listing_in_words(listing), (), _classify_origin(listing.sources), "", _list_files(listing.sources), form
             )
         ]
-        for field in in_order({field for item in listing.items for field in item.facts}):
+        for field in sort_field_names({field for item in listing.items for field in item.facts}):
             fact_by_item = {item.name: item.facts[field] for item in listing.items if field in item.facts}
             rows += _build_rows(deployment, field, fact_by_item, is_saved=is_saved)
         groups[label(name)] = rows

@@ -28,7 +28,7 @@ from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.facts.reported_versions import place_versions
 from supportable.facts.single_server import drop_second_node
-from supportable.facts.updating import remaining_phrases, stated_fields, with_newer
+from supportable.facts.updating import remaining_phrases, stated_fields, update_deployment
 from supportable.serve.identifying.citations import report_folder
 from supportable.serve.identifying.nodes import is_placeholder, matched, named
 from supportable.serve.sources.entered_facts import EntryTimes, list_entered, weigh
@@ -164,7 +164,7 @@ def apply_answers(evidence: Knowledge, answers: Answers) -> Knowledge:
     bare_nodes = tuple(item_of(node.name, {}) for node in old.nodes)
     only_names = deployment_of(old.name, {}, {NODES: old.node_list._replace(items=bare_nodes)})
     answered = with_answers(only_names, answers, about=old)
-    deployment = drop_second_node(with_newer(old, _spare_known_nodes(answered, old)))
+    deployment = drop_second_node(update_deployment(old, _spare_known_nodes(answered, old)))
 
     earlier_words = remaining_phrases(old, stated_fields(answered))
     unrecognised = [words for words in answered.parsed_phrases if not words.values]

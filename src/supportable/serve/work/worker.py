@@ -45,7 +45,7 @@ def _run_task(folder: Path) -> None:
     os.environ["TMPDIR"] = tempfile.tempdir = str(folder)
     vocabularies, task = pickle.loads((folder / TASK).read_bytes())  # noqa: S301 - written by the server
     # The fields and names that the server's policy packs define.
-    vocabulary.add(vocabularies)
+    vocabulary.add_vocabularies(vocabularies)
     try:
         outcome = (200, task())
     except (SupportableError, OSError) as error:

@@ -8,7 +8,7 @@ import pytest
 from prerequisites import program
 from supportable import read_evidence
 from supportable.facts.health import Fault, FaultKind, find_faults
-from supportable.facts.updating import with_newer
+from supportable.facts.updating import update_deployment
 
 STATUS = """\
 Cluster name: lab
@@ -77,8 +77,8 @@ def test_only_a_newer_status_clears_a_fault(read):
     """The console adds uploads to what it knows."""
     old = read(STATUS.format("OFFLINE: [ b ]"))
 
-    assert find_faults(with_newer(old, read(STATUS.format("Online: [ a b ]")))) == ()
-    assert find_faults(with_newer(old, read("totem {\n  version: 2\n}\n"))) == (B_IS_OFFLINE,)
+    assert find_faults(update_deployment(old, read(STATUS.format("Online: [ a b ]")))) == ()
+    assert find_faults(update_deployment(old, read("totem {\n  version: 2\n}\n"))) == (B_IS_OFFLINE,)
 
 
 @pytest.mark.system("needs Pacemaker's tools")

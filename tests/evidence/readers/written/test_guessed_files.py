@@ -10,7 +10,7 @@ import yaml
 from supportable import Advisor, SupportableError, deployment_from, read_files
 from supportable.evidence.exported_values import values_from
 from supportable.evidence.plain_values import with_answers
-from supportable.facts.updating import with_newer
+from supportable.facts.updating import update_deployment
 from supportable.plan.apply import rewrite
 
 DAY = "2026-12-29"
@@ -319,4 +319,4 @@ def test_an_inference_of_newer_facts_replaces_no_stated_one(system):
     old = deployment_from({"application": "SQL Server 2022", "cluster": "Veritas Cluster Server", "os": "Windows Server 2019", "nodes": 2})
     new = deployment_from({"workload": {"topology": "failover cluster instance"}, **system})
 
-    assert with_newer(old, new).values["cluster.service"] == "veritas-cluster-server"
+    assert update_deployment(old, new).values["cluster.service"] == "veritas-cluster-server"

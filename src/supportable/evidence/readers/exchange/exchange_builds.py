@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from supportable.facts.builds import CUMULATIVE_UPDATE, ROLLUP, SERVICE_PACK, release_with
+from supportable.facts.builds import CUMULATIVE_UPDATE, ROLLUP, SERVICE_PACK, release_of_build
 
 _PRODUCT = "exchange-server"
 _DOTTED = re.compile(r"([0-9]{1,3})\.([0-9]{1,3})\.([0-9]{1,5})\.([0-9]{1,5})")
@@ -31,7 +31,7 @@ class ExchangeBuild(NamedTuple):
     @property
     def release(self) -> str | None:
         """The value of `workload.release`, or `None` for an unknown version."""
-        table = release_with(_PRODUCT, self)
+        table = release_of_build(_PRODUCT, self)
         return table.release if table else None
 
     @property
@@ -42,7 +42,7 @@ class ExchangeBuild(NamedTuple):
     @property
     def service_pack(self) -> int | None:
         """The service pack, for 2010 and earlier. Later releases have cumulative updates instead."""
-        table = release_with(_PRODUCT, self)
+        table = release_of_build(_PRODUCT, self)
         return table.value(SERVICE_PACK, self) if table else None
 
     @property
@@ -51,8 +51,8 @@ class ExchangeBuild(NamedTuple):
         return self._listed_level(ROLLUP)
 
     def _listed_level(self, field: str) -> int | None:
-        table = release_with(_PRODUCT, self)
-        return table.value(field, self) if table and table.listed(self) else None
+        table = release_of_build(_PRODUCT, self)
+        return table.value(field, self) if table and table.find_listed(self) else None
 
 
 def exchange_build(text: str) -> ExchangeBuild | None:

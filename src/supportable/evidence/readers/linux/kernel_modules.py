@@ -21,7 +21,7 @@ from supportable.evidence.readers.naming.third_party import component_with, load
 from supportable.evidence.readers.parsing.listings import Listing, listings_in, module_row, stripped_lines, traced_modules
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader
-from supportable.facts.component_tables import Trace
+from supportable.facts.component_tables import NameKind
 from supportable.facts.fact import Source
 
 _MODULES_MAX = 2000
@@ -55,7 +55,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         raise UnreadableEvidence(message, Place(evidence.name, modules[-1].source.line), f"{_AGAIN}, in one file for each node")
     third_party_modules = []
     for module in modules:
-        if component := component_with(Trace.MODULE, module.name, foreign=not _THIRD_PARTY_TAINTS.isdisjoint(module.taints)):
+        if component := component_with(NameKind.MODULE, module.name, foreign=not _THIRD_PARTY_TAINTS.isdisjoint(module.taints)):
             yield from loaded(component, module.source)
             if may_be_from_outside(component, module.name):
                 third_party_modules.append(module)

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.facts.fact import Observation, Source, Value
-from supportable.facts.fields import FIELDS, fold
+from supportable.facts.fields import FIELDS, fold_name
 
 _FOLDER = Path(__file__).parents[3] / "names"
 _OWN_KEYS = ("name", "source", "place")
@@ -30,7 +30,7 @@ class Name(NamedTuple):
 
 def observed_by_name(table: str, text: str, source: Source, item: str | None) -> Iterator[Observation]:
     """Yield the observations for a name. `item` is ignored for deployment-level fields."""
-    entry = _load_table(table).get(fold(text))
+    entry = _load_table(table).get(fold_name(text))
     if entry is None:
         return
     for field, value in entry.values.items():
@@ -55,7 +55,7 @@ def _load_table(table: str) -> dict[str, Name]:
     for entry in rows(at(tree, "entries")):
         values = {key.text: _value(key.text, text_at(entry, key.text)) for key, _ in entry.pairs if key.text not in _OWN_KEYS}
         title = text_at(tree, "sources", text_at(entry, "source"), "title")
-        names[fold(text_at(entry, "name"))] = Name(values, f"names/{table}.yaml: {title}, {text_at(entry, 'place')}")
+        names[fold_name(text_at(entry, "name"))] = Name(values, f"names/{table}.yaml: {title}, {text_at(entry, 'place')}")
     return names
 
 

@@ -16,7 +16,7 @@ from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECON
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, Value
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
-from supportable.facts.patterns import matches
+from supportable.facts.patterns import matches_wildcard
 from supportable.facts.signs import Sign, signs_named
 from supportable.facts.versions import version_key
 
@@ -108,7 +108,7 @@ def shown_by_package(name: str, version: str, source: Source) -> Iterator[Observ
     for sign in signs_named("package", name):
         # `1:2.1.7-5.el9` is version 2.1.7.
         upstream = version.rpartition(":")[2].partition("-")[0]
-        if sign.version and not matches(upstream, sign.version):
+        if sign.version and not matches_wildcard(upstream, sign.version):
             continue
         facts = list(sign.shows)
         if sign.version_in and version_key(upstream) is not None:

@@ -17,7 +17,7 @@ from collections.abc import Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
-from supportable.facts.component_tables import Trace, product_with
+from supportable.facts.component_tables import NameKind, product_by_trace
 from supportable.facts.signs import signs_named
 
 # What `grep` and `findstr` may put before a line: its file and its number.
@@ -178,11 +178,11 @@ def _classify_table_row(line: str) -> _Row | None:
     if _MODULE_TITLE.fullmatch(line) or _PROC_ROW.fullmatch(line):
         return _Row(Listing.MODULES, is_certain=True)
     if row := _LSMOD_ROW.fullmatch(line):
-        return _Row(Listing.MODULES, is_certain=len(row["size"]) >= _SIZE_DIGITS and _is_known(Trace.MODULE, row["name"]))
+        return _Row(Listing.MODULES, is_certain=len(row["size"]) >= _SIZE_DIGITS and _is_known(NameKind.MODULE, row["name"]))
     if _FILTER_RULE.fullmatch(line):
         return _Row(Listing.FILTERS, is_certain=True, has_title_above=True)
     if row := FILTER_ROW.fullmatch(line):
-        return _Row(Listing.FILTERS, is_certain=not row["legacy"] and _is_known(Trace.DRIVER, row["name"]))
+        return _Row(Listing.FILTERS, is_certain=not row["legacy"] and _is_known(NameKind.DRIVER, row["name"]))
     return _classify_driver_row(line)
 
 
@@ -194,11 +194,11 @@ def _classify_driver_row(line: str) -> _Row | None:
     if row := _DRIVER_ROW.fullmatch(line):
         # A sentence may end with "kernel", but has no columns.
         has_columns = row["undated"] is None or "  " in line or is_quoted
-        is_certain = bool(row["state"]) or (has_columns and _is_known(Trace.DRIVER, row["name"]))
+        is_certain = bool(row["state"]) or (has_columns and _is_known(NameKind.DRIVER, row["name"]))
         return _Row(listing, is_certain)
     # The titles of CSV, in any language.
     return _Row(listing, is_certain=False) if is_quoted or _DRIVER_TITLES.fullmatch(line) else None
 
 
-def _is_known(trace: Trace, name: str) -> bool:
-    return product_with(trace, name) is not None or bool(signs_named(trace, name))
+def _is_known(trace: NameKind, name: str) -> bool:
+    return product_by_trace(trace, name) is not None or bool(signs_named(trace, name))

@@ -28,7 +28,7 @@ from supportable.evidence.readers.parsing.result_tables import split
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.windows.windows_software import Entry, software_in
-from supportable.facts.component_tables import Trace, products
+from supportable.facts.component_tables import NameKind, products
 from supportable.facts.fact import Source
 
 _TITLES = re.compile(r'"?Module Name"?(?:(?P<separator>[,;\t])| {1,20})"?Display Name')
@@ -106,7 +106,7 @@ def _find_driver_by_position(values: Sequence[Line], file: str) -> Iterator[Entr
             name = name_cell.rpartition(":")[2].strip('"')
             later_texts = texts[type_index : name_index + _VERBOSE_COLUMN_COUNT]
             path = next((text for text in later_texts if _PATH.match(text)), "")
-            yield Entry(Trace.DRIVER, name, Source(file, number), _is_running(state), title=texts[name_index + 1], path=path)
+            yield Entry(NameKind.DRIVER, name, Source(file, number), _is_running(state), title=texts[name_index + 1], path=path)
 
 
 def _is_running(state: re.Match[str] | None) -> bool:
@@ -131,7 +131,7 @@ def _read_any_list(lines: Sequence[str], file: str) -> Iterator[Entry]:
 
 def _make_driver(values: dict[str, str], source: Source) -> Entry:
     name, title, state, path = (values.get(key, "") for key in ("Module Name", "Display Name", "State", "Path"))
-    return Entry(Trace.DRIVER, name, source, is_running=state.casefold() == "running", title=title, path=path)
+    return Entry(NameKind.DRIVER, name, source, is_running=state.casefold() == "running", title=title, path=path)
 
 
 def _read_titled_csv(lines: Sequence[str], separator: str, file: str, *, is_quoted: bool) -> Iterator[Entry]:
@@ -159,7 +159,7 @@ def _read_table(lines: Sequence[str], file: str) -> Iterator[Entry]:
         if row and (state or not is_verbose):
             is_running = _is_running(state)
             yield Entry(
-                Trace.DRIVER, _complete_name(row["name"]), Source(file, number), is_running, row["title"], path=path[0] if path else ""
+                NameKind.DRIVER, _complete_name(row["name"]), Source(file, number), is_running, row["title"], path=path[0] if path else ""
             )
 
 

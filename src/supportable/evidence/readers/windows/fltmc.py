@@ -18,7 +18,7 @@ from supportable.evidence.readers.naming.third_party import component_with, load
 from supportable.evidence.readers.parsing.listings import FILTER_ROW, Listing, listings_in, stripped_lines
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader
-from supportable.facts.component_tables import Trace
+from supportable.facts.component_tables import NameKind
 from supportable.facts.fact import Source
 
 _COMMAND = "fltmc"
@@ -39,7 +39,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
             filters.setdefault(name, Source(evidence.name, index + 1, f"filter driver {name}"))
     yield from shown_by("driver", filters.items())
     for name, source in filters.items():
-        if component := component_with(Trace.DRIVER, name, foreign=True):
+        if component := component_with(NameKind.DRIVER, name, foreign=True):
             yield from loaded(component, source)
 
 

@@ -15,7 +15,7 @@ from supportable.evidence.readers.parsing.listings import stripped_lines
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.windows.windows_software import Entry, shown_by_services, software_in
-from supportable.facts.component_tables import Trace
+from supportable.facts.component_tables import NameKind
 from supportable.facts.fact import Source
 
 _ROW = re.compile(r"(?P<status>Running|Stopped)  (?P<name>\S{1,80}) {1,40}(?P<title>\S.{0,200})")
@@ -35,7 +35,7 @@ def _read_rows(lines: Iterable[str], file: str) -> Iterator[Found]:
     services = []
     for number, line in enumerate(lines, 1):
         if row := _ROW.fullmatch(line.strip()):
-            services.append(Entry(Trace.SERVICE, row["name"], Source(file, number), row["status"] == "Running", row["title"]))
+            services.append(Entry(NameKind.SERVICE, row["name"], Source(file, number), row["status"] == "Running", row["title"]))
     yield from software_in(services)
     yield from shown_by_services(Named(entry.name, entry.source, {"state": "Running"}) for entry in services if entry.is_running)
 

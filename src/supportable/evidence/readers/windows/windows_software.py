@@ -18,12 +18,12 @@ from supportable.evidence.readers.naming.machines import plain_words
 from supportable.evidence.readers.naming.signs import Named, shown_by
 from supportable.evidence.readers.naming.third_party import loaded, only_installed
 from supportable.evidence.readers.reader import Hint
-from supportable.facts.component_tables import Product, Trace, kind_named, name_key, product_with, products_in
+from supportable.facts.component_tables import NameKind, Product, kind_named, name_key, product_by_trace, products_in
 from supportable.facts.fact import Observation, Source
-from supportable.facts.named_components import LOADED, Found, of_kind, of_product
+from supportable.facts.named_components import LOADED, ResolvedComponent, of_kind, of_product
 from supportable.facts.signs import signs_named
 
-_UNKNOWN_KINDS = {Trace.DRIVER: "kernel-module", Trace.LIBRARY: "software"}
+_UNKNOWN_KINDS = {NameKind.DRIVER: "kernel-module", NameKind.LIBRARY: "software"}
 """The kind of a component that is in no table. An unknown service is no component: it need not touch the cluster."""
 _TITLE_MAX = 200
 _INTERNAL_DATABASE = re.compile(r"(?i)MSSQL\$MICROSOFT(#|\.\.\.|…)")
@@ -36,7 +36,7 @@ class Entry(NamedTuple):
     `trace` says which of the three it is.
     """
 
-    trace: Trace
+    trace: NameKind
     name: str
     source: Source
     is_running: bool
@@ -49,7 +49,7 @@ class Entry(NamedTuple):
 def library(path: str, company: str, source: Source) -> Entry:
     """Return the entry for a file that a process has loaded."""
     file = path.rpartition("\\")[2]
-    return Entry(Trace.LIBRARY, file, source, is_running=True, company=company, path=path)
+    return Entry(NameKind.LIBRARY, file, source, is_running=True, company=company, path=path)
 
 
 def shown_by_services(services: Iterable[Named]) -> Iterator[Observation | Hint]:
@@ -59,10 +59,10 @@ def shown_by_services(services: Iterable[Named]) -> Iterator[Observation | Hint]
 
 def software_in(entries: Iterable[Entry]) -> Iterator[Observation | Hint]:
     """Yield the components of one list, each with its first line that shows it running, or else installed."""
-    known_products: dict[str, tuple[Found, Entry]] = {}
+    known_products: dict[str, tuple[ResolvedComponent, Entry]] = {}
     unknown_entries: dict[str, Entry] = {}
     # A running driver says the most about its product.
-    for entry in sorted(entries, key=lambda entry: (not entry.is_running, entry.trace != Trace.DRIVER)):
+    for entry in sorted(entries, key=lambda entry: (not entry.is_running, entry.trace != NameKind.DRIVER)):
         if product := product_of(entry):
             known_products.setdefault(product.id, (of_product(product), entry))
         elif _is_third_party(entry):
@@ -90,15 +90,17 @@ def product_leading(text: str) -> Product | None:
     return None
 
 
-def in_use(component: Found, source: Source) -> list[Observation]:
+def in_use(component: ResolvedComponent, source: Source) -> list[Observation]:
     """Return the observations of a component that runs outside the kernel, or whose driver is not shown."""
     return [*component.observations(source), Observation(LOADED, True, source, component.item)]
 
 
 def product_of(entry: Entry) -> Product | None:
     """Return the product that an entry belongs to, by its name, its title or its company."""
-    name = entry.name.rpartition(".")[0] if entry.trace == Trace.LIBRARY else entry.name
-    listed_product = product_with(entry.trace, name) or (product_with(entry.trace, entry.title) if entry.trace == Trace.SERVICE else None)
+    name = entry.name.rpartition(".")[0] if entry.trace == NameKind.LIBRARY else entry.name
+    listed_product = product_by_trace(entry.trace, name) or (
+        product_by_trace(entry.trace, entry.title) if entry.trace == NameKind.SERVICE else None
+    )
     return listed_product or product_leading(entry.title) or product_leading(entry.company)
 
 
@@ -106,7 +108,7 @@ def _is_third_party(entry: Entry) -> bool:
     """Whether an entry that belongs to no known product is third-party software, judging by its company or else by its path."""
     if not entry.is_running or entry.has_device or entry.trace not in _UNKNOWN_KINDS:
         return False
-    if entry.trace == Trace.DRIVER and signs_named("driver", entry.name):
+    if entry.trace == NameKind.DRIVER and signs_named("driver", entry.name):
         return False
     if entry.company:
         return not signs_named("company", entry.company) and not signs_named("file", entry.name)
@@ -115,13 +117,13 @@ def _is_third_party(entry: Entry) -> bool:
 
 def _component_name(entry: Entry) -> str:
     """Return the company of a library, which may load dozens. A driver keeps its own name, as in a list of filters."""
-    if entry.trace == Trace.LIBRARY and (company := plain_words(entry.company)):
+    if entry.trace == NameKind.LIBRARY and (company := plain_words(entry.company)):
         return company
     return plain_words(entry.name) or ""
 
 
-def _component_facts(component: Found, entry: Entry) -> Iterable[Observation | Hint]:
+def _component_facts(component: ResolvedComponent, entry: Entry) -> Iterable[Observation | Hint]:
     source = entry.source._replace(place=f"{entry.trace} {plain_words(entry.name) or component.item}")
     if not entry.is_running:
         return only_installed(component, source)
-    return loaded(component, source) if entry.trace == Trace.DRIVER else in_use(component, source)
+    return loaded(component, source) if entry.trace == NameKind.DRIVER else in_use(component, source)

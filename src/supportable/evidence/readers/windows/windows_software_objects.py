@@ -15,7 +15,7 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.evidence.readers.windows.service_lists import service_state
 from supportable.evidence.readers.windows.windows_software import Entry, product_of, shown_by_services, software_in
-from supportable.facts.component_tables import Trace
+from supportable.facts.component_tables import NameKind
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 # JSON has the numbers of ServiceStartMode and InstallState.
@@ -30,16 +30,17 @@ _EXCHANGE = ("exchange-server",)
 
 def software(services: Sequence[PowerShellObject], drivers: Sequence[PowerShellObject]) -> Iterator[Observation | Hint]:
     """Yield the components and the signs among the services and drivers of one output."""
-    entries = [_make_software_entry(Trace.SERVICE, service) for service in services]
+    entries = [_make_software_entry(NameKind.SERVICE, service) for service in services]
     # The two WMI classes have the same properties, so a selection of them may be either.
     entries += [
-        _make_software_entry(Trace.SERVICE if ".exe" in driver.word("PathName").casefold() else Trace.DRIVER, driver) for driver in drivers
+        _make_software_entry(NameKind.SERVICE if ".exe" in driver.word("PathName").casefold() else NameKind.DRIVER, driver)
+        for driver in drivers
     ]
     yield from software_in(entries)
     yield from _cluster_parts(drivers)
     yield from _hint_at_forefront(services)
     yield from shown_by_services(map(_named_service, services))
-    driver_entries = [entry for entry in entries if entry.trace == Trace.DRIVER]
+    driver_entries = [entry for entry in entries if entry.trace == NameKind.DRIVER]
     yield from shown_by("driver", [(entry.name, entry.source) for entry in driver_entries if entry.is_running])
 
 
@@ -61,7 +62,7 @@ def signatures(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]:
     if not any(driver.word("SignatureType") == "Catalog" for driver in drivers):
         return
     for driver in drivers:
-        product = product_of(_make_software_entry(Trace.DRIVER, driver)) if driver.word("Status") == "NotSigned" else None
+        product = product_of(_make_software_entry(NameKind.DRIVER, driver)) if driver.word("Status") == "NotSigned" else None
         if product and "storage-software" in product.kinds:
             yield observed(_SIGNED, False, driver, place, THIS_MACHINE)
 
@@ -74,7 +75,7 @@ def _cluster_parts(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]
     for driver in drivers:
         if not driver.is_collected_as("Win32_SystemDriver") or service_state(driver) != "Running":
             continue
-        product = product_of(_make_software_entry(Trace.DRIVER, driver))
+        product = product_of(_make_software_entry(NameKind.DRIVER, driver))
         if product and product.issuer != "microsoft" and {"antivirus", "storage-software"} & set(product.kinds):
             yield observed("nodes.third_party_cluster_parts", True, driver, f"driver of {product.name}", THIS_MACHINE)
             return
@@ -103,8 +104,8 @@ def _source(ps_object: PowerShellObject) -> Source:
     return Source(ps_object.file, (ps_object.get("Name") or ps_object).line)
 
 
-def _make_software_entry(trace: Trace, ps_object: PowerShellObject) -> Entry:
-    is_driver = trace == Trace.DRIVER
+def _make_software_entry(trace: NameKind, ps_object: PowerShellObject) -> Entry:
+    is_driver = trace == NameKind.DRIVER
     return Entry(
         trace=trace,
         name=_name(ps_object),

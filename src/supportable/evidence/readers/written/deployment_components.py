@@ -15,7 +15,7 @@ from supportable.facts.component_tables import component_kinds, kind_named, prod
 from supportable.facts.fact import Observation, ParsedPhrase, Source
 from supportable.facts.field_names import REPLICATION, REPLICATION_PRODUCT
 from supportable.facts.fields import THIRD_PARTY, UNKNOWN_KEY
-from supportable.facts.named_components import LOADED, Found, named, of_product
+from supportable.facts.named_components import LOADED, ResolvedComponent, of_product, resolve_component
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _KEYS = {"name": "name", "kind": "kind", "product": "product", "maker": "maker", "loaded": "loaded", "type": "kind", "vendor": "maker"}
@@ -114,7 +114,7 @@ def _read_entry(entry: YamlNode, facts: WrittenFacts) -> dict[str, YamlScalar]:
     return texts
 
 
-def _find_component(texts: dict[str, YamlScalar], place: Place, facts: WrittenFacts) -> Found | None:
+def _find_component(texts: dict[str, YamlScalar], place: Place, facts: WrittenFacts) -> ResolvedComponent | None:
     """Return the component of an entry, and record how its name was read. An unknown name is no error, but an unknown kind is."""
     text_by_key = {key: scalar.text for key, scalar in texts.items()}
     name = text_by_key.get("product", text_by_key.get("name", ""))
@@ -127,18 +127,18 @@ def _find_component(texts: dict[str, YamlScalar], place: Place, facts: WrittenFa
     if not name and kind is None:
         facts.problems.append(ErrorDetail(f"an item of `{THIRD_PARTY}` needs a product or a kind", place, f"{_FORM_HINT}; {kinds_hint}"))
         return None
-    typed_component = named(name, kind_name, maker)
-    if not name or named(name, maker=maker):  # Only a kind, or a known name.
+    typed_component = resolve_component(name, kind_name, maker)
+    if not name or resolve_component(name, maker=maker):  # Only a kind, or a known name.
         return typed_component
     # Imported lazily for fast startup: most files name no unknown component.
-    from supportable.facts.installed_names import installed_name, near_miss, unknown_component
+    from supportable.facts.installed_names import find_misspelt_product, installed_name, unknown_component
 
     source = Source(place.file, place.line, THIRD_PARTY)
     installed = installed_name(name, maker)
-    if installed and (kind is None or kind.id in installed.found.component.kinds):
+    if installed and (kind is None or kind.id in installed.resolved.component.kinds):
         facts.add(installed.interpretation(name, source))
-        return installed.found
-    if kind is None and (suggestion := near_miss(name)):
+        return installed.resolved
+    if kind is None and (suggestion := find_misspelt_product(name)):
         facts.add(ParsedPhrase(name, suggestion.name, (), source))
     if kind is None:
         facts.unknown_software.append(YamlScalar(name, place))

@@ -104,12 +104,12 @@ def _is_other_software(name: str, system: Facts) -> bool:
         return False
     # Imported lazily for fast startup: most files name only known products.
     from supportable.evidence.phrases.features import read_words
-    from supportable.facts.installed_names import installed_name, near_miss
+    from supportable.facts.installed_names import find_misspelt_product, installed_name
 
     # A component with end dates, such as `Veeam Backup & Replication 11`, is a program too.
     if _has_dates(name):
         return True
-    is_component = products_in(name) or installed_name(name, "") or near_miss(name)
+    is_component = products_in(name) or installed_name(name, "") or find_misspelt_product(name)
     if is_component or feature_called(name):
         return False
     # The phrases may read it as a setting, such as `.NET 4.8` for Exchange.

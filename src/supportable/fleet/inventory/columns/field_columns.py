@@ -19,7 +19,7 @@ from typing import NamedTuple
 from supportable.evidence.names.cluster_software import name_beside_third_party
 from supportable.evidence.names.keys import field_called
 from supportable.facts.field_names import HYPERVISOR, VIRTUAL
-from supportable.facts.fields import FIELDS, Field, fold
+from supportable.facts.fields import FIELDS, Field, fold_name
 from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, roles_of
 from supportable.fleet.inventory.mapping.cell_values import fields_stated_with, is_placeholder, own_value, read_cell
 from supportable.fleet.inventory.mapping.column_names import is_untitled
@@ -335,5 +335,5 @@ def _list_field_candidates(profile: ColumnProfile, header_field: str | None) -> 
 
 def _make_canonical_test(field: Field) -> _ValueTest:
     """Return a test for a name in the field's own list; everyday spellings do not pass."""
-    names = {fold(value) for value in field.values}
-    return lambda text: fold(text) in names
+    names = {fold_name(value) for value in field.values}
+    return lambda text: fold_name(text) in names

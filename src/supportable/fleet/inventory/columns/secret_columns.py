@@ -14,7 +14,7 @@ from functools import cache, lru_cache, partial
 from secrets import token_hex
 from typing import Any
 
-from supportable.facts.fields import FIELDS, fold
+from supportable.facts.fields import FIELDS, fold_name
 from supportable.files.cache import cached
 from supportable.fleet.inventory.cells import map_texts, text_column
 from supportable.fleet.inventory.lazy_libraries import pyarrow
@@ -128,7 +128,7 @@ class SecretCells:
 
     def _has_meaning(self, header: str, text: str) -> bool:
         """Whether the mapping understands a cell, such as `yes` under `Has password`."""
-        if fold(text) in dict(self._mapping.leave_out).get(header, ()):
+        if fold_name(text) in dict(self._mapping.leave_out).get(header, ()):
             return True
         if any(header in (rule.column, rule.number_column) for rule in self._mapping.complete):
             return True

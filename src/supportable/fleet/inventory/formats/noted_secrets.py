@@ -17,7 +17,7 @@ from typing import Any
 from supportable.evidence.names.applications import split_list
 from supportable.evidence.names.newer import newer_releases_in
 from supportable.facts.field_names import OS_RELEASE
-from supportable.facts.fields import fold
+from supportable.facts.fields import fold_name
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.cells import count_texts, list_texts, map_texts, text_column
 from supportable.fleet.inventory.columns.shown_cells import ACCOUNTS, hide_cell, list_releases, show_cell
@@ -70,7 +70,7 @@ class ShownCells:
                     in_understood_rows.update(texts.filter(is_understood).unique().to_pylist())
         self._noted = select_secrets(noted, _read_tables(inventory, [name for name, _ in noted]))
         self._cells = list(filter(None, in_unknown_rows | in_understood_rows))
-        self._only_in_unknown_rows = {fold(text) for text in in_unknown_rows - in_understood_rows if text}
+        self._only_in_unknown_rows = {fold_name(text) for text in in_unknown_rows - in_understood_rows if text}
         self.hidden_names = number_names(noted, self._noted, mapping)
         """By column, the placeholder for each name that may be a secret."""
         mapping_words = _list_own_words(mapping)
@@ -83,7 +83,7 @@ class ShownCells:
 
     def show(self, text: str, cell: str = "") -> str:
         """Return what `show_cell` does, unless the place of the cell speaks against showing it."""
-        folded = fold(cell or text)
+        folded = fold_name(cell or text)
         is_unexplained = folded in self._only_in_unknown_rows and not _NAME_AND_VERSION.fullmatch(folded)
         # A cell may have been joined with that of its version.
         is_noted = not self._noted.isdisjoint([folded, *folded.split()])
@@ -93,12 +93,12 @@ class ShownCells:
 
     def show_anywhere(self, text: str) -> str:
         """Like `show`, for a cell or a piece of a list whose place is not known. It is shown if it would be in any place."""
-        return show_cell(text) if fold(text) in self._shown_texts else hide_cell(text)
+        return show_cell(text) if fold_name(text) in self._shown_texts else hide_cell(text)
 
     @cached_property
     def _shown_texts(self) -> set[str]:
         pieces = ((piece, cell) for cell in self._cells for piece in (cell, *split_list(cell)))
-        return {fold(piece) for piece, cell in pieces if is_shown(self.show(piece, cell))}
+        return {fold_name(piece) for piece, cell in pieces if is_shown(self.show(piece, cell))}
 
     def show_name(self, column: str, text: str) -> str:
         """Return a cell of a column of names, such as clusters or owners, or else its placeholder."""
@@ -164,13 +164,13 @@ def select_secrets(suspects: Counter[tuple[str, str]], tables: Iterable[Any]) ->
     """Return the case-folded texts of the suspects that their columns have nowhere else."""
     unexplained: Counter[str] = Counter()
     for (_, text), rows in suspects.items():
-        unexplained[fold(text)] += rows
+        unexplained[fold_name(text)] += rows
     columns = {name for name, _ in suspects}
     for table in tables:
         for name in columns.intersection(table.schema.names):
             for text, rows in count_texts(text_column(table.column(name))).items():
-                if fold(text) in unexplained:
-                    unexplained[fold(text)] -= rows
+                if fold_name(text) in unexplained:
+                    unexplained[fold_name(text)] -= rows
     return {text for text, rows in unexplained.items() if rows >= 0}
 
 
@@ -180,7 +180,7 @@ def number_names(noted: Iterable[tuple[str, str]], secrets: set[str], mapping: I
     placeholders: dict[str, dict[str, str]] = {}
     numbers: dict[str, int] = {}
     for name, text in noted:
-        if name in name_columns and fold(text) in secrets:
+        if name in name_columns and fold_name(text) in secrets:
             number = numbers.setdefault(text, len(numbers) + 1)
             placeholders.setdefault(name, {})[text] = SECRET if number == 1 else f"{SECRET} {number}"
     return placeholders
@@ -254,12 +254,12 @@ def _has_mark_and_digit(text: str) -> bool:
 
 
 def _is_harmless(text: str, mapping_words: set[str]) -> bool:
-    return fold(text) in mapping_words or bool(re.match(NO_CLUSTER, text) or _ADDRESS_OR_BUILD.fullmatch(text))
+    return fold_name(text) in mapping_words or bool(re.match(NO_CLUSTER, text) or _ADDRESS_OR_BUILD.fullmatch(text))
 
 
 def _list_own_words(mapping: InventoryMapping) -> set[str]:
     """Return the titles and cells that a mapping spells out, case-folded."""
-    words = {*mapping.no_cluster, *map(fold, mapping.columns_read())}
+    words = {*mapping.no_cluster, *map(fold_name, mapping.columns_read())}
     for column in mapping.columns:
         words.update(column.translations, column.unknown, column.absent)
     for _, values in mapping.leave_out:

@@ -32,7 +32,7 @@ from supportable.facts.field_names import (
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
-from supportable.facts.fields import FIELDS, TOPICS, Field, fold
+from supportable.facts.fields import FIELDS, TOPICS, Field, fold_name
 from supportable.facts.vocabulary import all_names, per_catalogue
 from supportable.facts.written_dates import iso_date
 from supportable.fleet.inventory.mapping.installed_software import may_be_other_program, name_engine, names_only_parts
@@ -103,10 +103,10 @@ def _read_cell(text: str, field: str, settable: tuple[str, ...], dates: str | No
     """Apply the first rule that fits. The special cases come first, and any other text is parsed as an everyday name."""
     definition = FIELDS[field]
     # `None` in a column of extended support says that nothing was bought.
-    if field in EXTENDED_RELEASES and (fold(text) in _NOTHING_BOUGHT or truth_of(text) is False):
+    if field in EXTENDED_RELEASES and (fold_name(text) in _NOTHING_BOUGHT or truth_of(text) is False):
         return CellValue({field: ABSENT})
     if is_placeholder(text) and definition.kind != "text":
-        means_false = definition.kind == "boolean" and fold(text) in ("no", "none")
+        means_false = definition.kind == "boolean" and fold_name(text) in ("no", "none")
         if not means_false:
             return CellValue(None)
     if len(text) > _LETTERS_AT_MOST and definition.kind != "text":
@@ -306,7 +306,7 @@ def own_value(field: Field, text: str, dates: str | None = None) -> Value | None
     """
     typed_text = text.strip()
     if field.kind == "name":
-        return next((value for value in field.values if fold(value) == fold(text)), None)
+        return next((value for value in field.values if fold_name(value) == fold_name(text)), None)
     if field.kind == "boolean":
         return {"true": True, "false": False}.get(typed_text.lower())
     if field.kind == "text":
@@ -343,7 +343,7 @@ def is_placeholder(text: str) -> bool:
     >>> is_placeholder("n/a"), is_placeholder("--"), is_placeholder("0")
     (True, True, False)
     """
-    return fold(text) in NO_VALUE or fold(text) in _NOT_KNOWN or not text.strip(" -_.?")
+    return fold_name(text) in NO_VALUE or fold_name(text) in _NOT_KNOWN or not text.strip(" -_.?")
 
 
 def truth_of(text: str) -> bool | None:

@@ -23,7 +23,7 @@ from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.derived import topics_from
 from supportable.facts.fact import ABSENT, Absence, Source, Value
 from supportable.facts.field_names import NODE_FIELD_OF, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.facts.fields import FIELDS, LISTINGS, Field, fold, topics_in
+from supportable.facts.fields import FIELDS, LISTINGS, Field, fold_name, topics_in
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.mapping.cell_values import (
     NOTHING,
@@ -72,7 +72,7 @@ class NamesTable(NamedTuple):
 
     def meaning(self, text: str, *, whole: bool = False) -> Meaning | None:
         """Return the meaning of a name, or `None` if it is not recognised. With `whole`, every word must be recognised."""
-        if (entry := self.entries.get(fold(text))) or not self.targets:
+        if (entry := self.entries.get(fold_name(text))) or not self.targets:
             return entry or None
         main, *further = map(self._read_name, self.split(text))
         if whole and any(cell.whole is None for cell in (main, *further)):
@@ -84,7 +84,7 @@ class NamesTable(NamedTuple):
         return list_programs(text, self._read_name) if self.targets[:1] == (WORKLOAD_PRODUCT,) else [text]
 
     def _read_name(self, text: str) -> CellValue:
-        entry = self.entries.get(fold(text))
+        entry = self.entries.get(fold_name(text))
         return CellValue(entry) if entry else read_cell(text, self.targets[0], self.targets)
 
 
@@ -198,7 +198,7 @@ class Column(NamedTuple):
         return CellValue(cell.whole or NOTHING)
 
     def has_own_meaning(self, text: str) -> bool:
-        return any(fold(text) in own_words for own_words in (self.unknown, self.absent, self.translations))
+        return any(fold_name(text) in own_words for own_words in (self.unknown, self.absent, self.translations))
 
     def split(self, text: str) -> list[str]:
         """Return the programs that a cell of applications lists, the main one first; otherwise the cell."""
@@ -249,7 +249,7 @@ class Column(NamedTuple):
 
     def _read_name(self, text: str) -> CellValue:
         """Read one name by the first rule that fits: the mapping's own words, then the name table, then the values of the one field."""
-        folded = fold(text)
+        folded = fold_name(text)
         if folded == "" or folded in self.unknown:
             return CellValue(NOTHING)
         if folded in self.absent:

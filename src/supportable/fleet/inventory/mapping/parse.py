@@ -16,7 +16,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from supportable.facts.fact import Absence, Value
-from supportable.facts.fields import fold
+from supportable.facts.fields import fold_name
 from supportable.files.yaml_checks import Problems, known_keys, near
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.cell_values import Meaning, read_cell
@@ -77,7 +77,7 @@ def parse_mapping(tree: YamlMapping, built_in: Mapping[str, NamesTable], problem
 def _parse_leave_out(column: YamlScalar, node: YamlNode, problems: Problems) -> tuple[str, frozenset[str]]:
     """Parse an entry such as `Status: [retired]` into the column and the case-folded cells that exclude a row."""
     words = words_at(YamlMapping([(column, node)], node.place), column.text, problems)
-    return column.text, frozenset(map(fold, words))
+    return column.text, frozenset(map(fold_name, words))
 
 
 def _parse_name_tables(tree: YamlMapping, built_in: Mapping[str, NamesTable], problems: Problems) -> dict[str, NamesTable]:
@@ -90,10 +90,10 @@ def _parse_name_tables(tree: YamlMapping, built_in: Mapping[str, NamesTable], pr
         entries: dict[str, Meaning] = {}
         table = tables.get(key.text, NamesTable(key.text, {}))
         for name, facts in node.pairs:
-            if fold(name.text) in entries:
+            if fold_name(name.text) in entries:
                 problems.add(f"the name `{name.text}` appears twice", name.place, "case and white space are ignored; keep one of them")
             if isinstance(facts, YamlMapping):
-                entries[fold(name.text)] = _parse_meaning(facts, problems)
+                entries[fold_name(name.text)] = _parse_meaning(facts, problems)
             elif not isinstance(facts, YamlScalar) or (facts.text and not table.targets):
                 problems.add(f"the name `{name.text}` sets no fields", facts.place, "write `{FIELD: VALUE}`")
             elif facts.text:
@@ -102,7 +102,7 @@ def _parse_name_tables(tree: YamlMapping, built_in: Mapping[str, NamesTable], pr
                 if parsed is None:
                     hint = "write the full name, or `{FIELD: VALUE}`"
                     problems.add(f"`{facts.text}` was not recognised or is ambiguous", facts.place, hint)
-                entries[fold(name.text)] = parsed or {}
+                entries[fold_name(name.text)] = parsed or {}
         tables[key.text] = table._replace(entries={**table.entries, **entries})
     return tables
 
@@ -148,7 +148,7 @@ def _parse_completeness_column(listing: YamlScalar, node: YamlMapping, problems:
     words = dict(TRUTHS)
     for word, value in pairs_at(node, "values", problems):
         if isinstance(value, YamlScalar) and value.text in TRUTHS:
-            words[fold(word.text)] = TRUTHS[value.text]
+            words[fold_name(word.text)] = TRUTHS[value.text]
         else:
             problems.add("the `values` of `complete` must be `true` and `false`", value.place, "write `values: {Y: true, N: false}`")
     column = optional_word_at(node, "column", problems)

@@ -16,7 +16,7 @@ from collections.abc import Mapping, Sequence
 from supportable.evidence.names.short_releases import KERNEL
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OS_EXTENDED_SUPPORT, OS_RELEASE, WORKLOAD_PRODUCT
-from supportable.facts.fields import FIELDS, TOPICS, Field, fold
+from supportable.facts.fields import FIELDS, TOPICS, Field, fold_name
 from supportable.files.yaml_checks import Problems, known_keys, near
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.cell_values import Meaning, fields_stated_with, implied_fields
@@ -129,7 +129,7 @@ def _parse_column(key: YamlScalar, node: YamlNode, tables: Mapping[str, NamesTab
     if (field is None) == (names is None):
         problems.add(f"the column `{key.text}` needs exactly one of `field`, `names` and `each`", node.place, "write `COLUMN: FIELD`")
         return None
-    unknown = frozenset(map(fold, words_at(node, "unknown", problems)))
+    unknown = frozenset(map(fold_name, words_at(node, "unknown", problems)))
     column = Column(key.text, fields=(), unknown=unknown, item=_parse_item(node, problems), place=key.place)
     if names is not None:
         return _add_name_table(column, node, tables, problems)
@@ -153,11 +153,11 @@ def _add_field(column: Column, node: YamlMapping, definition: Field, problems: P
     values: dict[str, Meaning] = {}
     for word, value_node in pairs_at(node, "values", problems):
         value = parse_value(definition, value_node, problems)
-        if fold(word.text) in values:
+        if fold_name(word.text) in values:
             problems.add(f"the word `{word.text}` appears twice", word.place, "case and white space are ignored; keep one of them")
         if value is not None:
-            values[fold(word.text)] = {definition.name: value}
-    absent = frozenset(map(fold, words_at(node, "absent", problems)))
+            values[fold_name(word.text)] = {definition.name: value}
+    absent = frozenset(map(fold_name, words_at(node, "absent", problems)))
     for word_twice in sorted((absent & column.unknown) | (absent & values.keys()) | (column.unknown & values.keys())):
         hint = "keep it in one of `values`, `absent`, `unknown`"
         problems.add(f"`{word_twice}` has two meanings in the column `{column.name}`", node.place, hint)

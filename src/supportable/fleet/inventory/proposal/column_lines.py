@@ -18,7 +18,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.facts.field_names import HYPERVISOR_VERSION, SERVICE, WORKLOAD_PRODUCT
-from supportable.facts.fields import FIELDS, fold
+from supportable.facts.fields import FIELDS, fold_name
 from supportable.files.yaml_text import key_text, quoted
 from supportable.fleet.inventory.columns.field_columns import ENOUGH, ColumnProfile, Proposal, try_field
 from supportable.fleet.inventory.columns.header_roles import header_words, is_about_other_thing, name_subject, roles_of, subject_of
@@ -142,7 +142,7 @@ def lines_of_presence(profiles: Sequence[ColumnProfile]) -> dict[str, Line]:
             continue
         rows = sum(count for text, count in profile.values if _shows_presence(text))
         if rows > most_rows:
-            texts = {fold(text): text for text, _ in profile.values}.values()
+            texts = {fold_name(text): text for text, _ in profile.values}.values()
             present = ", ".join(f"{quoted(text)}: {product}" for text in texts if _shows_presence(text))
             no_or_blank = [text for text in texts if truth_of(text) is False or is_placeholder(text) or text == _NOT_COUNTED]
             unknown = ", ".join(map(quoted, no_or_blank))
@@ -158,7 +158,7 @@ def _shows_presence(text: str) -> bool:
 
 def _read_truths(column: str, rows: Sequence[Row]) -> dict[str, bool]:
     """Return the column's words for yes and no with their meanings; nothing if they are fewer than half of its distinct words."""
-    words = {fold(str(row[column])): str(row[column]) for row in rows if row[column]}.values()
+    words = {fold_name(str(row[column])): str(row[column]) for row in rows if row[column]}.values()
     truths = {}
     for word in sorted(words):
         truth = truth_of(word)

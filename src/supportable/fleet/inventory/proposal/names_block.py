@@ -15,7 +15,7 @@ from collections.abc import Iterable, Sequence
 from supportable.evidence.names import name_of
 from supportable.evidence.readers.naming.windows_releases import server_builds
 from supportable.facts.field_names import OS_RELEASE
-from supportable.facts.fields import family_of, fold
+from supportable.facts.fields import family_of, fold_name
 from supportable.facts.programs import Program
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.header_roles import lists_guests
@@ -87,7 +87,7 @@ def _unrecognised_by_table(lines: Iterable[Line]) -> dict[str, dict[str, tuple[s
             if has_dates(Program(text, INVENTORY)) or (line.table == TABLES["system"] and uncovered_system(text)):
                 continue
             texts = by_table.setdefault(line.table, {})
-            texts.setdefault(fold(text), (text, rows))
+            texts.setdefault(fold_name(text), (text, rows))
     return by_table
 
 

@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from supportable.facts.field_names import HYPERVISOR, VIRTUAL
-from supportable.facts.fields import fold
+from supportable.facts.fields import fold_name
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.formats.joins import Joined
 from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
@@ -47,7 +47,7 @@ class IdleHosts:
         """Return the mapping with the meaning of the cells that `list_rows` writes."""
         host_rows = [cells for hosts in self._hosts.values() for cells in hosts.values()]
         versions = {self._get_cell(cells, self._version_column) or "" for cells in host_rows}
-        meanings = {fold(_AS_HOST + version): {**(read_host(version) or {}), IS_HOST: True, VIRTUAL: False} for version in versions}
+        meanings = {fold_name(_AS_HOST + version): {**(read_host(version) or {}), IS_HOST: True, VIRTUAL: False} for version in versions}
         columns = []
         for column in self._mapping.columns:
             is_extended = bool(meanings) and column.name == self._version_column

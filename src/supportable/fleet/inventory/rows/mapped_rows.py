@@ -18,7 +18,7 @@ from typing import Any
 
 from supportable.errors import InventoryError, Place
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE
-from supportable.facts.fields import FIELDS, fold, topics_in
+from supportable.facts.fields import FIELDS, fold_name, topics_in
 from supportable.fleet.inventory.cells import VALUES_FROM, Cells, FieldCoder, filled_from, merged, only_where, stored_as_text, text_column
 from supportable.fleet.inventory.columns.secret_columns import SecretCells, describe_secrets
 from supportable.fleet.inventory.formats.joins import count_unmatched
@@ -252,7 +252,7 @@ class MappedRows:
             count_column = Column(rule.number_column, ("cluster.fencing_devices",), place=rule.place)
             return flags, self._read_completeness_column(count_column, table, place)
         if rule.column is not None:
-            words = {fold(word): {"cluster.failback": value} for word, value in rule.words.items()}
+            words = {fold_name(word): {"cluster.failback": value} for word, value in rule.words.items()}
             flag_column = Column(rule.column, ("cluster.failback",), words, place=rule.place)
             return self._read_completeness_column(flag_column, table, place), None
         return flags, None

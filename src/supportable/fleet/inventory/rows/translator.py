@@ -19,7 +19,7 @@ from supportable.errors import InventoryError, Place
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
-from supportable.facts.fields import FIELDS, fold
+from supportable.facts.fields import FIELDS, fold_name
 from supportable.facts.programs import Program
 from supportable.facts.written_dates import is_ambiguous
 from supportable.fleet.inventory.cells import (
@@ -130,7 +130,7 @@ class Translator:
         """
         if self.column.ignore_others:
             return []
-        return [" ".join(name.split()) for name in names if is_system_role(name) and fold(name) not in self.column.translations]
+        return [" ".join(name.split()) for name in names if is_system_role(name) and fold_name(name) not in self.column.translations]
 
     def _count_other_software(self, reading: ListedCell, rows: int) -> None:
         """Count for the report the names with a version that read as the product `other`: `Acme 3`, if the mapping says so.
