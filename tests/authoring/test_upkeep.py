@@ -5,7 +5,7 @@ from __future__ import annotations
 import shutil
 
 from shipped import shipped_packs
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.packs import load_upkeep
@@ -22,7 +22,7 @@ looked_for:
 def test_every_mistake_is_reported_at_once():
     """This covers unknown names, and invalid repositories, paths, commits, dates and fields."""
     problems = Problems()
-    tree, _ = read_marked(WRONG, "upkeep.yaml")
+    tree, _ = parse_yaml_tree(WRONG, "upkeep.yaml")
     parse_upkeep(tree, next(pack for pack in shipped_packs() if pack.id == "microsoft-sql-server-clusters"), problems)
 
     assert [problem.place.line for problem in problems] == [2] * 4 + [4] * 4

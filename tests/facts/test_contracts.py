@@ -10,7 +10,7 @@ from supportable.errors import Place
 from supportable.facts.assembly import assemble
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.policy.engine.clauses import Example
 from supportable.verdict.pack_runs import outcome_of
 
@@ -30,7 +30,7 @@ def solution(vendor: str, contracts: str) -> Deployment:
     """Return an Exchange cluster with the product of one vendor, and some contracts."""
     parts = {"cluster": "cluster: {service: mscs}, ", "nodes": "nodes: [{virtual: false, third_party_storage_software: false}], "}
     parts[PRODUCTS[vendor].partition(":")[0] or "none"] = PRODUCTS[vendor]
-    tree, problems = read_marked(
+    tree, problems = parse_yaml_tree(
         f"{{workload: {{product: exchange-server}}, {''.join(parts.values())}contracts: [{contracts}]}}", "solution"
     )
     assert problems == []

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from supportable.files import cache
-from supportable.files.cache import Entries
+from supportable.files.cache import CacheEntries
 
 with_users = pytest.mark.skipif(not hasattr(os, "getuid"), reason="this system has no users of files")
 
@@ -29,10 +29,10 @@ def source(tmp_path, monkeypatch) -> Path:
     return file
 
 
-def entries(folder: Path | None, source: Path, also: object = None) -> Entries:
+def entries(folder: Path | None, source: Path, also: object = None) -> CacheEntries:
     """The entries as a new process finds them."""
     cache._PACKAGE_STAMPS.clear()
-    return Entries(folder, [str(source.parent)], also)
+    return CacheEntries(folder, [str(source.parent)], also)
 
 
 def test_prebuilt_entries_survive_installation(source, tmp_path):
@@ -89,4 +89,4 @@ def test_entries_depend_on_every_module_that_parses_packs():
     """A stamp covers one folder, so each subfolder of the parser must be among the sources."""
     folders = {str(file.parent) for file in (cache.PACKAGE / "policy").rglob("*.py")}
 
-    assert len(folders) > 1 and folders <= set(cache.PARSER)
+    assert len(folders) > 1 and folders <= set(cache.PARSER_FOLDERS)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from supportable.files.decoding import decode, decoded
+from supportable.files.decoding import decode, decode_with_encoding
 
 UNICODE = ["utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"]
 FORMS = [(codec, mark) for codec in UNICODE for mark in ("", "\ufeff")]
@@ -13,7 +13,7 @@ TEXTS = ["host,os\r\ndb1,RHEL 8\r\n", "site: Zürich\n", "host,os,site\ndb1,RHEL
 def test_text_is_read_and_written_back_in_its_own_encoding(codec, mark):
     for text in TEXTS:
         data = (mark + text).encode(codec)
-        found = decoded(data)
+        found = decode_with_encoding(data)
         assert (found.text, found.is_cut) == (text, False)
         assert found.encoding.encode(text) == data
 
@@ -23,7 +23,7 @@ def test_a_file_cut_within_a_character_says_so_and_keeps_the_rest(codec, mark):
     for start in ("host,site\ndb1,Köln\ndb2,", "host,site\ndb1,Köln\ndb22,"):
         for last in "é€😀":
             for missing in range(1, len(last.encode(codec))):
-                found = decoded((mark + start + last).encode(codec)[:-missing])
+                found = decode_with_encoding((mark + start + last).encode(codec)[:-missing])
                 assert (found.text, found.is_cut) == (start + "\ufffd", True)
 
 

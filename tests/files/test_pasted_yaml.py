@@ -2,8 +2,8 @@
 
 import pytest
 
-from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_checks import Problems, known_keys
+from supportable.files.strict_yaml import parse_yaml_tree
+from supportable.files.yaml_checks import Problems, check_keys
 
 pytestmark = pytest.mark.quick
 
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.quick
 )
 def test_the_cause_is_named(text, line, cause):
     """An invisible character inside a value is harmless, so it is not blamed for another mistake."""
-    tree, (problem,) = read_marked(text, "f.yaml")
+    tree, (problem,) = parse_yaml_tree(text, "f.yaml")
     assert (tree, problem.place.line) == (None, line)
     assert cause in problem.message
 
@@ -29,5 +29,5 @@ def test_the_cause_is_named(text, line, cause):
 def test_an_unknown_key_names_its_invisible_character():
     """Such a key is valid YAML, and looks like a known one."""
     problems = Problems()
-    known_keys(read_marked("rows\u00a0: node\n", "f.yaml")[0], ("rows",), problems)
+    check_keys(parse_yaml_tree("rows\u00a0: node\n", "f.yaml")[0], ("rows",), problems)
     assert "NO-BREAK SPACE" in problems[0].hint

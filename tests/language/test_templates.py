@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from supportable.evidence.phrases.idioms import text_of
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.language.templates import TemplateError, parse_template
 from supportable.policy.parsing.parse_phrases import parse_by_near, parse_phrases
@@ -98,7 +98,7 @@ def test_a_malformed_template_is_refused(template):
 )
 def test_a_mistake_in_a_vocabulary_is_reported_with_file_and_line(key, mistake, message):
     """The line is that of the mistake, not that of its entry."""
-    tree, _ = read_marked(f"{key}:\n  - also: [disk]\n    {mistake}\n", "words.yaml")
+    tree, _ = parse_yaml_tree(f"{key}:\n  - also: [disk]\n    {mistake}\n", "words.yaml")
     problems = Problems()
 
     if key == "phrases":

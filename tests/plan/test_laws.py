@@ -30,7 +30,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fields import LISTINGS
 from supportable.facts.scopes import atoms_of
 from supportable.facts.truth import TRUE
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.plan import apply, make
 from supportable.plan.output.summary import summary_of
@@ -114,7 +114,7 @@ def case(name: str, deployment: Deployment, day: str = DAY) -> Case:
 
 
 def handwritten_cases(part, sweep) -> Iterator[Case]:
-    tree, _ = read_marked((files("supportable") / "packs" / "systems.yaml").read_text("utf-8"), "systems.yaml")
+    tree, _ = parse_yaml_tree((files("supportable") / "packs" / "systems.yaml").read_text("utf-8"), "systems.yaml")
     written = [(system.name, system.deployment, system.day or DAY) for system in parse_systems(tree, Problems())]
     written += [(path.name, read_evidence([path]).deployment, DAY) for path in CLUSTERS]
     written += [(str(facts), deployment_from({**facts, "nodes": ["a", "b", "c"]}), DAY) for facts in OLD]

@@ -11,7 +11,7 @@ import time_machine
 from openpyxl import load_workbook
 
 from console_in_process import console_in_process
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.serve import clock
 from supportable.serve.config import Settings
@@ -186,7 +186,7 @@ def test_a_deployment_that_follows_an_upload_is_overdue_with_it(team, time):
 
 def test_a_stated_limit_holds_for_uploads_too():
     section = "{recipients: [{mail: a@example.com}], mail: {host: localhost, from: b@example.com}, export_overdue_days: 8}"
-    limits = cutoffs(Settings(notifications=read_notifications(read_marked(section, "")[0], Problems())))
+    limits = cutoffs(Settings(notifications=read_notifications(parse_yaml_tree(section, "")[0], Problems())))
 
     assert limits.describe_overdue("upload", clock.now(-timedelta(days=9)))
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from remembering import remember
 from supportable import load_packs
 from supportable.facts import vocabulary
-from supportable.files.cache import PARSER, Entries, fingerprint
+from supportable.files.cache import PARSER_FOLDERS, CacheEntries, fingerprint
 from supportable.policy import cache as pack_cache
 from supportable.policy import pack_copies, packs
 from supportable.policy.engine import compile as compiler
@@ -42,8 +42,8 @@ def once_per_run(make):
     @cache
     @wraps(make)
     def stored(**options):
-        sources = [*PARSER, str(Path(__file__).parent)]
-        entries = Entries(CACHE, sources, [shipped.digest for shipped in vocabulary.SHIPPED])
+        sources = [*PARSER_FOLDERS, str(Path(__file__).parent)]
+        entries = CacheEntries(CACHE, sources, [shipped.digest for shipped in vocabulary.SHIPPED])
         name = f"tests-{make.__name__}-{fingerprint(options)}"
         if (result := entries.load(name)) is None:
             entries.save(name, result := make(**options))
@@ -56,7 +56,7 @@ def share_packs() -> None:
     """Make the product cache packs, which are immutable. Call this before other modules import the patched functions."""
     packs.load_pack, packs.parse_files = _load, _parse
     pack_copies.copy_pack, pack_copies.parse_files = _copy, _parse
-    pack_cache.Entries = _SharedEntries
+    pack_cache.CacheEntries = _SharedEntries
     pack_cache.Cache.compiled = _share_results(pack_cache.Cache.compiled)
     pack_cache.Cache.whole = _share_results(pack_cache.Cache.whole)
     compiler.code_of = pack_cache.code_of = cache(compiler.code_of.__wrapped__)
@@ -100,7 +100,7 @@ def _share_results(load):
     return load_shared
 
 
-class _SharedEntries(Entries):
+class _SharedEntries(CacheEntries):
     """Finds and reads each file as the product does, and unpickles equal bytes once."""
 
     def load(self, name: str) -> object:
@@ -121,8 +121,8 @@ def _load(folder: Path, examples: bool = True, *, asked: bool = False) -> Pack:
 @cache
 def _load_shipped(folder: Path, examples: bool, *, asked: bool) -> Pack:
     """The first worker that needs a pack parses it for all."""
-    sources = [*PARSER, str(folder), *sorted(str(part) for part in folder.iterdir() if part.is_dir())]
-    entries = Entries(CACHE, sources, [shipped.digest for shipped in vocabulary.SHIPPED])
+    sources = [*PARSER_FOLDERS, str(folder), *sorted(str(part) for part in folder.iterdir() if part.is_dir())]
+    entries = CacheEntries(CACHE, sources, [shipped.digest for shipped in vocabulary.SHIPPED])
     name = f"tests-{folder.name}-{examples}-{asked}"
     with (folder / "pack.yaml").open() as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

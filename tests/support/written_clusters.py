@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.authoring.testing.examples import example_deployment
 from supportable.errors import Place
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.policy.engine.clauses import Example, Pack, select
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS
 from supportable.verdict.pack_runs import outcome_of
@@ -20,7 +20,7 @@ WORDS = {
 
 def requirements(pack: Pack, written: str, as_of: str = "2026-12-18", known: str = "2026-12-18") -> dict[str, str]:
     """Return `holds`, `fails` or `unknown` for each requirement that applies or may apply, by id."""
-    tree, problems = read_marked(written, "cluster")
+    tree, problems = parse_yaml_tree(written, "cluster")
     assert problems == []
     deployment = example_deployment(Example("holds", tree, Place("cluster")))
     there = select(pack, as_of=as_of, known=known)

@@ -9,7 +9,7 @@ import pytest
 import supportable
 from supportable.change.applying import node_views
 from supportable.evidence.plain_values import deployment_from
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.policy.parsing.parse_procedures import parse_procedure_notes, parse_procedures
 from supportable.policy.tables.procedures import procedure_notes, procedures
@@ -46,14 +46,14 @@ def assert_in_order(lines, *words):
 
 def parse(parser, text):
     problems = Problems()
-    return parser(read_marked(text, "procedures.yaml")[0], problems), problems
+    return parser(parse_yaml_tree(text, "procedures.yaml")[0], problems), problems
 
 
 def test_every_shipped_instruction_has_its_part():
     """No procedure has only `how`, and no note a text without a place."""
     vocabularies = Path(supportable.__file__).parent.glob("packs/*/vocabulary/*.yaml")
     files = [file for file in vocabularies if b"procedures:" in file.read_bytes().splitlines()]
-    entries = [entry for file in files for entry in read_marked(file.read_text(), file.name)[0].get("procedures").items]
+    entries = [entry for file in files for entry in parse_yaml_tree(file.read_text(), file.name)[0].get("procedures").items]
     assert len(entries) == len(procedures())
     assert [entry.place for entry in entries if entry.get("steps") is None] == []
     assert [note.says for note in procedure_notes() if any(step.part is None for step in note.steps)] == []

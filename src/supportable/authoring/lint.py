@@ -51,7 +51,7 @@ from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
 from supportable.facts.shared_names import displaced_names
 from supportable.facts.vocabulary import latest_vocabulary, use_only
-from supportable.files.yaml_checks import near
+from supportable.files.yaml_checks import typo_hint
 from supportable.plan.make import load_model, planner_for
 from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack, select
@@ -284,7 +284,7 @@ def _unknown_questions(pack: Pack) -> Iterator[Flaw]:
     for tier in pack.tiers:
         if tier.provided and tier.provided not in question_ids:
             message = f"the tier `{tier.id}` has `provided: {tier.provided}`, but no question has that id"
-            yield Flaw(ERROR, "unknown question", message, hint=near(tier.provided, question_ids, "use an id from `questions`"))
+            yield Flaw(ERROR, "unknown question", message, hint=typo_hint(tier.provided, question_ids, "use an id from `questions`"))
 
 
 def _missing_messages(pack: Pack) -> Iterator[Flaw]:

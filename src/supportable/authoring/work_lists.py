@@ -19,7 +19,7 @@ from supportable.authoring.scaffold import Listed, parse_work_list
 from supportable.authoring.testing.document_cases import DocumentCase, parse_document_cases
 from supportable.errors import PackError, SupportableError, reason_of
 from supportable.files.decoding import decode
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import YamlNode
 from supportable.policy.engine.clauses import Pack
@@ -61,7 +61,7 @@ def load_scopes() -> tuple[Scope, ...]:
 def _load(path: Path, parse: Callable[[YamlNode, Problems], tuple[_Entry, ...]], name: str = "") -> tuple[_Entry, ...]:
     problems = Problems()
     file = name or path.name
-    tree, yaml_problems = read_marked(with_dates(_read(path), file, (), problems), file)
+    tree, yaml_problems = parse_yaml_tree(with_dates(_read(path), file, (), problems), file)
     problems.extend(yaml_problems)
     entries = parse(tree, problems) if tree is not None else ()
     if problems:

@@ -74,7 +74,7 @@ from supportable.errors import UsageError
 from supportable.evidence.read import Reading
 from supportable.facts.component import Component
 from supportable.files.postgresql import without_password
-from supportable.files.save import check_places, save_files, save_text
+from supportable.files.save import check_output_paths, save_files, save_text
 from supportable.pages.words import counted, printable
 from supportable.policy.engine.clauses import PARTIES
 from supportable.policy.question import PolicyQuery
@@ -343,7 +343,7 @@ def _packet(options: argparse.Namespace) -> int:
         require_choice(options.typed_text, ("include", "omit"), "choice")
     output = Path(options.output)
     mapping = Path(options.mapping) if options.mapping else None
-    check_places([output, mapping] if mapping else [output], options.force)
+    check_output_paths([output, mapping] if mapping else [output], options.force)
     with open_store(options) as store:
         case = _view_for_recipient(load(store, options), options.to)
         recipient = resolve_party(case, options.to)
@@ -403,7 +403,7 @@ def _files(options: argparse.Namespace) -> int:
             to_save = [(Path(options.output) / name, store.content(digest)) for name, digest in digests.items()]
     if to_save:
         Path(options.output).mkdir(parents=True, exist_ok=True)
-        check_places([path for path, _ in to_save], options.force)
+        check_output_paths([path for path, _ in to_save], options.force)
         save_files(to_save, options.force)
     print_report("".join(f"{name}\n" for name in digests) or f"{options.case}: no files\n")
     return MET

@@ -22,7 +22,7 @@ from supportable.case.output import ticket_fields
 from supportable.case.output.text import trial_hint
 from supportable.cli.case_shared import missing_issue, read_case, store_arguments
 from supportable.cli.terminal import MET, NOT_MET, Command, print_note, print_report, require_choice, width
-from supportable.files.save import check_places, save_files
+from supportable.files.save import check_output_paths, save_files
 from supportable.pages.words import printable, wrap_lines
 
 
@@ -61,7 +61,7 @@ def _letter(options: argparse.Namespace) -> int:
     if options.kind:
         require_choice(options.kind, KINDS, "kind of letter")
     sender, recipient = person_from(options.sender), person_from(options.to)
-    check_places([output] if output else [], options.force)
+    check_output_paths([output] if output else [], options.force)
     case = read_case(options)
     choice = choose_letter(case, options.kind, options.component)
     letter = write_letter(case, choice.due, sender, recipient) if choice.due else None

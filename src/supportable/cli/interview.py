@@ -26,7 +26,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.fields import TOPIC_PREFIX
-from supportable.files.decoding import decoded
+from supportable.files.decoding import decode_with_encoding
 from supportable.files.save import free_name, save_files, save_text
 from supportable.pages.words import counted, printable, wrap_lines
 from supportable.plan.rewrite.deployment import opened
@@ -129,7 +129,7 @@ class Interview(Dialogue):
         self.file = file
         self.known = read_evidence([file]) if file.exists() else Reading(Deployment(name_after_file(file.stem)), read=(), unread=())
         # The file that each save edits. With `None`, each save writes a whole new file.
-        self.original_file = decoded(file.read_bytes()) if file.exists() else None
+        self.original_file = decode_with_encoding(file.read_bytes()) if file.exists() else None
 
     def _save(self, advice: Advice) -> None:
         """Write what is known so far into the file."""

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from supportable.cli.terminal import MET, NOT_MET, UNDECIDED, Command, print_note, print_report, progress, require_choice, today, width
 from supportable.errors import UsageError
-from supportable.files.save import check_places, save_text
+from supportable.files.save import check_output_paths, save_text
 from supportable.pages.words import counted, printable
 
 
@@ -49,7 +49,7 @@ def _review(options: argparse.Namespace) -> int:
     from supportable.authoring.sources.review import State
 
     if options.output:
-        check_places([Path(options.output)], replace=True)
+        check_output_paths([Path(options.output)], replace=True)
     reviewer = Reviewer(Selection(options.names, options.pack, options.document), today())
     if options.accept:
         report, is_complete = reviewer.accept()

@@ -230,7 +230,7 @@ def _site_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _site(options: argparse.Namespace) -> int:
     _require_libraries()
-    from supportable.files.save import check_places, save_files
+    from supportable.files.save import check_output_paths, save_files
     from supportable.policy.load import whole_packs
     from supportable.serve.policies import policies_of
     from supportable.serve.views.policies import site_files
@@ -241,7 +241,7 @@ def _site(options: argparse.Namespace) -> int:
     files = [(folder / name, data) for name, data in site_files(policies, as_of).items()]
     folder.mkdir(parents=True, exist_ok=True)
     paths = [path for path, _ in files]
-    check_places(paths, options.force)
+    check_output_paths(paths, options.force)
     new = [path for path in paths if not path.exists()]
     save_files(files, options.force, private=False)
     for path in new:

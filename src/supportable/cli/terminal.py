@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, NoReturn
 
 from supportable.cli.help_layout import ADVANCED, is_advanced_option, overview
 from supportable.errors import UsageError, nearest, unknown_word
-from supportable.files.settings import WHEN, Settings, read_settings
+from supportable.files.settings import COLOR_MODES, Settings, read_settings
 
 if TYPE_CHECKING:
     from supportable.answer.gate import GateResult
@@ -129,7 +129,7 @@ def _run_command(name: str, command: Command, arguments: Sequence[str]) -> int:
     options = parser_of(name, command).parse_args(arguments)
     _display["color"] = options.color or ""
     if options.color is not None:
-        require_choice(options.color, WHEN, "value of `--color`")
+        require_choice(options.color, COLOR_MODES, "value of `--color`")
     is_for_programs = command.machine or getattr(options, "format", None) not in (None, "text")
     if is_for_programs and isinstance(sys.stdout, TextIOWrapper):
         # Output for programs has the same bytes on every system.

@@ -10,7 +10,7 @@ import re
 
 from supportable.evidence.pasted.unwrapping import unwrapped
 from supportable.evidence.readers.reader import CUT, Evidence
-from supportable.files.decoding import decoded
+from supportable.files.decoding import decode_with_encoding
 
 # An XML declaration, or without one, the section `all` of EXPRESSCLUSTER's `clp.conf`.
 _DECLARED_ENCODING = re.compile(
@@ -34,7 +34,7 @@ def as_evidence(name: str, data: bytes) -> Evidence:
 
 def text_of(data: bytes) -> str:
     """Return the text of a whole file, in the code page that it states, if it does."""
-    decoding = decoded(data)
+    decoding = decode_with_encoding(data)
     declaration = _DECLARED_ENCODING.match(data)
     codec = _CODECS.get((declaration[1] or declaration[2]).decode().lower()) if declaration else None
     # Pasting converts a text to UTF-8, and leaves its declaration as it is.

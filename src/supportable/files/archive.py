@@ -14,7 +14,7 @@ _EPOCH = (1980, 1, 1, 0, 0, 0)
 """The earliest timestamp that the zip format can represent."""
 
 
-def archive(members: Sequence[tuple[str, bytes]]) -> bytes:
+def build_zip(members: Sequence[tuple[str, bytes]]) -> bytes:
     """Return a zip of these members, in their order."""
     buffer = BytesIO()
     with ZipFile(buffer, "w", ZIP_STORED) as file:

@@ -39,7 +39,7 @@ def code_folders(*packages: str) -> tuple[str, ...]:
     return tuple(folders)
 
 
-PARSER = code_folders("policy", "facts", "language", "files")
+PARSER_FOLDERS = code_folders("policy", "facts", "language", "files")
 """The folders of the code that parses and compiles packs. Everything built from packs depends on them."""
 
 _Result = TypeVar("_Result")
@@ -61,7 +61,7 @@ def cache_folder(environment: Mapping[str, str]) -> Path | None:
     return Path(base) / "supportable" if base else None
 
 
-class Entries:
+class CacheEntries:
     """The entries in a cache `folder` that depend on the current files in the `sources` folders, and on any further value in `also`.
 
     An untrusted or damaged entry is treated as missing, and a failed write is ignored. Entries of different `variant`s coexist. Instances
@@ -150,7 +150,7 @@ class Entries:
 
 def cached(name: str, folders: Sequence[str], also: object, make: Callable[[], _Result]) -> _Result:
     """Return the result of `make`, cached for as long as the package `folders` and `also` are unchanged."""
-    entries = Entries(cache_folder(os.environ), code_folders(*folders), also)
+    entries = CacheEntries(cache_folder(os.environ), code_folders(*folders), also)
     value: _Result | None = entries.load(name)
     if value is None:
         value = make()

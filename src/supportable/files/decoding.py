@@ -2,10 +2,10 @@
 
 >>> decode("site: Zürich 1\\n".encode("cp1252")) == decode("site: Zürich 1\\n".encode("utf-16"))
 True
->>> found = decoded("\\ufeffsite: Köln".encode("utf-16-be"))
+>>> found = decode_with_encoding("\\ufeffsite: Köln".encode("utf-16-be"))
 >>> found.encoding.encode(found.text.upper()) == "\\ufeffSITE: KÖLN".encode("utf-16-be")
 True
->>> decoded("site: Köln".encode("utf-16")[:-1]).is_cut
+>>> decode_with_encoding("site: Köln".encode("utf-16")[:-1]).is_cut
 True
 """
 
@@ -41,7 +41,7 @@ class Encoding(NamedTuple):
 UTF_8 = Encoding("utf_8")
 
 
-class Decoded(NamedTuple):
+class DecodedText(NamedTuple):
     """A file's text and encoding. If the file `is_cut` within a character, the text ends with U+FFFD in its place."""
 
     text: str
@@ -51,16 +51,16 @@ class Decoded(NamedTuple):
 
 def decode(data: bytes) -> str:
     """Return the text of a whole file, without its byte order mark."""
-    return decoded(data).text
+    return decode_with_encoding(data).text
 
 
-def decoded(data: bytes) -> Decoded:
+def decode_with_encoding(data: bytes) -> DecodedText:
     """Return the text of a whole file, with what is needed to write it back."""
     encoding = find_encoding(data)
     decoder = codecs.getincrementaldecoder(encoding.codec)("replace")
     text = decoder.decode(data.removeprefix(encoding.mark))
     unfinished = decoder.decode(b"", final=True)
-    return Decoded(text + unfinished, encoding, is_cut=bool(unfinished))
+    return DecodedText(text + unfinished, encoding, is_cut=bool(unfinished))
 
 
 def find_encoding(data: bytes, stated: str | None = None) -> Encoding:

@@ -1,6 +1,6 @@
 r"""Explains a YAML syntax error that comes from pasting: a tab, an invisible character or a Markdown code fence.
 
->>> hidden_cause("nodes:\n\t- db1\n", Place("a.yaml", 2)).message
+>>> find_pasting_mistake("nodes:\n\t- db1\n", Place("a.yaml", 2)).message
 'invalid YAML: this line has a tab'
 """
 
@@ -19,7 +19,7 @@ _LINES_BEFORE = 3
 """The parser notices such a character only on one of the next lines."""
 
 
-def hidden_cause(text: str, error: Place) -> ErrorDetail | None:
+def find_pasting_mistake(text: str, error: Place) -> ErrorDetail | None:
     """Return the problem that explains a syntax error at this place, if it is a Markdown fence or an invisible character."""
     lines = text.split("\n")[: error.line]
     # Comments and empty lines may stand between the cause and the place of the error.

@@ -40,16 +40,16 @@ def parameters_of_url(url: str, what: str) -> dict[str, Any]:
     return {name: value for name, value in parameters.items() if name != "client_encoding"}
 
 
-def server_shown(parameters: Mapping[str, Any]) -> str:
+def describe_server(parameters: Mapping[str, Any]) -> str:
     """Name a server for messages: host, port and database, never user or password."""
     host = str(parameters.get("host") or parameters.get("hostaddr") or "")
     port = f":{parameters['port']}" if parameters.get("port") else ""
     return f"postgresql://{host}{port}/{parameters.get('dbname') or ''}"
 
 
-def url_shown(url: str, what: str) -> str:
+def describe_url(url: str, what: str) -> str:
     """Name the server of a URL for messages."""
-    return server_shown(parameters_of_url(url, what))
+    return describe_server(parameters_of_url(url, what))
 
 
 def without_password(address: str) -> str:
@@ -96,7 +96,7 @@ def configure_session(connection: Connection[Any], busy_s: float, settings: Mapp
     """Limit waiting for locks, make commits durable, and apply further settings; refuse a database that is not in UTF-8."""
     info = connection.info
     if (encoding := info.parameter_status("server_encoding")) != "UTF8":
-        server = server_shown({"host": info.host, "port": info.port, "dbname": info.dbname})
+        server = describe_server({"host": info.host, "port": info.port, "dbname": info.dbname})
         connection.close()
         raise StoreError(f"{server}: the database has the encoding {encoding}, but UTF8 is needed", hint="create one with ENCODING 'UTF8'")
     values = {"lock_timeout": f"{busy_s * 1000:.0f}ms", **(settings or {})}

@@ -54,7 +54,7 @@ class ProcessResult(NamedTuple):
     timed_out: bool = False
 
 
-def guarded(line: str) -> list[str]:
+def guarded_command(line: str) -> list[str]:
     """Return the arguments that run a command line locally under the guard."""
     return ["/bin/sh", "-c", GUARD, "sh", line]
 

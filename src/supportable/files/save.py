@@ -112,7 +112,7 @@ def free_name(file: Path) -> Path:
     return next(candidate for candidate in numbered if not candidate.exists())
 
 
-def check_places(paths: Sequence[Path], replace: bool) -> None:
+def check_output_paths(paths: Sequence[Path], replace: bool) -> None:
     """Raise `UsageError` for paths that cannot or must not be written. Call this before doing any work."""
     refuse_conflicts(paths)
     for path in paths:

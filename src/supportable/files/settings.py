@@ -13,7 +13,7 @@ from supportable.errors import Place, UsageError, nearest, reason_of
 from supportable.files.decoding import decode
 from supportable.files.parse_errors import describe_parse_error
 
-WHEN = ("auto", "always", "never")
+COLOR_MODES = ("auto", "always", "never")
 """When colours are used."""
 WIDTHS = range(40, 201)
 _COMMAND_LINE_ONLY = ("as_of", "as-of", "known", "document", "documents", "pack", "packs", "issuer", "issuers", "require")
@@ -23,7 +23,7 @@ class Settings(NamedTuple):
     """The settings, with their defaults."""
 
     color: str = "auto"
-    """One of `WHEN`."""
+    """One of `COLOR_MODES`."""
     width: int = 0
     """In columns; 0 for the terminal's width."""
     full: bool = False
@@ -90,8 +90,8 @@ def settings_of(text: str, file: str) -> Settings:
             raise UsageError(f"`{name}` must be {kind}", Place(file))
     values = defaults | user_values
     parsed = Settings(color=values["color"], width=values["width"], full=values["full"], store=values["store"])
-    if parsed.color not in WHEN:
-        raise UsageError(f"`{parsed.color}` is not a value of `color`", Place(file), f"use one of {', '.join(WHEN)}")
+    if parsed.color not in COLOR_MODES:
+        raise UsageError(f"`{parsed.color}` is not a value of `color`", Place(file), f"use one of {', '.join(COLOR_MODES)}")
     if parsed.width and parsed.width not in WIDTHS:
         raise UsageError(f"`{parsed.width}` is not a valid width", Place(file), f"use {WIDTHS.start} to {WIDTHS.stop - 1} columns")
     return parsed

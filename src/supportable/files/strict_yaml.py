@@ -3,7 +3,7 @@ r"""Parses YAML or JSON into nodes with line and column numbers, rejecting ambig
 Scalars stay strings: the caller, not YAML 1.1, decides what `2003`, `no` and `5.50` mean. Anchors, aliases, tags, duplicate keys and
 multiple documents are reported as problems.
 
->>> tree, problems = read_marked("release: 5.50\nrelease: 6", "a.yaml")
+>>> tree, problems = parse_yaml_tree("release: 5.50\nrelease: 6", "a.yaml")
 >>> tree.get("release").text, problems[0].message, problems[0].place.line
 ('5.50', 'duplicate key `release`', 2)
 """
@@ -27,7 +27,7 @@ _SURROGATE_PAIR = re.compile(r"(?<!\\)((?:\\\\)*)\\u([dD][89abAB][0-9a-fA-F]{2})
 _LOW_SURROGATE = re.compile(r"(?<!\\)((?:\\\\)*)\\u[dD][c-fC-F][0-9a-fA-F]{2}")
 
 
-def read_marked(text: str, file: str) -> tuple[YamlNode | None, list[ErrorDetail]]:
+def parse_yaml_tree(text: str, file: str) -> tuple[YamlNode | None, list[ErrorDetail]]:
     """Return the node tree of one document and every problem; the tree is `None` when the text cannot be parsed at all."""
     problems: list[ErrorDetail] = []
     looks_like_json = text.lstrip()[:1] in ("{", "[")
@@ -40,7 +40,7 @@ def read_marked(text: str, file: str) -> tuple[YamlNode | None, list[ErrorDetail
         return _Builder(file, problems).build(text), problems
     except yaml.MarkedYAMLError as error:
         # Imported lazily for fast startup: most files are valid.
-        from supportable.files.pasted_yaml import hidden_cause
+        from supportable.files.pasted_yaml import find_pasting_mistake
 
         mark = error.problem_mark or error.context_mark
         place = Place(file, mark.line + 1, mark.column + 1) if mark else Place(file)
@@ -49,7 +49,7 @@ def read_marked(text: str, file: str) -> tuple[YamlNode | None, list[ErrorDetail
         # The parser looks ahead along a line, and so can reach its own limit before ours.
         if "nesting depth" in cause:
             return None, [*problems, ErrorDetail(TOO_MANY_LEVELS, place, "flatten this part")]
-        problems.append(hidden_cause(text, place) or generic_problem)
+        problems.append(find_pasting_mistake(text, place) or generic_problem)
     except (yaml.YAMLError, UnicodeError, ValueError) as error:
         cause = str(error).splitlines()[0] if str(error) else "unknown cause"
         problems.append(ErrorDetail(f"invalid YAML or JSON: {cause}", Place(file), "save the file as UTF-8 text"))

@@ -21,7 +21,7 @@ from supportable.files.decoding import Encoding, find_encoding
 DELIMITERS = ",;\t|"
 REPLACEMENT = "\ufffd"
 """Stands for bytes that do not fit the encoding."""
-CUT = "a line that is cut off within a character"
+CUT_LINE_REASON = "a line that is cut off within a character"
 LINES_IN_A_CELL = 1000
 LINE_BREAK = "\v"
 """Stands for a line break inside a cell, so that a record stays on one line. It is white space too."""
@@ -30,7 +30,7 @@ _QUOTE = b'"'
 _OPENING_QUOTE = re.compile(r'(^|[,;\t|])\s*"')
 
 
-class Record(NamedTuple):
+class TableRecord(NamedTuple):
     """One record on one line; line breaks inside cells become `LINE_BREAK`. The last field says why a line is not a valid record."""
 
     line: int
@@ -39,21 +39,21 @@ class Record(NamedTuple):
     wrong: str | None = None
 
 
-def opened(path: Path) -> IO[bytes]:
+def open_bytes(path: Path) -> IO[bytes]:
     """Open a file, decompressing it if its name ends in .gz."""
     return cast("IO[bytes]", gzip.open(path, "rb")) if path.suffix.lower() == ".gz" else path.open("rb")
 
 
 def encoding_of(path: Path, stated: str | None = None) -> Encoding:
     """Return the encoding of a file, judged by its first 64 MB unless the user `stated` it."""
-    with opened(path) as file:
+    with open_bytes(path) as file:
         return find_encoding(file.read(_SAMPLED_BYTES), stated)
 
 
 @contextmanager
-def opened_text(path: Path, encoding: Encoding, newline: str | None = None) -> Iterator[IO[str]]:
+def open_text(path: Path, encoding: Encoding, newline: str | None = None) -> Iterator[IO[str]]:
     """Open a file as text, after its byte order mark. `newline` is as for `open`."""
-    with opened(path) as raw:
+    with open_bytes(path) as raw:
         raw.read(len(encoding.mark))
         with io.TextIOWrapper(raw, encoding.codec, "replace", newline) as file:
             yield file
@@ -73,7 +73,7 @@ def is_simple_csv(path: Path) -> bool:
     It may trip over invalid bytes, mixed line endings or a line with an odd number of quotes.
     """
     ends_in_crlf = set()
-    with opened(path) as file:
+    with open_bytes(path) as file:
         for line in file:
             if line.count(_QUOTE) & 1 or b"\r" in line[:-2]:
                 return False
@@ -84,7 +84,7 @@ def is_simple_csv(path: Path) -> bool:
     return len(ends_in_crlf) < 2
 
 
-def records(path: Path, encoding: Encoding, delimiter: str | None, columns: int | None) -> Iterator[Record]:
+def read_records(path: Path, encoding: Encoding, delimiter: str | None, columns: int | None) -> Iterator[TableRecord]:
     """Yield the records that are not empty; `columns` is how many cells one has, where that is known.
 
     A line with an odd number of quotes is read in the first of these ways that fits:
@@ -118,7 +118,7 @@ def records(path: Path, encoding: Encoding, delimiter: str | None, columns: int 
     while (first := line_at(0)) is not None:
         number, line = first
         if line.endswith(REPLACEMENT):  # Every line but the last ends with a line break.
-            yield Record(number, line, wrong=CUT)
+            yield TableRecord(number, line, wrong=CUT_LINE_REASON)
             return
         text = line.removesuffix("\n")
         further_lines = 0
@@ -130,13 +130,13 @@ def records(path: Path, encoding: Encoding, delimiter: str | None, columns: int 
             joined = LINE_BREAK.join(part.removesuffix("\n") for _, part in list(ahead)[: further_lines + 1])
             if not further_lines or (delimiter is not None and columns is not None and _count_cells(joined, delimiter) != columns):
                 ahead.popleft()
-                yield Record(number, text, wrong="a quote that is not closed at the end of the cell")
+                yield TableRecord(number, text, wrong="a quote that is not closed at the end of the cell")
                 continue
             text = joined
         for _ in range(further_lines + 1):
             ahead.popleft()
         if text.strip():
-            yield Record(number, text, further_lines + 1)
+            yield TableRecord(number, text, further_lines + 1)
 
 
 def cells_of(text: str, delimiter: str) -> list[str]:
@@ -162,5 +162,5 @@ def _count_cells(text: str, delimiter: str) -> int:
 
 
 def _read_lines(path: Path, encoding: Encoding) -> Iterator[str]:
-    with opened_text(path, encoding) as file:
+    with open_text(path, encoding) as file:
         yield from file

@@ -20,7 +20,7 @@ class Problems(list[ErrorDetail]):
         self.append(ErrorDetail(message, place, hint))
 
 
-def near(text: str, candidates: Iterable[str], otherwise: str) -> str:
+def typo_hint(text: str, candidates: Iterable[str], otherwise: str) -> str:
     """Return a hint that suggests the closest candidate, if there is one, and then always gives the general advice `otherwise`."""
     closest = nearest(text, candidates)
     return f"did you mean `{closest}`? {otherwise}" if closest else otherwise
@@ -31,11 +31,11 @@ def place_of(table: YamlMapping, key: str) -> Place:
     return (table.get(key) or table).place
 
 
-def known_keys(table: YamlMapping, keys: Iterable[str], problems: Problems) -> None:
+def check_keys(table: YamlMapping, keys: Iterable[str], problems: Problems) -> None:
     """Report the table's keys that are not in `keys`."""
     for key, _ in table.pairs:
         if key.text not in keys:
-            hint = invisible_in_key(key.text) or near(key.text, keys, f"valid keys: {', '.join(keys)}")
+            hint = invisible_in_key(key.text) or typo_hint(key.text, keys, f"valid keys: {', '.join(keys)}")
             problems.add(f"unknown key `{key.text}`", key.place, hint)
 
 
@@ -63,6 +63,6 @@ def date_of(node: YamlNode, message: str, hint: str, problems: Problems) -> str:
 def one_of(text: str, values: Iterable[str], table: YamlMapping, key: str, problems: Problems) -> str:
     """Return the text if it is one of `values`; otherwise report it and return "". Empty text is not reported again."""
     if text and text not in values:
-        problems.add(f"`{text}` is not a value of `{key}`", place_of(table, key), near(text, values, f"one of {', '.join(values)}"))
+        problems.add(f"`{text}` is not a value of `{key}`", place_of(table, key), typo_hint(text, values, f"one of {', '.join(values)}"))
         return ""
     return text

@@ -23,7 +23,7 @@ from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Fact
 from supportable.facts.fields import TOPICS
 from supportable.facts.topic_spellings import fields_showing
-from supportable.files.decoding import Decoded, Encoding, decoded
+from supportable.files.decoding import DecodedText, Encoding, decode_with_encoding
 from supportable.files.save import save_files
 from supportable.pages.words import joined
 from supportable.plan.model.changing import Current
@@ -185,11 +185,11 @@ def save(rewritten: Rewriting) -> None:
     save_files([(rewritten.path, rewritten.encoding.encode(rewritten.new))], replace=True, private=False)
 
 
-def _read(path: Path) -> Decoded:
+def _read(path: Path) -> DecodedText:
     try:
         if path.exists() and not path.is_file():
             raise SupportableError(f"`{path}` is not a file", hint="specify a deployment file")
-        return decoded(path.read_bytes())
+        return decode_with_encoding(path.read_bytes())
     except OSError as error:
         raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", hint="specify a deployment file") from None
 

@@ -20,7 +20,7 @@ from supportable.facts import vocabulary
 from supportable.facts.dates import NO_DATE
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.shared_names import displaced_names
-from supportable.files.cache import PARSER, PREBUILT, Entries, dumps, fingerprint
+from supportable.files.cache import PARSER_FOLDERS, PREBUILT, CacheEntries, dumps, fingerprint
 from supportable.policy.engine.clauses import Calendar, Pack, calendar_of, select
 from supportable.policy.engine.compile import Compiled, code_of, compile_pack, load, with_matrices
 from supportable.policy.engine.relevance import Heads, heads_of
@@ -45,14 +45,14 @@ class _SortedSet:
         return frozenset, (self.members,)
 
 
-def _save_compiled(entries: Entries, name: str, compiled: Compiled, extra: object) -> None:
+def _save_compiled(entries: CacheEntries, name: str, compiled: Compiled, extra: object) -> None:
     """Store a compiled pack without its topic rules. Marshalled code is specific to a Python version, so the source is stored too."""
     constants = {key: _SortedSet(value) if isinstance(value, frozenset) else value for key, value in compiled.constants.items()}
     entries.save(f"{name}-source", compiled.source)
     entries.save(name, (compiled.pack._replace(topic_rules=()), constants, _PYTHON, marshal.dumps(compiled.code), extra))
 
 
-def _load_compiled(entries: Entries, name: str) -> tuple[Compiled, Anything] | None:
+def _load_compiled(entries: CacheEntries, name: str) -> tuple[Compiled, Anything] | None:
     """Return an entry's compiled pack and its extra data, or `None`."""
     try:
         pack, constants, python, marshalled, extra = entries.load(name)
@@ -76,7 +76,7 @@ def _pickled_rules(pack: Pack) -> list[tuple[tuple[str, ...], bytes]]:
     return [(rule.uses, dumps(rule)) for rule in pack.topic_rules]
 
 
-def _topic_rules(entries: Entries, folder: Path) -> UnloadedRules:
+def _topic_rules(entries: CacheEntries, folder: Path) -> UnloadedRules:
     rules = entries.load(f"{folder.name}-topics")
     if rules is None:
         rules = _pickled_rules(_parse_pack(folder))
@@ -84,7 +84,7 @@ def _topic_rules(entries: Entries, folder: Path) -> UnloadedRules:
     return [(uses, partial(loads, data)) for uses, data in rules]
 
 
-def _with_topic_rules(pack: Pack, count: int, entries: Entries, folder: Path) -> Pack:
+def _with_topic_rules(pack: Pack, count: int, entries: CacheEntries, folder: Path) -> Pack:
     return pack._replace(topic_rules=StoredRules(count, partial(_topic_rules, entries, folder.absolute()))) if count else pack
 
 
@@ -98,9 +98,9 @@ class Cache:
     def __init__(self, folder: Path | None) -> None:
         self.folder = folder
         self._seen: dict[str, str] = {}
-        self._entries: dict[object, Entries] = {}
-        self._calendars: dict[Entries, Calendar] = {}
-        self._forms: dict[tuple[Entries, str], Compiled] = {}
+        self._entries: dict[object, CacheEntries] = {}
+        self._calendars: dict[CacheEntries, Calendar] = {}
+        self._forms: dict[tuple[CacheEntries, str], Compiled] = {}
 
     def compiled(self, folder: Path, documents: tuple[str, ...], as_of: str, known: str) -> Compiled:
         """Return a pack narrowed to documents and dates, and compiled."""
@@ -192,7 +192,9 @@ class Cache:
         entries.save("heads", days)
         _save_compiled(entries, _heads_name(days, as_of, known), questions, (list(heads), calendars))
 
-    def entries(self, folders: Sequence[Path], built_from: Sequence[Path] = (), *, shipped_parts: tuple[str, ...] = _FOLDERS) -> Entries:
+    def entries(
+        self, folders: Sequence[Path], built_from: Sequence[Path] = (), *, shipped_parts: tuple[str, ...] = _FOLDERS
+    ) -> CacheEntries:
         """Return the entries that are made from these packs; with `built_from`, also from the files there and from all vocabularies."""
         vocabularies = [loaded.digest for loaded in vocabulary.all_vocabularies()] if built_from else []
         # Added values can change how a pack compiles, so runs with and without them have entries of their own.
@@ -203,8 +205,8 @@ class Cache:
             pack_paths = []
             for folder in map(str, map(Path.absolute, folders)):
                 pack_paths += [folder + part for part in (shipped_parts if folder.startswith(_SHIPPED_PREFIX) else _FOLDERS)]
-            sources = [*PARSER, *pack_paths, *map(str, built_from)]
-            self._entries[key] = Entries(self.folder, sources, extra_inputs, variant=variant, seen=self._seen)
+            sources = [*PARSER_FOLDERS, *pack_paths, *map(str, built_from)]
+            self._entries[key] = CacheEntries(self.folder, sources, extra_inputs, variant=variant, seen=self._seen)
         return self._entries[key]
 
     def _calendar(self, folder: Path) -> tuple[Calendar, Pack | None]:

@@ -54,7 +54,7 @@ def load_pack(folder: Path, examples: bool = True, *, asked: bool = False) -> Pa
 
 def load_upkeep(folder: Path, pack: Pack) -> Upkeep:
     """Return a pack's upkeep, or raise `PackError` with all its problems."""
-    from supportable.files.strict_yaml import read_marked
+    from supportable.files.strict_yaml import parse_yaml_tree
     from supportable.files.yaml_checks import Problems
     from supportable.policy.parsing.upkeep import Upkeep, parse_upkeep
 
@@ -63,7 +63,7 @@ def load_upkeep(folder: Path, pack: Pack) -> Upkeep:
         return Upkeep()
     file = f"{folder.name}/{path.name}"
     try:
-        tree, yaml_problems = read_marked(text_of(file, path.read_bytes()), file)
+        tree, yaml_problems = parse_yaml_tree(text_of(file, path.read_bytes()), file)
     except OSError as error:
         raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", hint="fix or remove the file") from None
     problems = Problems(yaml_problems)
@@ -90,7 +90,7 @@ def parse_files(files: list[tuple[str, bytes]], name: str, examples: bool = True
 
 def _parse_rules(files: list[tuple[str, bytes]], name: str, *, examples: bool, asked: bool) -> Pack:
     # Only a pack that is not in the cache needs YAML and the parser.
-    from supportable.files.strict_yaml import read_marked
+    from supportable.files.strict_yaml import parse_yaml_tree
     from supportable.files.yaml_checks import Problems
     from supportable.policy.engine.matrix_rules import without_copied_matrices
     from supportable.policy.engine.typecheck import check
@@ -110,7 +110,7 @@ def _parse_rules(files: list[tuple[str, bytes]], name: str, *, examples: bool, a
             text = _blank_out(_EXAMPLE_QUESTIONS, text)
         if not examples:
             text = _blank_out(_EXAMPLES, text)
-        tree, yaml_problems = read_marked(with_dates(text, file, releases, problems), file)
+        tree, yaml_problems = parse_yaml_tree(with_dates(text, file, releases, problems), file)
         problems.extend(yaml_problems)
         if tree is not None:
             trees.append((file, tree))
@@ -173,7 +173,7 @@ def _cite_date_updates(pack: Pack, releases: list[DatedRelease]) -> Pack:
 
 def own_releases(files: list[tuple[str, bytes]]) -> list[DatedRelease]:
     """Return the releases that a pack's files date. A case follows its stored copy, whatever dates the installed pack has."""
-    from supportable.files.strict_yaml import read_marked
+    from supportable.files.strict_yaml import parse_yaml_tree
     from supportable.files.yaml_checks import Problems
     from supportable.policy.parsing.parse_release_dates import parse_release_dates
 
@@ -181,7 +181,7 @@ def own_releases(files: list[tuple[str, bytes]]) -> list[DatedRelease]:
     for file, data in files:
         text = text_of(file, data) if is_vocabulary(file) else ""
         if "releases" in text:
-            tree, _ = read_marked(text, file)
+            tree, _ = parse_yaml_tree(text, file)
             if isinstance(tree, YamlMapping):
                 # Mistakes were reported when the vocabulary was loaded.
                 releases += parse_release_dates(tree, Problems())

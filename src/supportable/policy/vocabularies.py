@@ -17,7 +17,7 @@ from supportable.errors import ErrorDetail, PackError
 from supportable.facts import vocabulary
 from supportable.facts.catalogue import BUILT_IN, Scope
 from supportable.facts.vocabulary import Vocabulary
-from supportable.files.cache import PARSER, Entries, cache_folder, stamp_of
+from supportable.files.cache import PARSER_FOLDERS, CacheEntries, cache_folder, stamp_of
 from supportable.policy.folders.installed_dates import dates_stamp, files_in_use
 from supportable.policy.folders.pack_files import (
     BASE,
@@ -75,9 +75,11 @@ def _with_vocabulary(folders: Sequence[str]) -> list[str]:
     return [folder for folder in folders if stamp_of(f"{folder}/vocabulary") or is_file(f"{folder}/vocabulary.yaml")]
 
 
-def _open_cache(folders: Sequence[str], also: object = None) -> Entries:
+def _open_cache(folders: Sequence[str], also: object = None) -> CacheEntries:
     # The folder itself has `pack.yaml`, which names the issuer.
-    return Entries(cache_folder(os.environ), [*PARSER, *folders, *(f"{folder}/vocabulary" for folder in folders)], (also, dates_stamp()))
+    return CacheEntries(
+        cache_folder(os.environ), [*PARSER_FOLDERS, *folders, *(f"{folder}/vocabulary" for folder in folders)], (also, dates_stamp())
+    )
 
 
 def load_vocabularies(extra: Sequence[Path | str]) -> None:

@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 from supportable.errors import ErrorDetail, Place, UsageError, reason_of
 from supportable.files.addresses import address_problem, origin_of
 from supportable.files.decoding import decode
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems, one_of, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, as_list
 from supportable.serve import config_values as values
@@ -73,7 +73,7 @@ def read_config(file: Path) -> Settings:
         raise UsageError(
             f"the configuration cannot be read: {reason_of(error)}", Place(str(file)), "docs/guide/team.md has an example"
         ) from None
-    tree, unreadable = read_marked(decode(data), str(file))
+    tree, unreadable = parse_yaml_tree(decode(data), str(file))
     problems, settings = Problems(unreadable), Settings()
     if tree is not None:
         settings = _read_settings(values.table(tree, ("sign_in", "access", "notifications"), problems), problems)

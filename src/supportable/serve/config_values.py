@@ -13,7 +13,7 @@ from pathlib import Path
 from supportable.errors import reason_of
 from supportable.files.addresses import address_problem
 from supportable.files.decoding import secret_text
-from supportable.files.yaml_checks import Problems, known_keys, place_of, required_scalar
+from supportable.files.yaml_checks import Problems, check_keys, place_of, required_scalar
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
 
 
@@ -22,7 +22,7 @@ def table(node: YamlNode, keys: Iterable[str], problems: Problems) -> YamlMappin
     if not isinstance(node, YamlMapping):
         problems.add("a mapping is expected here", node.place, f"its keys are {', '.join(keys)}")
         return YamlMapping([], node.place)
-    known_keys(node, keys, problems)
+    check_keys(node, keys, problems)
     return node
 
 

@@ -12,7 +12,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.files.processes import GUARD, guarded, run_process
+from supportable.files.processes import GUARD, guarded_command, run_process
 from supportable.redaction.text import SECRET, names_secret, redact_with_accounts
 
 OUTPUT_MAX = 1_000_000
@@ -75,7 +75,7 @@ def _secret_values(target: CommandTarget) -> list[str]:
 
 def _build_arguments(line: str, target: CommandTarget) -> list[str]:
     if not target.host:
-        return guarded(line)
+        return guarded_command(line)
     head = f"cd {shlex.quote(target.remote_folder)} || exit 125\n" if target.remote_folder else ""
     head += "".join(f"export {name}={shlex.quote(value)}\n" for name, value in target.variables)
     return ["ssh", "-o", "BatchMode=yes", "--", target.host, f"/bin/sh -c {shlex.quote(GUARD)} sh {shlex.quote(head + line)}"]

@@ -17,8 +17,8 @@ from typing import NamedTuple
 
 from supportable.errors import ErrorDetail, LabError, Place, reason_of
 from supportable.files.decoding import decode
-from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_checks import Problems, known_keys, near, place_of, required_scalar
+from supportable.files.strict_yaml import parse_yaml_tree
+from supportable.files.yaml_checks import Problems, check_keys, place_of, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.trials.goal import GOAL_KEYS, Goal
 
@@ -78,7 +78,7 @@ def read_lab(path: Path) -> Lab:
         hint = "specify a lab file; see `docs/cases/reproduction.md` for an example"
         raise LabError([ErrorDetail(f"the lab file cannot be read: {reason_of(error)}", Place(str(path)), hint)]) from None
     problems = Problems()
-    tree, syntax_problems = read_marked(decode(data), str(path))
+    tree, syntax_problems = parse_yaml_tree(decode(data), str(path))
     problems.extend(syntax_problems)
     lab = None
     if isinstance(tree, YamlMapping):
@@ -92,7 +92,7 @@ def read_lab(path: Path) -> Lab:
 
 
 def _read_top_level(tree: YamlMapping, path: Path, sha256: str, problems: Problems) -> Lab:
-    known_keys(tree, _TOP_LEVEL_KEYS, problems)
+    check_keys(tree, _TOP_LEVEL_KEYS, problems)
     folder = path.resolve().parent
     return Lab(
         name=_read_text(tree, "lab", problems),
@@ -112,7 +112,7 @@ def _read_goal(tree: YamlMapping, problems: Problems) -> Goal:
     if not isinstance(node, YamlMapping):
         problems.add("`goal` is missing or not a mapping", (node or tree).place, "write `goal: {rate: 0.5, alpha: 0.05, beta: 0.05}`")
         return Goal(rate=1, alpha=0.5, beta=0.5)
-    known_keys(node, GOAL_KEYS, problems)
+    check_keys(node, GOAL_KEYS, problems)
     values: dict[str, float | None] = {}
     for key in GOAL_KEYS:
         if key == "background" and node.get(key) is None:
@@ -146,7 +146,7 @@ def _read_limits(tree: YamlMapping, problems: Problems) -> dict[str, float]:
     if not isinstance(node, YamlMapping):
         problems.add("`time_limits_s` must be a mapping", node.place, "write `time_limits_s: {trigger: 30, probe: 30}`")
         return limits
-    known_keys(node, tuple(LIMITS_S), problems)
+    check_keys(node, tuple(LIMITS_S), problems)
     for step in LIMITS_S:
         if node.get(step) is not None:
             number = _read_number(node, step, problems)
@@ -189,10 +189,10 @@ def _check_roles(roles: list[str], place: Place, problems: Problems) -> None:
 
 
 def _read_environment(name: YamlScalar, entry: YamlMapping, folder: Path, problems: Problems) -> Environment:
-    known_keys(entry, _ENVIRONMENT_KEYS, problems)
+    check_keys(entry, _ENVIRONMENT_KEYS, problems)
     role = _read_text(entry, "role", problems)
     if role and role not in ROLES:
-        problems.add(f"`{role}` is not a role", place_of(entry, "role"), near(role, ROLES, f"one of {', '.join(ROLES)}"))
+        problems.add(f"`{role}` is not a role", place_of(entry, "role"), typo_hint(role, ROLES, f"one of {', '.join(ROLES)}"))
         role = ""
     host = _read_text(entry, "host", problems, optional=True)
     if host.startswith("-") or re.search(r"\s", host):

@@ -13,7 +13,7 @@ from supportable.authoring.coverage.systems import parse_systems
 from supportable.authoring.coverage.systems_report import summary
 from supportable.authoring.maintenance import typical_systems
 from supportable.authoring.work_lists import load_systems
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.policy.folders.pack_files import SHIPPED
 
@@ -107,7 +107,7 @@ def test_only_an_uncovered_system_without_a_recorded_search_is_a_failure(outcome
 def test_every_mistake_in_a_list_of_systems_is_reported_at_once():
     """An unknown key, an invalid date or fact, a duplicate name and a wrong or missing status are reported with their locations."""
     problems = Problems()
-    tree, _ = read_marked(
+    tree, _ = parse_yaml_tree(
         "systems:\n"
         "  - {system: a, status: open, facts: {cluster: Pacemaker}, colour: red}\n"
         "  - {system: b, day: 2026-02-30, status: open, facts: {cluster: Pacemaker}}\n"

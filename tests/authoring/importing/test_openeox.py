@@ -16,7 +16,7 @@ from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle, Rele
 from supportable.authoring.importing.openeox import EARLIER_SCHEMA, SCHEMA, document_of, file_name, parse_document, rows_of
 from supportable.authoring.packs import run_examples
 from supportable.facts.dates import NO_DATE
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.policy.packs import parse_files
 
@@ -54,7 +54,7 @@ def life_cycles(draw):
 
 def read(text, stem):
     problems = Problems()
-    tree, found = read_marked(text, f"{stem}.json")
+    tree, found = parse_yaml_tree(text, f"{stem}.json")
     assert found == []
     return parse_document(tree, stem, problems), problems
 

@@ -11,7 +11,7 @@ from supportable.evidence.names import full_name_of, issuer_name, name_of
 from supportable.evidence.names.table import PACKAGE, lines, table
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 
 VALUES = [(field.name, value) for field in FIELDS.values() for value in field.values]
@@ -75,7 +75,7 @@ def test_the_table_names_only_existing_values():
 @pytest.mark.parametrize("file", ["names/words.yaml", "names/groups.yaml", "language/search.yaml"])
 def test_the_quick_reading_of_the_tables_is_that_of_yaml(file):
     """The files are YAML, and the reading line by line gives what a YAML parser gives."""
-    tree, problems = read_marked((PACKAGE / file).read_text("utf-8"), file)
+    tree, problems = parse_yaml_tree((PACKAGE / file).read_text("utf-8"), file)
     assert problems == [] and isinstance(tree, YamlMapping)
     found = []
     for group, node in tree.pairs:

@@ -7,7 +7,7 @@ import re
 
 import pytest
 
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.policy.parsing.parse_procedures import parse_procedure_notes
 from supportable.policy.tables.procedures import NoteKind, procedure_notes
@@ -144,5 +144,5 @@ def test_an_unknown_kind_is_reported(kind):
     """It is not taken for a prerequisite."""
     text = f"procedure_notes: [{{field: nodes.os.release, kind: {kind}, says: a, source: b}}]"
     problems = Problems()
-    parse_procedure_notes(read_marked(text, "procedures.yaml")[0], problems)
+    parse_procedure_notes(parse_yaml_tree(text, "procedures.yaml")[0], problems)
     assert problems

@@ -13,7 +13,7 @@ from supportable.facts.dates import add_days
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Known
 from supportable.facts.truth import Truth
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.plan.model.cost_model import Model, Move, Price, Rule, Work
 from supportable.plan.model.parse_cost_model import EMPTY, parse_changing
@@ -283,7 +283,7 @@ def test_an_invalid_rollout_key_in_a_cost_model_is_reported_with_its_location():
           nodes.dotnet: {work: hard, records: kernel-driver-changed}
           cluster.validation: {work: hard, after: [nodes.os.relase]}
     """
-    tree, _ = read_marked(text.replace("\n        ", "\n"), "sample.yaml")
+    tree, _ = parse_yaml_tree(text.replace("\n        ", "\n"), "sample.yaml")
     parse_changing(tree, EMPTY, problems)
 
     assert sorted((problem.place.line, problem.message) for problem in problems) == [

@@ -11,7 +11,7 @@ from supportable.evidence.readers.written.deployment_file import observe
 from supportable.facts.assembly import assemble
 from supportable.facts.conditions import Always
 from supportable.facts.truth import Truth
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import compile_pack, listings_of
@@ -21,7 +21,7 @@ from supportable.policy.parsing.parse_conditions import parse_condition
 pytestmark = pytest.mark.quick
 
 FILES = sorted((Path(__file__).parent / "spec").glob("*.yaml"))
-CASES = [(file.stem, entry) for file in FILES for entry in read_marked(file.read_text("utf-8"), file.name)[0].items]
+CASES = [(file.stem, entry) for file in FILES for entry in parse_yaml_tree(file.read_text("utf-8"), file.name)[0].items]
 
 
 @pytest.mark.parametrize(("file", "entry"), CASES, ids=[f"{file}: {entry.get('law').text}" for file, entry in CASES])

@@ -2,7 +2,7 @@
 
 import pytest
 
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.policy.engine.fixes import NOT_STATED, Effects, Impact
 from supportable.policy.parsing.parse_fixes import parse_effects, parse_fixes_for
@@ -10,7 +10,7 @@ from supportable.policy.parsing.parse_fixes import parse_effects, parse_fixes_fo
 
 def parse_rule(text):
     """Return a rule's effects, its fixes for certain systems, and the mistakes in it."""
-    entry, problems = read_marked(text, "rule.yaml")[0], Problems()
+    entry, problems = parse_yaml_tree(text, "rule.yaml")[0], Problems()
     effects = parse_effects(entry, problems)
     return effects, parse_fixes_for(entry, effects, problems), problems
 

@@ -7,7 +7,7 @@ import pytest
 from shipped import shipped_packs
 from supportable.authoring.testing.examples import example_deployment
 from supportable.errors import Place
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.policy.engine.clauses import Example, select
 from supportable.verdict.pack_runs import outcome_of
 
@@ -157,7 +157,7 @@ CELLS = list(cells())
 )
 def test_every_cell_matches_the_published_tables(clause, column, rest, mark):
     """Cells marked as supported hold, cells marked as unsupported fail, and cells that were not transcribed do neither."""
-    tree, problems = read_marked(f"{{{workload(column)}, {rest}}}", "cell")
+    tree, problems = parse_yaml_tree(f"{{{workload(column)}, {rest}}}", "cell")
     assert problems == []
     written = next(candidate for candidate in PACK.clauses if candidate.id == clause)
 
@@ -168,7 +168,7 @@ def test_every_cell_matches_the_published_tables(clause, column, rest, mark):
 
 def test_the_later_revision_prevails_once_it_is_known():
     """Exchange 2016 CU23 with Windows Server 2022 domain controllers fails with the data of 2023 and passes with later data."""
-    tree, _ = read_marked(
+    tree, _ = parse_yaml_tree(
         '{workload: {product: exchange-server, release: "2016", cumulative_update: 23},'
         " directory: {oldest_server_release: windows-server-2016, newest_server_release: windows-server-2022}}",
         "cell",
@@ -187,7 +187,7 @@ def test_the_later_revision_prevails_once_it_is_known():
 @pytest.mark.parametrize(("known", "outcome"), [("2011-05-15", FAILS), ("2011-05-16", 3)])
 def test_host_clustering_is_allowed_from_16_may_2011(known, outcome):
     """The ban on Exchange 2010 SP1 DAG members on clustered hosts no longer applies from 16 May 2011."""
-    tree, _ = read_marked(
+    tree, _ = parse_yaml_tree(
         '{workload: {product: exchange-server, release: "2010", service_pack: 1, topology: database-availability-group},'
         " nodes: [{host_clustering: true}]}",
         "cell",

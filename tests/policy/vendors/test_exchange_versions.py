@@ -11,7 +11,7 @@ from supportable.authoring.testing.examples import example_deployment
 from supportable.errors import Place
 from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.policy.engine.clauses import Example
 from supportable.policy.load import prepare
 from supportable.verdict.judge import judge
@@ -25,7 +25,7 @@ LAST_UPDATE = {"2013": 23, "2016": 23, "2019": 15}
 def cluster(release: str, service_pack: str, windows: str, edition: str) -> Deployment:
     """Return a cluster of one version of Exchange on one Windows, with its last service pack."""
     update = f", cumulative_update: {LAST_UPDATE[release]}" if release in LAST_UPDATE else ""
-    tree, problems = read_marked(
+    tree, problems = parse_yaml_tree(
         f'{{workload: {{product: exchange-server, release: "{release}", service_pack: {service_pack}, edition: enterprise{update}}},'
         f" cluster: {{service: mscs}}, hardware: {{catalog_listing: cluster-system}},"
         f" nodes: [{{os: {{release: {windows}, edition: {edition}}}}}, {{os: {{release: {windows}, edition: {edition}}}}}]}}",

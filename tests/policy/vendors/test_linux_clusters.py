@@ -11,7 +11,7 @@ from supportable.answer.make import answer_of
 from supportable.authoring.testing.examples import example_deployment
 from supportable.checking import check
 from supportable.errors import Place
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.policy.engine.clauses import Example
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.load import prepare
@@ -42,7 +42,7 @@ def verdict(release: str, nodes: int = 2, node: dict[str, str] | None = None, **
     whole = ", ".join(f"{name}: {value}" for name, value in (CLUSTER | cluster).items())
     listed = ", ".join([f"{{{machine}}}"] * nodes)
     text = f"{{workload: {{product: other}}, cluster: {{{whole}}}, hardware: {{rhel_certified: true}}, nodes: [{listed}]}}"
-    tree, problems = read_marked(text, "short.yaml")
+    tree, problems = parse_yaml_tree(text, "short.yaml")
     assert problems == []
     found = judge(example_deployment(Example("holds", tree, Place("short.yaml"))), PACKS)
     return next(verdict for verdict in found if verdict.issuer == ("red-hat" if release in RHEL else "suse"))

@@ -8,7 +8,7 @@ from shipped import shipped_packs
 from supportable.authoring.testing.examples import example_deployment
 from supportable.errors import Place
 from supportable.facts.fields import FIELDS
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.policy.engine.clauses import Example, Level, select
 from supportable.verdict.pack_runs import outcome_of
 
@@ -55,7 +55,7 @@ def pairs(grid: str) -> list[tuple[str, str, str]]:
 
 def outcomes(text: str) -> dict[str, tuple[int, Level]]:
     """Return the outcome of each Microsoft requirement for a one-line deployment, with the level that a failure caps at."""
-    tree, problems = read_marked(text, "short.yaml")
+    tree, problems = parse_yaml_tree(text, "short.yaml")
     assert problems == []
     deployment = example_deployment(Example("holds", tree, Place("short.yaml")))
     return {

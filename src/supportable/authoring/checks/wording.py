@@ -16,7 +16,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.authoring.checks.flaws import ERROR, Flaw, flaw_in
-from supportable.files.yaml_checks import near
+from supportable.files.yaml_checks import typo_hint
 from supportable.policy.engine.clauses import Basis, Clause, Level, Pack, Tier, matrices_read
 
 WRONG_LEVEL, NOT_EVALUATED = "level against the wording", "prohibition not evaluated"
@@ -89,7 +89,7 @@ def unknown_evaluators(packs: Sequence[Pack]) -> Iterator[tuple[str, Flaw]]:
             for name in clause.evaluated_by:
                 if name not in known_ids:
                     message = f"`{clause.id}` has `{name}` in `evaluated_by`, but no evaluated clause has that id"
-                    hint = near(name, known_ids, "use the id of a requirement")
+                    hint = typo_hint(name, known_ids, "use the id of a requirement")
                     yield pack.id, flaw_in(clause, ERROR, NOT_EVALUATED, message, hint)
 
 

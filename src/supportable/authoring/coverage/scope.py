@@ -15,7 +15,7 @@ from fnmatch import fnmatchcase
 from typing import NamedTuple
 
 from supportable.authoring.coverage.evidence_reach import forbidding_rules
-from supportable.files.yaml_checks import Problems, known_keys
+from supportable.files.yaml_checks import Problems, check_keys
 from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.parsing.parse_values import tables_of, text_of, texts_of
@@ -61,6 +61,6 @@ def parse_scopes(tree: YamlNode, problems: Problems) -> tuple[Scope, ...]:
 
 
 def _parse_scope(entry: YamlMapping, problems: Problems) -> Scope:
-    known_keys(entry, ("product", "packs", "covers", "lacks"), problems)
+    check_keys(entry, ("product", "packs", "covers", "lacks"), problems)
     product, covers, lacks = (text_of(entry, key, problems) for key in ("product", "covers", "lacks"))
     return Scope(product, tuple(texts_of(entry, "packs", problems)), covers, lacks)

@@ -24,7 +24,7 @@ from supportable.authoring.testing.examples import example_deployment
 from supportable.errors import DeploymentFileError, Place
 from supportable.facts.dates import is_date
 from supportable.facts.deployment import Deployment
-from supportable.files.yaml_checks import Problems, known_keys, place_of, required_scalar
+from supportable.files.yaml_checks import Problems, check_keys, place_of, required_scalar
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Example
 from supportable.policy.engine.compile import Compiled
@@ -87,7 +87,7 @@ def parse_systems(tree: YamlNode, problems: Problems) -> tuple[System, ...]:
         if not isinstance(entry, YamlMapping):
             problems.add("a system must be a mapping", entry.place, "write `- system: NAME` and `facts: {...}`")
             continue
-        known_keys(entry, ("system", "status", "day", "facts"), problems)
+        check_keys(entry, ("system", "status", "day", "facts"), problems)
         name, facts = required_scalar(entry, "system", problems), entry.get("facts")
         expected = _parse_expected(entry, problems)
         day = required_scalar(entry, "day", problems) if entry.get("day") is not None else None

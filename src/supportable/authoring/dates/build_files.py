@@ -17,7 +17,7 @@ from supportable.errors import PackError
 from supportable.facts.builds import BUILDS, CUMULATIVE_UPDATE, LEVELS, ORIGINAL_BUILD, SERVICE_PACK, Build, ReleaseBuilds, dotted
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_builds import parse_builds
@@ -59,7 +59,7 @@ def merge_builds(name: str, text: str, source: Sequence[SourceBuild], day: str) 
 
 def _parse_tables(name: str, text: str) -> list[ReleaseBuilds]:
     """Return the tables of a file, unless it has other keys, which rewriting it would lose."""
-    tree, yaml_problems = read_marked(text, name)
+    tree, yaml_problems = parse_yaml_tree(text, name)
     problems = Problems()
     problems.extend(yaml_problems)
     tables = parse_builds(tree, problems) if isinstance(tree, YamlMapping) and len(tree.pairs) == 1 else []

@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from securesystemslib.signer import CryptoSigner, Key
 
 from supportable.errors import UsageError, reason_of
-from supportable.files.save import check_places, save_files
+from supportable.files.save import check_output_paths, save_files
 
 _FINGERPRINT = re.compile(r"[0-9a-f]{64}")
 
@@ -34,7 +34,7 @@ def create_key(path: Path, password: str) -> None:
     """Write a new private key that only its owner can read. An existing file is never replaced."""
     if path.exists():
         raise UsageError(f"`{path}` already exists", hint="omit `--new-key` to sign with it")
-    check_places([path], replace=False)
+    check_output_paths([path], replace=False)
     protection = serialization.BestAvailableEncryption(password.encode()) if password else serialization.NoEncryption()
     pem = Ed25519PrivateKey.generate().private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, protection)
     save_files([(path, pem)])

@@ -14,7 +14,7 @@ from supportable.authoring.importing.catalogues import RawRow, rows_of_tree
 from supportable.authoring.importing.life_cycle_files import read_file
 from supportable.errors import Place
 from supportable.files.decoding import decode
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import YamlNode
 
@@ -23,7 +23,7 @@ SIZE_MAX = 64 * 2**20
 
 def read_mapping(path: Path, problems: Problems) -> YamlNode | None:
     """Return the parsed mapping file, adding any errors to `problems`."""
-    tree, yaml_problems = read_marked(_read_text(path), path.name)
+    tree, yaml_problems = parse_yaml_tree(_read_text(path), path.name)
     problems.extend(yaml_problems)
     if tree is None and not yaml_problems:
         problems.add("the file is empty", Place(path.name), "write the mapping of the catalogue")
@@ -34,7 +34,7 @@ def read_rows(path: Path, problems: Problems) -> list[RawRow]:
     """Return the rows of a catalogue, adding any errors to `problems`."""
     text = _read_text(path)
     if text.lstrip()[:1] in ("[", "{"):
-        tree, yaml_problems = read_marked(text, path.name)
+        tree, yaml_problems = parse_yaml_tree(text, path.name)
         problems.extend(yaml_problems)
         return rows_of_tree(tree, problems) if tree is not None else []
     return _csv_rows(text, path.name, problems)

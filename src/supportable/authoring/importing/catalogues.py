@@ -15,7 +15,7 @@ from supportable.errors import Place
 from supportable.facts.dates import ValidityPeriod, is_date
 from supportable.facts.fact import spell_value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of, required_scalar
+from supportable.files.yaml_checks import Problems, check_keys, one_of, place_of, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 MATCHES = ("exactly", "equal-or-later")
@@ -111,7 +111,7 @@ def parse_mapping(tree: YamlNode, problems: Problems) -> CatalogueMapping | None
     if not isinstance(tree, YamlMapping):
         problems.add("the mapping file must contain a YAML mapping", tree.place, f"keys: {', '.join(_KEYS)}")
         return None
-    known_keys(tree, _KEYS, problems)
+    check_keys(tree, _KEYS, problems)
     subject_key = one_of(_optional_text(tree, "of"), ("deployment", *LISTINGS), tree, "of", problems) or "deployment"
     listing = "" if subject_key == "deployment" else subject_key
     if not listing and tree.get("only") is not None:
@@ -150,7 +150,7 @@ def _required_table(table: YamlMapping, key: str, keys: Sequence[str], problems:
     if not isinstance(node, YamlMapping):
         problems.add(f"`{key}` is missing or is not a mapping", place_of(table, key), f"write `{key}:` with the keys {', '.join(keys)}")
         return None
-    known_keys(node, keys, problems)
+    check_keys(node, keys, problems)
     return node
 
 
@@ -193,7 +193,7 @@ def _check_field(name: YamlScalar, listing: str, problems: Problems) -> bool:
     """Return whether a name is a field of the whole system, or of the items of `listing`. If not, add a problem."""
     field = FIELDS.get(name.text)
     if field is None:
-        problems.add(f"unknown field `{name.text}`", name.place, near(name.text, FIELDS, "All fields: `supportable facts --fields`"))
+        problems.add(f"unknown field `{name.text}`", name.place, typo_hint(name.text, FIELDS, "All fields: `supportable facts --fields`"))
         return False
     if field.listing not in (None, listing or None):
         problems.add(
@@ -221,7 +221,7 @@ def _parse_column(name: YamlScalar, node: YamlNode, problems: Problems) -> Colum
             f"`{name.text}` must name a column", node.place, "write the name of the column, or `{column: ..., match: equal-or-later}`"
         )
         return Column(field=name.text, column="", match="exactly", empty_is_any=False, names={})
-    known_keys(node, ("column", "match", "empty", "names"), problems)
+    check_keys(node, ("column", "match", "empty", "names"), problems)
     match = one_of(_optional_text(node, "match"), MATCHES, node, "match", problems) or "exactly"
     if match == "equal-or-later" and not FIELDS[name.text].comparable:
         problems.add(f"the values of `{name.text}` are not ordered", place_of(node, "match"), "it can only match `exactly`")
@@ -242,7 +242,7 @@ def _parse_date_columns(tree: YamlMapping, problems: Problems) -> list[tuple[str
     if not isinstance(node, YamlMapping):
         problems.add("`dates` must map dates to columns", node.place, f"write `dates: {{until: COLUMN}}`; dates: {', '.join(_DATES)}")
         return []
-    known_keys(node, _DATES, problems)
+    check_keys(node, _DATES, problems)
     columns = []
     for key, column in node.pairs:
         if key.text in _DATES and isinstance(column, YamlScalar):
@@ -260,7 +260,9 @@ def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: P
     missing = [name for name in dict.fromkeys(mapped_columns) if name not in rows[0].texts]
     for column in missing:
         problems.add(
-            f"the catalogue has no column `{column}`", rows[0].place, near(column, rows[0].texts, f"columns: {', '.join(rows[0].texts)}")
+            f"the catalogue has no column `{column}`",
+            rows[0].place,
+            typo_hint(column, rows[0].texts, f"columns: {', '.join(rows[0].texts)}"),
         )
     if missing:
         return ()
@@ -301,7 +303,7 @@ def _parse_value(field: str, text: str, place: Place, names: Mapping[str, str], 
     try:
         parsed = FIELDS[field].parse(value)
     except ValueError as error:
-        problems.add(str(error), place, near(value, FIELDS[field].values, "map it under the column's `names`"))
+        problems.add(str(error), place, typo_hint(value, FIELDS[field].values, "map it under the column's `names`"))
         return value
     return spell_value(parsed)
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.authoring.importing.life_cycle_products import Product
 from supportable.authoring.importing.life_cycles import LifeCycle, ReleaseRow, limit_extension
 from supportable.facts.dates import is_date
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar
 
 FRONT = re.compile(r"\A---\n(.*?\n)---\n", re.S)
@@ -42,7 +42,7 @@ class _ReleaseRevision(NamedTuple):
 def entries(text: str) -> list[Entry]:
     """Return the releases in a text's front matter; none if it is not a product file."""
     front_matter = FRONT.match(text.replace("\r\n", "\n"))
-    tree = read_marked(front_matter[1], "front matter")[0] if front_matter else None
+    tree = parse_yaml_tree(front_matter[1], "front matter")[0] if front_matter else None
     releases = tree.get("releases") if isinstance(tree, YamlMapping) else None
     if not isinstance(releases, YamlList):
         return []

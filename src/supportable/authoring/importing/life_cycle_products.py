@@ -16,8 +16,8 @@ from typing import NamedTuple
 from supportable.errors import PackError
 from supportable.facts.dates import end_of_month
 from supportable.facts.fields import FIELDS
-from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_checks import Problems, known_keys, place_of
+from supportable.files.strict_yaml import parse_yaml_tree
+from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.parsing.parse_values import flag_of, optional_text, tables_of, text_of, texts_of
@@ -126,7 +126,7 @@ class Product(NamedTuple):
 
 
 def _parse_product(entry: YamlMapping, problems: Problems) -> Product:
-    known_keys(entry, _KEYS, problems)
+    check_keys(entry, _KEYS, problems)
     texts = {key: optional_text(entry, key) or "" for key in _KEYS}
     _check_entry(entry, texts, problems)
     years = int(texts["addition_years"]) if texts["addition_years"].isdecimal() else None
@@ -192,7 +192,7 @@ def _texts_by_key(entry: YamlMapping, key: str) -> dict[str, str]:
 
 
 def _read() -> tuple[dict[str, Product], dict[str, str]]:
-    tree, yaml_problems = read_marked(FILE.read_text("utf-8"), FILE.name)
+    tree, yaml_problems = parse_yaml_tree(FILE.read_text("utf-8"), FILE.name)
     problems = Problems(yaml_problems)
     entries = tables_of(tree, "products", problems) if isinstance(tree, YamlMapping) else []
     products = [_parse_product(entry, problems) for entry in entries]

@@ -20,7 +20,7 @@ from supportable.authoring.importing.life_cycle_products import PRODUCTS, Produc
 from supportable.errors import Place
 from supportable.facts.dates import is_date
 from supportable.facts.fields import FIELDS
-from supportable.files.yaml_checks import Problems, near
+from supportable.files.yaml_checks import Problems, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
 from supportable.policy.tables.release_dates import is_later_release
 
@@ -141,7 +141,7 @@ def _find_product(file: ProductFile, problems: Problems) -> Product | None:
             f"of the built-in products, only these can be imported: {', '.join(PRODUCTS)}; "
             "the older API does not name the product, so call its file NAME.json"
         )
-        problems.add(f"unknown product `{file.name}`", file.place, near(file.name, PRODUCTS, hint))
+        problems.add(f"unknown product `{file.name}`", file.place, typo_hint(file.name, PRODUCTS, hint))
     elif not product.family:
         hint = "name them in `vocabulary/values.yaml` in the output folder; see `Add a life cycle` in CONTRIBUTING.md"
         problems.add(f"no pack names the releases of `{product.name}`, such as `{product.release}`", file.place, hint)

@@ -15,7 +15,7 @@ from supportable.authoring.importing.life_cycle_products import PRODUCTS
 from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle, ReleaseRow, SkippedCycle, find_extension, identify_release
 from supportable.facts.conditions import Is, Row
 from supportable.facts.dates import NO_DATE, is_date
-from supportable.files.yaml_checks import Problems, known_keys, near, required_scalar
+from supportable.files.yaml_checks import Problems, check_keys, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.clauses import Pack
 
@@ -56,7 +56,7 @@ def document_of(row: ReleaseRow, updated: str) -> str:
 def parse_document(tree: YamlNode, stem: str, problems: Problems) -> LifeCycle | None:
     """Parse a document into a life cycle with one release. `stem` is the file name without its extension."""
     assert isinstance(tree, YamlMapping)
-    known_keys(tree, _KEYS, problems)
+    check_keys(tree, _KEYS, problems)
     schema = required_scalar(tree, "$schema", problems)
     if schema is not None and schema.text not in (SCHEMA, EARLIER_SCHEMA):
         problems.add(f"`{schema.text}` is not a supported version of OpenEoX", schema.place, f"supported: Core 1.0: {SCHEMA}")
@@ -66,7 +66,7 @@ def parse_document(tree: YamlNode, stem: str, problems: Problems) -> LifeCycle |
     product = PRODUCTS.get(name)
     if product is None or not at or not cycle:
         hint = f"name the file PRODUCT@RELEASE.json, for example rhel@7.json; known products: {', '.join(PRODUCTS)}"
-        problems.add(f"the file name `{stem}` does not identify a product and release", tree.place, near(name, PRODUCTS, hint))
+        problems.add(f"the file name `{stem}` does not identify a product and release", tree.place, typo_hint(name, PRODUCTS, hint))
         return None
     if end_of_life is None or security is None or updated is None:
         return None

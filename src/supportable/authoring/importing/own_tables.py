@@ -19,7 +19,7 @@ from supportable.errors import Place
 from supportable.facts.dates import NO_DATE
 from supportable.facts.written_dates import is_ambiguous, iso_date
 from supportable.files.decoding import decode, find_encoding
-from supportable.files.text_lines import DELIMITERS, Record, cells_of, records
+from supportable.files.text_lines import DELIMITERS, TableRecord, cells_of, read_records
 from supportable.files.yaml_checks import Problems
 
 _PRODUCT, _RELEASE, _END, _OTHER_NAMES = "Product", "Release", "End of support", "Other names"
@@ -66,11 +66,11 @@ def read_table(path: Path, problems: Problems) -> DateList:
         problems.add("this is a workbook or an archive", Place(file), "save the table as CSV")
         return DateList(file, ())
     encoding = find_encoding(data)
-    header = _find_header(list(records(path, encoding, None, None)), file, problems)
+    header = _find_header(list(read_records(path, encoding, None, None)), file, problems)
     if header is None:
         return DateList(file, ())
     rows = []
-    for record in records(path, encoding, header.delimiter, len(header.titles)):
+    for record in read_records(path, encoding, header.delimiter, len(header.titles)):
         if record.line > header.line and (row := _read_row(record, header, file, problems)):
             rows.append(row)
     if not rows and not problems:
@@ -78,7 +78,7 @@ def read_table(path: Path, problems: Problems) -> DateList:
     return DateList(file, tuple(rows))
 
 
-def _find_header(lines: Sequence[Record], file: str, problems: Problems) -> _Header | None:
+def _find_header(lines: Sequence[TableRecord], file: str, problems: Problems) -> _Header | None:
     """Return the first row that has our titles. A caption or Excel's `sep=;` may stand above it."""
     closest = _Header(1, "", [], {}, None)
     for record in lines:
@@ -92,7 +92,7 @@ def _find_header(lines: Sequence[Record], file: str, problems: Problems) -> _Hea
     return None
 
 
-def _read_header(record: Record, delimiter: str) -> _Header:
+def _read_header(record: TableRecord, delimiter: str) -> _Header:
     titles = _split(record, delimiter)
     letters = [_letters_of(title) for title in titles]
     positions = {}
@@ -118,13 +118,13 @@ def _check_titles_differ(header: _Header, file: str, problems: Problems) -> _Hea
     return header
 
 
-def _split(record: Record, delimiter: str) -> list[str]:
+def _split(record: TableRecord, delimiter: str) -> list[str]:
     # People type a space after the comma, also before a quote.
     text = re.sub(rf'(?<={re.escape(delimiter)}) +(?=")', "", record.text)
     return [on_one_line(cell) for cell in cells_of(text, delimiter)]
 
 
-def _read_row(record: Record, header: _Header, file: str, problems: Problems) -> ListedRelease | None:
+def _read_row(record: TableRecord, header: _Header, file: str, problems: Problems) -> ListedRelease | None:
     place = Place(file, record.line)
     if record.wrong:
         problems.add(f"the row has {record.wrong}", place, "correct it, or save the table again as CSV in UTF-8")

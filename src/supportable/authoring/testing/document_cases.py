@@ -17,7 +17,7 @@ from supportable.errors import ErrorDetail, Place
 from supportable.evidence.readers import open_reader
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
-from supportable.files.yaml_checks import Problems, date_of, known_keys, near, one_of, place_of
+from supportable.files.yaml_checks import Problems, check_keys, date_of, one_of, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.parsing.parse_values import flag_of, mapping_of, tables_of, text_of, texts_of
@@ -42,20 +42,20 @@ def parse_document_cases(tree: YamlNode, problems: Problems, *, document: str, p
     """Parse the cases of one document, adding any errors to `problems`."""
     documents = [known.id for known in pack.documents]
     if document not in documents:
-        hint = near(document, documents, "name the file after a document in `pack.yaml`")
+        hint = typo_hint(document, documents, "name the file after a document in `pack.yaml`")
         problems.add(f"the pack has no document `{document}`", Place(tree.place.file), hint)
         return ()
     if not isinstance(tree, YamlMapping):
         problems.add("a file of cases must be a mapping", tree.place, "write `cases:` and one `- {section, facts, status}` per case")
         return ()
-    known_keys(tree, ("read", "day", "given", "cases"), problems)
+    check_keys(tree, ("read", "day", "given", "cases"), problems)
     day = _parse_day(tree, pack.document(document).retrieved, problems)
     shared_facts = mapping_of(tree, "given", problems)
     return tuple(_parse_case(entry, document, shared_facts, day, problems) for entry in tables_of(tree, "cases", problems))
 
 
 def _parse_case(entry: YamlMapping, document: str, shared_facts: YamlMapping | None, day: str, problems: Problems) -> DocumentCase:
-    known_keys(entry, ("section", "facts", "status", "day", "missed"), problems)
+    check_keys(entry, ("section", "facts", "status", "day", "missed"), problems)
     facts = mapping_of(entry, "facts", problems) or YamlMapping([], entry.place)
     return DocumentCase(
         document=document,

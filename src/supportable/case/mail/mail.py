@@ -22,7 +22,7 @@ from email.utils import parsedate_to_datetime
 from supportable.case.mail.mail_text import HEADER_MAX, SAVE_AS_TEXT, TEXT_MAX, Mail, text_of_html
 from supportable.case.mail.outlook_mail import read_outlook_mail
 from supportable.errors import UsageError
-from supportable.files.decoding import decode, decode_as_labelled, decoded
+from supportable.files.decoding import decode, decode_as_labelled, decode_with_encoding
 
 BYTES_MAX, LINES_MAX = 25_000_000, 500_000
 PARTS_MAX, DEPTH_MAX = 200, 10
@@ -70,7 +70,7 @@ def _find_inline_forward(mail: Mail) -> Mail | None:
 
 
 def _read_text_or_message(data: bytes, name: str) -> Mail:
-    decoding = decoded(data)
+    decoding = decode_with_encoding(data)
     # An editor or a shell that saves a mail as Unicode converts all its parts, but not their labels.
     is_converted = bool(decoding.encoding.mark) or decoding.encoding.codec.startswith(("utf_16", "utf_32"))
     data = (decoding.text.encode() if is_converted else data).lstrip()

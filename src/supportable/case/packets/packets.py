@@ -42,7 +42,7 @@ from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE
-from supportable.files.archive import archive
+from supportable.files.archive import build_zip
 from supportable.files.save import save_files
 from supportable.policy.engine.clauses import PARTIES
 from supportable.policy.engine.topics import for_topics, topics_of
@@ -256,7 +256,7 @@ def _list_possible_referrals(case: CaseFile, recipient: str) -> tuple[DutyStatus
 
 def save(packet: Packet, output: Path, mapping: Path | None, replace: bool) -> None:
     """Write the packet and the optional pseudonym mapping: both files or neither."""
-    files = [(output, archive(packet.members))]
+    files = [(output, build_zip(packet.members))]
     if mapping is not None:
         names = [{"kind": name.kind, "name": name.name, "pseudonym": name.pseudonym} for name in packet.renamed]
         document = {"schema": "supportable/packet-names/1", "case": packet.stored_id, "case_in_packet": packet.case.id, "names": names}

@@ -15,7 +15,7 @@ from supportable.case.stores.sql import NOTHING_SAVED, SqlStore, Transaction
 from supportable.case.stores.store import BUSY_S, damaged
 from supportable.errors import CaseConflict, StoreError
 from supportable.files.installation import install_command
-from supportable.files.postgresql import URL_FORM, configure_session, connect, parameters_of_url, safe_reason, server_shown
+from supportable.files.postgresql import URL_FORM, configure_session, connect, describe_server, parameters_of_url, safe_reason
 
 if TYPE_CHECKING:
     from psycopg import Connection
@@ -143,7 +143,7 @@ class PostgresqlStore(SqlStore):
             raise StoreError("a store in PostgreSQL needs the package `psycopg`", hint=f"run `{install_command('server')}`") from None
         self._psycopg = psycopg
         self._parameters = parameters_of_url(url, "the store")
-        self._where = server_shown(self._parameters)
+        self._where = describe_server(self._parameters)
         self._busy_s, self._pool = busy_s, pool
         self._open_connection: Connection[Any] | None = None
         if pool is not None:

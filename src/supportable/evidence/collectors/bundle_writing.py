@@ -17,7 +17,7 @@ from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from supportable.errors import SupportableError, UsageError, reason_of
-from supportable.files.save import check_places, save_files
+from supportable.files.save import check_output_paths, save_files
 
 Members = Sequence[tuple[str, bytes]]
 """The files of a bundle: each one's relative path and content."""
@@ -46,7 +46,7 @@ def check_bundle_path(destination: str) -> None:
     """Raise `UsageError` if a bundle cannot or must not be written to this path. Call this before collecting."""
     path = Path(destination)
     if bundle_format(destination) != "folder":
-        check_places([path], replace=False)
+        check_output_paths([path], replace=False)
     elif path.exists() and (not path.is_dir() or any(path.iterdir())):
         raise UsageError(f"`{destination}` already exists and is not empty", hint="specify another folder")
     elif not path.absolute().parent.is_dir():

@@ -24,7 +24,7 @@ from supportable.evidence.collectors.products import CREDENTIALS
 from supportable.evidence.collectors.redacted_files import redact_bytes
 from supportable.evidence.layouts.manifest import CollectedItem
 from supportable.files.decoding import decode
-from supportable.files.processes import guarded, run_process
+from supportable.files.processes import guarded_command, run_process
 
 ADD_TO_PATH = "add its folder to PATH"
 
@@ -175,7 +175,7 @@ def _run(way: Run, line: str, item: Item, context: CollectionContext) -> Fetched
     """Run the shell command `line`, and record the result as that of `way`."""
     limit_s = min(item.limit_s, context.limit_s or item.limit_s)
     stdout, stderr = _Output(BYTES_MAX), _Output(64 * 1024)
-    process = run_process(guarded(line), context.root, context.variables, (stdout, stderr), limit_s, is_cancelled=lambda: False)
+    process = run_process(guarded_command(line), context.root, context.variables, (stdout, stderr), limit_s, is_cancelled=lambda: False)
     entry = CollectedItem(way.name, way.how, "not-here", exit_code=process.exit_code, seconds=process.seconds)
     if process.timed_out:
         return Fetched(entry._replace(outcome="timed-out", reason=f"`{way.how}` {process.why}"))

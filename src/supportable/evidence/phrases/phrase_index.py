@@ -14,7 +14,7 @@ from pathlib import Path
 from pickle import loads
 
 from supportable.facts.vocabulary import SHIPPED, added_vocabularies, per_catalogue, word_table
-from supportable.files.cache import PARSER, Entries, cache_folder
+from supportable.files.cache import PARSER_FOLDERS, CacheEntries, cache_folder
 from supportable.language.phrases import Phrase
 
 _FILES = {"phrases": "phrases", "implied": "phrases", "pairs": "phrases", "parts": "parts"}
@@ -32,7 +32,9 @@ class StoredPhrases:
     def __init__(self, file: str = "phrases") -> None:
         self._file = file
         index = f"{file.removesuffix('s')}-places"
-        self._entries = Entries(cache_folder(os.environ), [*PARSER, str(Path(__file__).parent)], [shipped.digest for shipped in SHIPPED])
+        self._entries = CacheEntries(
+            cache_folder(os.environ), [*PARSER_FOLDERS, str(Path(__file__).parent)], [shipped.digest for shipped in SHIPPED]
+        )
         self._loaded: dict[_Place, Phrase] = {}
         self._places: dict[str, dict[str, list[_Place]]] = self._entries.load(index)
         if self._places is None or self._entries.file(file) is None:

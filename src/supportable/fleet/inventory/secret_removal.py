@@ -25,8 +25,8 @@ from pathlib import Path
 from typing import Any
 
 from supportable.errors import Place
-from supportable.files.decoding import Encoding, decoded
-from supportable.files.text_lines import CUT, Record, cells_of, encoding_of, join_cells, opened, records
+from supportable.files.decoding import Encoding, decode_with_encoding
+from supportable.files.text_lines import CUT_LINE_REASON, TableRecord, cells_of, encoding_of, join_cells, open_bytes, read_records
 from supportable.fleet.inventory.cells import cell_type, is_text
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
@@ -181,7 +181,7 @@ def _make_cell(sheet: Any, value: Any) -> Any:
 def _clean_sheet(path: Path, sheet: SheetCells, needed_columns: Collection[str], mapping: InventoryMapping | None) -> list[list[Any]]:
     rows, first_records = sheet.rows, []
     for line, row in enumerate(rows[:RECORDS_SAMPLED], 1):
-        first_records.append(Record(line, join_cells([cell_text(cell) for cell in row], ",")))
+        first_records.append(TableRecord(line, join_cells([cell_text(cell) for cell in row], ",")))
     header = header_of(first_records, ",")
     if header is None:
         return [_clean_free_row(row) for row in rows]
@@ -199,7 +199,7 @@ def _clean_sheet(path: Path, sheet: SheetCells, needed_columns: Collection[str],
 
 def _clean_csv(path: Path, needed_columns: Collection[str], mapping: InventoryMapping | None) -> None:
     encoding = encoding_of(path, mapping.encoding if mapping else None)
-    first_records = list(islice(records(path, encoding, None, None), RECORDS_SAMPLED))
+    first_records = list(islice(read_records(path, encoding, None, None), RECORDS_SAMPLED))
     header = header_of(first_records, None)
     if header and len(header.names) == 1 and mapping:
         # None of the usual delimiters splits the header, but the mapping may state another.
@@ -213,9 +213,9 @@ def _clean_csv(path: Path, needed_columns: Collection[str], mapping: InventoryMa
     lines: list[str] = []
     is_changed = False
     ending = "\n"
-    for record in records(path, lossless, header.delimiter, len(header.names)):
+    for record in read_records(path, lossless, header.delimiter, len(header.names)):
         lines += [""] * (record.line - len(lines) - 1)  # Each record stays on its line.
-        if record.wrong == CUT:
+        if record.wrong == CUT_LINE_REASON:
             # The line still ends with U+FFFD and without a line break, so that it is reported.
             record, ending = record._replace(text=record.text[:-1]), record.text[-1]
         text = record.text
@@ -237,7 +237,7 @@ def _find_notes_in_csv(
     path: Path, encoding: Encoding, header: Header, needed_columns: Collection[str], mapping: InventoryMapping | None
 ) -> dict[str, str]:
     later_tables = LaterTables(header)
-    lines = records(path, encoding, header.delimiter, len(header.names))
+    lines = read_records(path, encoding, header.delimiter, len(header.names))
     texts = (later_tables.clean_line(line.text, header.delimiter) for line in lines if not header.above < line.line <= header.through)
     rows = [cells_of(text, header.delimiter) for text in texts]
     return find_notes_in_rows(path, None, header.name_columns(needed_columns), rows, mapping)
@@ -248,7 +248,7 @@ def _choose_lossless_encoding(path: Path, encoding: Encoding) -> Encoding:
     if "\n".encode(encoding.codec) != b"\n":
         return encoding
     try:
-        with opened(path) as file:
+        with open_bytes(path) as file:
             codecs.getincrementaldecoder(encoding.codec)().decode(file.read())
     except UnicodeDecodeError:
         # Latin-1 passes each byte through, so a mapping can still state the true encoding later.
@@ -256,7 +256,7 @@ def _choose_lossless_encoding(path: Path, encoding: Encoding) -> Encoding:
     return encoding
 
 
-def _clean_record(record: Record, header: Header, cleaner: _RowCleaner) -> str:
+def _clean_record(record: TableRecord, header: Header, cleaner: _RowCleaner) -> str:
     """Return a record of a CSV file other than the header, without its secrets."""
     cells = cells_of(record.text, header.delimiter)
     is_lone_footer = len(cells) == 1 and is_footer(cells)
@@ -280,7 +280,7 @@ def _clean_record(record: Record, header: Header, cleaner: _RowCleaner) -> str:
     return record.text if cleaned == cells else join_cells(cleaned, header.delimiter)
 
 
-def _split_row(record: Record, header: Header) -> list[str] | None:
+def _split_row(record: TableRecord, header: Header) -> list[str] | None:
     """Return the cells of a line that DuckDB accepts: it allows spaces around quotes, and empty cells at the end."""
     width = len(header.names)
     delimiter = re.escape(header.delimiter)
@@ -295,8 +295,8 @@ def _split_row(record: Record, header: Header) -> list[str] | None:
 
 def _clean_json(path: Path, needed_columns: Collection[str], notes: Mapping[str, str]) -> None:
     """Replace values in the text, because parsing would lose malformed lines and the zero of 8.10."""
-    with opened(path) as file:
-        text, encoding, _ = decoded(file.read())
+    with open_bytes(path) as file:
+        text, encoding, _ = decode_with_encoding(file.read())
     needed_keys = _list_needed_keys(needed_columns)
     pieces = []
     position = 0  # The text before this index is in `pieces`.

@@ -41,7 +41,7 @@ def _parse_model(text: str, name: str, base: Model) -> Model:
     from supportable.files.yaml_checks import Problems
     from supportable.plan.model.parse_cost_model import parse_changing
 
-    tree, syntax_problems = strict_yaml.read_marked(text, name)
+    tree, syntax_problems = strict_yaml.parse_yaml_tree(text, name)
     problems = Problems(syntax_problems)
     model = parse_changing(tree, base, problems) if tree is not None and not problems else base
     if problems:

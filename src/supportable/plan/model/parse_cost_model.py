@@ -9,7 +9,7 @@ from __future__ import annotations
 from supportable.evidence.names import understand
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
-from supportable.files.yaml_checks import Problems, date_of, known_keys, near, required_scalar
+from supportable.files.yaml_checks import Problems, check_keys, date_of, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.plan.model.cost_model import LOOK, PRICE_KEYS, UNUSUAL, Model, Move, Price, Rule, Work
 from supportable.policy.parsing.parse_entries import is_field
@@ -37,7 +37,7 @@ def parse_changing(tree: YamlNode, base: Model, problems: Problems) -> Model:
     if not isinstance(tree, YamlMapping):
         problems.add("a cost model must be a mapping", tree.place, "start with `model: NAME`; see `docs/reference/cost-model.md`")
         return base
-    known_keys(tree, _TOP_KEYS, problems)
+    check_keys(tree, _TOP_KEYS, problems)
     name = required_scalar(tree, "model", problems, "write `model: NAME`")
     work = {**base.work, **_parse_work(tree, problems)}
     moves, given = _parse_moves_and_given(tree, base, work, problems)
@@ -94,7 +94,7 @@ def _parse_release_dates(tree: YamlMapping, base: Model, problems: Problems) -> 
         fields = [field.name for field in ordered_fields if release.text in field.values]
         if not fields:
             known = (text for field in ordered_fields for text in field.values)
-            problems.add(f"unknown release `{release.text}`", release.place, near(release.text, known, _FIELDS_HINT))
+            problems.add(f"unknown release `{release.text}`", release.place, typo_hint(release.text, known, _FIELDS_HINT))
             continue
         released_on = date_of(day, f"`{release.text}` has no valid date", "write its release date as YYYY-MM-DD", problems)
         if released_on:
@@ -117,7 +117,7 @@ def _parse_rules(tree: YamlMapping, problems: Problems) -> list[Rule]:
         if not isinstance(node, YamlMapping):
             problems.add(f"the rule `{key.text}` must be a mapping", node.place, "write `{if: ..., then: ..., why: ...}`")
             continue
-        known_keys(node, _RULE_KEYS, problems)
+        check_keys(node, _RULE_KEYS, problems)
         why = required_scalar(node, "why", problems, "give the reason and its source in one sentence")
         if_node, then_node = node.get("if"), node.get("then")
         if if_node is None or then_node is None:
@@ -140,7 +140,7 @@ def _parse_work(tree: YamlMapping, problems: Problems) -> dict[str, Work]:
         if not isinstance(node, YamlMapping):
             problems.add(f"the work `{key.text}` must be a mapping", node.place, "write `{says: ..., effort: 1}`")
             continue
-        known_keys(node, _WORK_KEYS, problems)
+        check_keys(node, _WORK_KEYS, problems)
         says, further = required_scalar(node, "says", problems), node.get("further")
         price_table = YamlMapping([(part, value) for part, value in node.pairs if part.text in PRICE_KEYS], node.place)
         work[key.text] = Work(
@@ -160,7 +160,7 @@ def _parse_price(node: YamlNode, problems: Problems) -> Price:
     if not isinstance(node, YamlMapping):
         problems.add("a price must be a mapping", node.place, f"write `{{{', '.join(f'{field}: 1' for field in PRICE_KEYS)}}}`")
         return Price()
-    known_keys(node, PRICE_KEYS, problems)
+    check_keys(node, PRICE_KEYS, problems)
     points = {}
     for key, value in node.pairs:
         text = value.text if isinstance(value, YamlScalar) else ""
@@ -176,7 +176,7 @@ def _parse_field_move(key: YamlScalar, node: YamlNode, work: dict[str, Work], pr
     if not isinstance(node, YamlMapping):
         problems.add(f"the entry for `{key.text}` must be a mapping", node.place, "write `{work: ...}`")
         return None
-    known_keys(node, MOVE_KEYS, problems)
+    check_keys(node, MOVE_KEYS, problems)
     pairs = [(name, _with_identifiers(value, key.text) if name.text == "to" else value) for name, value in node.pairs]
     return parse_move(key, node._replace(pairs=pairs), work, problems)
 

@@ -12,7 +12,7 @@ from supportable.errors import DeploymentFileError, Place
 from supportable.evidence.readers.written.deployment_file import with_usual_keys
 from supportable.evidence.readers.written.deployment_node_lists import choose_list, split_nodes
 from supportable.facts.field_names import NODES
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.plan.rewrite.deployment import LocatedFile, full_name, locate, opened
 from supportable.plan.rewrite.edits import replaced
@@ -49,7 +49,7 @@ def _respell_keys(text: str, file: str) -> str:
 
 
 def _read_tree(text: str, file: str) -> YamlMapping:
-    tree, problems = read_marked(text, file)
+    tree, problems = parse_yaml_tree(text, file)
     if problems:
         raise DeploymentFileError(problems)
     assert isinstance(tree, YamlMapping), "a deployment file is a mapping, and stays one"

@@ -18,7 +18,7 @@ from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, field_groups
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import Namesakes
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.plan.rewrite.offsets import BREAK, Edit, Span, edited, line_start, spots
 
 _TOP_LEVEL_KEYS = {name.partition(".")[0] for name in FIELDS} | {"deployment"} | set(LISTINGS)
@@ -166,7 +166,7 @@ class LocatedFile(NamedTuple):
 
 def opened(text: str, file: str) -> LocatedFile:
     """Parse a text as a deployment file, or raise `DeploymentFileError`."""
-    tree, problems = read_marked(text, file)
+    tree, problems = parse_yaml_tree(text, file)
     if problems:
         raise DeploymentFileError(problems)
     located = locate(text, file) if tree is not None else None

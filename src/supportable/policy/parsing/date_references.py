@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from supportable.errors import Place
 from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release
 from supportable.facts.dates import NO_DATE, next_date
-from supportable.files.yaml_checks import Problems, near
+from supportable.files.yaml_checks import Problems, typo_hint
 from supportable.pages.words import day_in_words
 from supportable.policy.tables.release_dates import DatedRelease, next_number, releases_by_row
 
@@ -39,7 +39,7 @@ def with_dates(text: str, file: str, own_releases: Sequence[DatedRelease], probl
         ends = {f"{release.row}/{end}": history[-1].until for release in releases for end, history in release.ends.items()}
         if name not in ends:
             place = Place(file, text.count("\n", 0, match.start()) + 1)
-            problems.add(f"`{document}` has no date `{name}`", place, near(name, ends, "write @DOCUMENT/ROW/END"))
+            problems.add(f"`{document}` has no date `{name}`", place, typo_hint(name, ends, "write @DOCUMENT/ROW/END"))
         day = ends.get(name) or NO_DATE
         if match["day_after"]:
             day = next_date(day)

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from supportable.facts.conditions import All, Always, Condition
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import UNKNOWN
-from supportable.files.yaml_checks import Problems, known_keys, near, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import (
     CONFIDENCES,
@@ -153,7 +153,7 @@ def parse_pack(
     if not isinstance(head, YamlMapping):
         problems.add("a pack file must be a mapping", head.place, "start with `pack: NAME`")
         return None
-    known_keys(head, HEAD, problems)
+    check_keys(head, HEAD, problems)
     tiers = tuple(parse_tier(entry, problems) for entry in tables_of(head, "tiers", problems))
     documents = tuple(parse_document(entry, problems) for entry in tables_of(head, "documents", problems))
     known_documents = {document.id: document for document in documents}
@@ -198,10 +198,10 @@ def _parse_clause_file(
     if not isinstance(file, YamlMapping):
         problems.add("a clause file must be a mapping", file.place, "start with `document: NAME`")
         return [], []
-    known_keys(file, CLAUSE_FILE, problems)
+    check_keys(file, CLAUSE_FILE, problems)
     document = text_of(file, "document", problems)
     if document and document not in documents:
-        problems.add(f"unknown document `{document}`", file.place, near(document, documents, "documents are defined in `pack.yaml`"))
+        problems.add(f"unknown document `{document}`", file.place, typo_hint(document, documents, "documents are defined in `pack.yaml`"))
     confidence = documents[document].confidence if document in documents else "full"
     document_scope = _parse_optional_condition(file, "applies", problems)
     clauses = []
@@ -217,7 +217,7 @@ def _parse_clause_file(
 
 
 def _parse_clause(entry: YamlMapping, document: str, confidence: str, document_scope: Condition | None, problems: Problems) -> Clause:
-    known_keys(entry, CLAUSE, problems)
+    check_keys(entry, CLAUSE, problems)
     kind = choice_of(entry, "kind", KINDS, problems)
     for key in NEEDED_BY_KIND.get(kind, ()):
         if entry.get(key) is None:
@@ -301,7 +301,7 @@ def _parse_cannot_work(entry: YamlMapping, document: str, problems: Problems) ->
     passage = mapping_of(entry, "cannot_work", problems)
     if passage is None:
         return None
-    known_keys(passage, _PASSAGE, problems)
+    check_keys(passage, _PASSAGE, problems)
     words = short_quotation(passage, "words", text_of(passage, "words", problems), problems)
     return Citation(optional_text(passage, "document") or document, text_of(passage, "section", problems), words)
 
@@ -314,7 +314,7 @@ def _parse_offer(entry: YamlMapping, problems: Problems) -> Offer | None:
     if not isinstance(offer, YamlMapping):
         problems.add("`offer` must be a mapping", offer.place, "write `offer: {name: ..., lifts: [CLAUSE], bought: {FIELD: VALUE}}`")
         return None
-    known_keys(offer, _OFFER, problems)
+    check_keys(offer, _OFFER, problems)
     bought = offer.get("bought")
     if bought is None:
         problems.add("`bought` is missing", offer.place, "write the condition: `bought: {FIELD: VALUE}`")
@@ -330,7 +330,7 @@ def template_of(entry: YamlMapping, key: str, problems: Problems, *, also: tuple
     for placeholder in unknown_placeholders(text):
         if f"{{{placeholder}}}" in also:
             continue
-        hint = near(placeholder, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
+        hint = typo_hint(placeholder, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
         problems.add(f"`{{{placeholder}}}` is not a known placeholder", place_of(entry, key), hint)
     return text
 

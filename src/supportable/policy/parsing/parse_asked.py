@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from supportable.files.yaml_checks import Problems, known_keys, near
+from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.parsing.parse_values import texts_of
@@ -18,12 +18,12 @@ def add_example_questions(file: YamlNode, pack: Pack, problems: Problems) -> Pac
         hint = "write `asked:`, and below it `CLAUSE: [QUESTION, ...]`"
         problems.add("`asked` must be a mapping from clauses to their questions", file.place, hint)
         return pack
-    known_keys(file, ASKED_FILE, problems)
+    check_keys(file, ASKED_FILE, problems)
 
     ids = {clause.id for clause in pack.clauses}
     for key, _ in entries.pairs:
         if key.text not in ids:
-            problems.add(f"unknown clause `{key.text}`", key.place, near(key.text, ids, "use a clause of this pack"))
+            problems.add(f"unknown clause `{key.text}`", key.place, typo_hint(key.text, ids, "use a clause of this pack"))
 
     clauses = []
     for clause in pack.clauses:

@@ -25,7 +25,7 @@ from supportable.facts.conditions import All, Condition, Is, Order
 from supportable.facts.derived import DerivationRule
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.files.yaml_checks import Problems, known_keys, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_entries import names_of, table_entries
 from supportable.policy.parsing.parse_values import check_day, tables_of, text_of, text_or_empty
@@ -118,7 +118,7 @@ def _parse_release(entry: YamlMapping, problems: Problems) -> ReleaseBuilds | No
 
 
 def _parse_build(row: YamlMapping, problems: Problems) -> Build:
-    known_keys(row, _BUILD, problems)
+    check_keys(row, _BUILD, problems)
     text = text_of(row, "build", problems)
     if text and not build_numbers(text):
         problems.add(f"`{text}` is not a build", place_of(row, "build"), "write three or four numbers, as in 16.0.4265")

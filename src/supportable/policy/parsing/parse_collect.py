@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from supportable.facts.conditions import All, Condition
 from supportable.facts.scopes import ALWAYS
 from supportable.facts.ways import ASK, CollectionMethod, describe_methods
-from supportable.files.yaml_checks import Problems, known_keys, near, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_names import entries_of
@@ -45,11 +45,11 @@ def parse_ways(
 
 
 def _parse_method(entry: YamlMapping, platforms: Mapping[str, Condition], problems: Problems) -> CollectionMethod:
-    known_keys(entry, _METHOD, problems)
+    check_keys(entry, _METHOD, problems)
     when, platform = parse_scope(entry, "when", problems), optional_text(entry, "platform")
     if platform and platform not in platforms:
         problems.add(
-            f"unknown platform `{platform}`", place_of(entry, "platform"), near(platform, platforms, f"one of {', '.join(platforms)}")
+            f"unknown platform `{platform}`", place_of(entry, "platform"), typo_hint(platform, platforms, f"one of {', '.join(platforms)}")
         )
     return CollectionMethod(
         how=text_or_empty(entry, "how"),

@@ -27,7 +27,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, TOPICS
 from supportable.facts.scopes import topic_test
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
-from supportable.files.yaml_checks import Problems, near
+from supportable.files.yaml_checks import Problems, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar, as_list
 
 NEVER: Condition = Always(FALSE)
@@ -56,7 +56,9 @@ def _parse_pair(key: YamlScalar, node: YamlNode, problems: Problems) -> Conditio
         return parse(node, problems)
     if key.text in FIELDS:
         return parse_test(key.text, node, problems)
-    problems.add(f"unknown field `{key.text}`", key.place, near(key.text, [*FIELDS, *_FORMS], "All fields: `supportable facts --fields`"))
+    problems.add(
+        f"unknown field `{key.text}`", key.place, typo_hint(key.text, [*FIELDS, *_FORMS], "All fields: `supportable facts --fields`")
+    )
     return NEVER
 
 
@@ -84,7 +86,9 @@ def parse_test(field: str, node: YamlNode, problems: Problems) -> Condition:
             parts.append(Present(field) if value.text == "true" else Not(Present(field)))
         else:
             problems.add(
-                f"unknown operator `{key.text}`", key.place, near(key.text, _OPERATOR_WORDS, f"operators: {', '.join(_OPERATOR_WORDS)}")
+                f"unknown operator `{key.text}`",
+                key.place,
+                typo_hint(key.text, _OPERATOR_WORDS, f"operators: {', '.join(_OPERATOR_WORDS)}"),
             )
     return _join(All, parts)
 
@@ -108,7 +112,9 @@ def _parse_families(field: str, node: YamlNode, problems: Problems) -> Condition
         if FIELDS[field].family(text):
             parts.append(Order(field, "at_least", FIELDS[field].family(text)[0]))
         else:
-            problems.add(f"`{text}` is not a family of `{field}`", name.place, near(text, known, f"families: {', '.join(known) or 'none'}"))
+            problems.add(
+                f"`{text}` is not a family of `{field}`", name.place, typo_hint(text, known, f"families: {', '.join(known) or 'none'}")
+            )
     return _join(Any, parts)
 
 
@@ -135,7 +141,7 @@ def parse_topics(node: YamlNode | None, problems: Problems) -> tuple[str, ...]:
             topics.append(TOPIC_PREFIX + text)
         else:
             known = (topic.removeprefix(TOPIC_PREFIX) for topic in TOPICS)
-            problems.add(f"unknown topic `{text}`", name.place, near(text, known, "a vocabulary defines it under `topics:`"))
+            problems.add(f"unknown topic `{text}`", name.place, typo_hint(text, known, "a vocabulary defines it under `topics:`"))
     return tuple(topics)
 
 
@@ -148,7 +154,9 @@ def _parse_values(field: str, nodes: list[YamlNode], problems: Problems) -> tupl
         try:
             values.append(FIELDS[field].parse(node.text))
         except ValueError as error:
-            hint = near(node.text, FIELDS[field].values, f"values of `{field}`: {', '.join(FIELDS[field].values) or FIELDS[field].kind}")
+            hint = typo_hint(
+                node.text, FIELDS[field].values, f"values of `{field}`: {', '.join(FIELDS[field].values) or FIELDS[field].kind}"
+            )
             problems.add(str(error), node.place, hint)
     return tuple(values)
 
@@ -184,7 +192,7 @@ def _parse_every_or_some(node: YamlNode, problems: Problems, word: str) -> Condi
 def _parse_same(node: YamlNode, problems: Problems) -> Condition:
     if not isinstance(node, YamlScalar) or node.text not in FIELDS or FIELDS[node.text].listing is None:
         text = node.text if isinstance(node, YamlScalar) else ""
-        hint = near(text, [name for name in FIELDS if FIELDS[name].listing], "for example `same: nodes.os.release`")
+        hint = typo_hint(text, [name for name in FIELDS if FIELDS[name].listing], "for example `same: nodes.os.release`")
         problems.add("`same` takes a field of a listing", node.place, hint)
         return NEVER
     return Same(node.text)

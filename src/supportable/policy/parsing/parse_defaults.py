@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.files.yaml_checks import Problems, known_keys, place_of, required_scalar
+from supportable.files.yaml_checks import Problems, check_keys, place_of, required_scalar
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.parsing.parse_choices import OPTION, parse_option
@@ -74,7 +74,7 @@ def _parse_warning(entry: YamlMapping, problems: Problems) -> Fix | None:
     warning = mapping_of(entry, "warning", problems)
     if warning is None:
         return None
-    known_keys(warning, FIX, problems)
+    check_keys(warning, FIX, problems)
     return parse_fix(warning, problems)
 
 
@@ -99,7 +99,7 @@ def _parse_usual_values(field: str, node: YamlNode, problems: Problems) -> Usual
 
 
 def _parse_range(field: str, node: YamlMapping, problems: Problems) -> Usual:
-    known_keys(node, ("from", "to"), problems)
+    check_keys(node, ("from", "to"), problems)
     first, last = (number_of(node, key, problems) if required_scalar(node, key, problems) else 0 for key in ("from", "to"))
     if FIELDS[field].kind != "integer" or abs(last - first) > RANGE_MAX:
         problems.add(f"a range requires an integer field and can span at most {RANGE_MAX}", node.place, "list the values")
@@ -121,7 +121,7 @@ def parse_trap(entry: YamlMapping, problems: Problems) -> Trap:
     fields = texts_of(entry, "settled_by", problems)
     fault = None
     if (fault_entry := mapping_of(entry, "fault", problems)) is not None:
-        known_keys(fault_entry, OPTION, problems)
+        check_keys(fault_entry, OPTION, problems)
         fault = parse_option(fault_entry, problems)
         fields = fields or list(fault.facts)[:1]
     return Trap(

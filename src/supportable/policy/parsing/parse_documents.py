@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from supportable.facts.dates import UNDATED, ValidityPeriod, is_date
-from supportable.files.yaml_checks import Problems, known_keys, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.engine.clauses import CONFIDENCES
 from supportable.policy.engine.documents import Document, LabNeed
@@ -58,7 +58,7 @@ DOCUMENT: Keys = {
 
 def parse_document(entry: YamlMapping, problems: Problems) -> Document:
     """Return one entry of `documents`."""
-    known_keys(entry, DOCUMENT, problems)
+    check_keys(entry, DOCUMENT, problems)
     effective = parse_effective(entry, problems)
     for key in ("published", "not_before", "retrieved", "replaced"):
         node = entry.get(key)
@@ -92,7 +92,7 @@ def parse_document(entry: YamlMapping, problems: Problems) -> Document:
 
 
 def _parse_lab_need(entry: YamlMapping, problems: Problems) -> LabNeed:
-    known_keys(entry, _LAB_NEED, problems)
+    check_keys(entry, _LAB_NEED, problems)
     if entry.get("shown_by") is None:
         problems.add("`shown_by` is missing", entry.place, "write the condition: `shown_by: {FIELD: VALUE}`")
     components = tuple(texts_of(entry, "component", problems))
@@ -109,7 +109,7 @@ def parse_effective(entry: YamlMapping, problems: Problems) -> ValidityPeriod:
             "`effective` must be a mapping", period.place, "write `effective: {from: 2026-01-01, until: 2026-12-31}`, or one of them"
         )
         return UNDATED
-    known_keys(period, PERIOD, problems)
+    check_keys(period, PERIOD, problems)
     return dates_of(period, problems)
 
 

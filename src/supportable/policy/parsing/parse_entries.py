@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from supportable.errors import Place
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
-from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
+from supportable.files.yaml_checks import Problems, check_keys, one_of, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
 from supportable.policy.parsing.parse_values import tables_of, text_of, texts_of
 from supportable.policy.parsing.shapes import Keys
@@ -16,7 +16,7 @@ from supportable.policy.parsing.shapes import Keys
 def table_entries(file: YamlMapping, key: str, keys: Keys, problems: Problems) -> Iterator[YamlMapping]:
     """Yield the entries of a table, which may have these keys."""
     for entry in tables_of(file, key, problems, optional=True):
-        known_keys(entry, keys, problems)
+        check_keys(entry, keys, problems)
         yield entry
 
 
@@ -33,7 +33,7 @@ def number_of(entry: YamlMapping, key: str, problems: Problems, default: int = 0
 def is_field(name: str, place: Place, problems: Problems) -> bool:
     """Return whether a field exists, reporting an unknown non-empty name."""
     if name and name not in FIELDS:
-        problems.add(f"unknown field `{name}`", place, near(name, FIELDS, "All fields: `supportable facts --fields`"))
+        problems.add(f"unknown field `{name}`", place, typo_hint(name, FIELDS, "All fields: `supportable facts --fields`"))
     return name in FIELDS
 
 
@@ -57,7 +57,9 @@ def value_of(field: str, node: YamlNode, problems: Problems) -> Value | Absence:
         return FIELDS[field].parse(node.text)
     except ValueError as error:
         values = FIELDS[field].values
-        problems.add(str(error), node.place, near(node.text, values, f"values of `{field}`: {', '.join(values) or FIELDS[field].kind}"))
+        problems.add(
+            str(error), node.place, typo_hint(node.text, values, f"values of `{field}`: {', '.join(values) or FIELDS[field].kind}")
+        )
         return ABSENT
 
 

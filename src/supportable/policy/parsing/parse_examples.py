@@ -8,7 +8,7 @@ examples:
 from __future__ import annotations
 
 from supportable.facts.dates import is_date
-from supportable.files.yaml_checks import Problems, known_keys, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Example
 from supportable.policy.parsing.parse_values import optional_text
@@ -25,7 +25,7 @@ def examples_of(entry: YamlMapping, problems: Problems) -> tuple[Example, ...]:
     if not isinstance(by_kind, YamlMapping):
         problems.add("`examples` must be a mapping", by_kind.place, "write `holds:`, `fails:` and `unknown:`, each a list of deployments")
         return ()
-    known_keys(by_kind, EXAMPLES, problems)
+    check_keys(by_kind, EXAMPLES, problems)
     examples: list[Example] = []
     for kind, node in by_kind.pairs:
         if not isinstance(node, YamlList):

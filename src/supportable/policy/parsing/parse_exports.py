@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from supportable.files.yaml_checks import Problems, known_keys, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_values import mapping_of, mapping_or_empty, optional_text, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import PAIRS, TEXT, TEXTS, Keys, mapping, required
@@ -37,7 +37,7 @@ def parse_export(entry: YamlMapping, problems: Problems) -> Export:
     headers = mapping_or_empty(entry, "headers", problems)
     aliases = mapping_or_empty(entry, "aliases", problems)
     managed = mapping_or_empty(entry, "managed", problems)
-    known_keys(headers, _HEADERS, problems)
+    check_keys(headers, _HEADERS, problems)
     signs = tuple(texts_of(entry, "signs", problems))
     if not all(any(map(str.isalpha, sign)) for sign in signs):
         problems.add("a sign needs letters", place_of(entry, "signs"), "write the start of a header that only this tool has")
@@ -80,7 +80,7 @@ def _parse_host_sheets(entry: YamlMapping, problems: Problems) -> tuple[HostShee
     hosts = mapping_of(entry, "hosts", problems)
     if hosts is None:
         return ()
-    known_keys(hosts, _HOSTS, problems)
+    check_keys(hosts, _HOSTS, problems)
     sheet = text_of(hosts, "sheet", problems)
     spellings = [texts_of(hosts, key, problems) for key in _HOST_COLUMNS]
     if len(set(map(len, spellings))) > 1 or not spellings[0]:

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, Field, ListingKind
 from supportable.facts.ways import ASK
-from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
+from supportable.files.yaml_checks import Problems, check_keys, one_of, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.parsing.parse_collect import COLLECT, parse_collect
 from supportable.policy.parsing.parse_moves import CHANGE
@@ -62,7 +62,7 @@ FIELD: Keys = {
 
 def parse_field(key: YamlScalar, entry: YamlMapping, problems: Problems) -> Field:
     """Return one entry of `fields`."""
-    known_keys(entry, FIELD, problems)
+    check_keys(entry, FIELD, problems)
     if not _FIELD_NAME.fullmatch(key.text) or key.text == "nodes.name":
         hint = f"write GROUP.some_words, where GROUP is one of {', '.join(GROUPS)}"
         problems.add(f"`{key.text}` is not a valid field name", key.place, hint)
@@ -123,25 +123,27 @@ def check_other_fields(field: Field, entry: YamlMapping, problems: Problems) -> 
     """Report an invalid `like`, `from` or `or_else`. Call this once the catalogue has the values of all packs."""
     for other in field.or_else:
         if other not in FIELDS:
-            problems.add(f"unknown field `{other}`", place_of(entry, "or_else"), near(other, FIELDS, "`or_else` lists fields or topics"))
+            problems.add(
+                f"unknown field `{other}`", place_of(entry, "or_else"), typo_hint(other, FIELDS, "`or_else` lists fields or topics")
+            )
     like = FIELDS.get(field.like)
     has_own_values = like is not None and like.kind == "name" and not like.like
     if field.like and not has_own_values:
-        hint = near(field.like, FIELDS, "use a field of the kind `name` that has no `like` itself")
+        hint = typo_hint(field.like, FIELDS, "use a field of the kind `name` that has no `like` itself")
         problems.add(f"`{field.like}` is not a field with its own values", place_of(entry, "like"), hint)
         return
     releases = like.values if like and like.ordered else ()
     for first_release in field.takes or ():
         if first_release in releases:
             continue
-        hint = near(first_release, releases, "`from` names releases of the field under `like`")
+        hint = typo_hint(first_release, releases, "`from` names releases of the field under `like`")
         problems.add(f"`{first_release}` is not a release of that field", place_of(entry, "from"), hint)
 
 
 def parse_listings(file: YamlMapping, problems: Problems) -> Iterator[tuple[str, ListingKind]]:
     """Yield the texts of each entry of `listings`."""
     for key, entry in mappings_of(file, "listings", problems):
-        known_keys(entry, LISTING, problems)
+        check_keys(entry, LISTING, problems)
         if one_of(key.text, LISTINGS, file, "listings", problems):
             texts = (text_of(entry, "meaning", problems), parse_collect(entry, problems), text_or_empty(entry, "question"))
             yield key.text, ListingKind(*texts)
@@ -161,7 +163,7 @@ def parse_topic(key: YamlScalar, entry: YamlMapping, problems: Problems) -> Fiel
     like = text_or_empty(entry, "like")
     if like and like not in FIELDS:
         problems.add(
-            f"unknown field `{like}`", place_of(entry, "like"), near(like, FIELDS, "specify the field whose values the topic takes")
+            f"unknown field `{like}`", place_of(entry, "like"), typo_hint(like, FIELDS, "specify the field whose values the topic takes")
         )
     name, question = text_of(entry, "name", problems), text_or_empty(entry, "question")
     formerly = tuple(texts_of(entry, "formerly", problems))

@@ -13,7 +13,7 @@ from supportable.facts.conditions import Is, Matrix, Order, Present, Row
 from supportable.facts.dates import NO_DATE, UNDATED, ValidityPeriod, add_days, is_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import UNKNOWN
-from supportable.files.yaml_checks import Problems, known_keys, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.clauses import Citation
 from supportable.policy.parsing.parse_conditions import IF_EMPTY
@@ -95,7 +95,7 @@ def parse_matrices(files: Iterable[YamlNode], releases: Sequence[DatedRelease], 
         if not isinstance(file, YamlMapping):
             problems.add("a matrix file must be a mapping", file.place, "start with `matrix: NAME`")
             continue
-        known_keys(file, MATRIX, problems)
+        check_keys(file, MATRIX, problems)
         name, document = text_of(file, "matrix", problems), text_of(file, "document", problems)
         unlisted = choice_of(file, "unlisted", IF_EMPTY, problems)
         text_of(file, "unlisted_why", problems)  # It is required, but not stored.
@@ -118,7 +118,7 @@ def _generate_monthly_rows(file: YamlMapping, columns: Sequence[str], problems: 
     entry = mapping_of(file, "monthly_rows", problems)
     if entry is None:
         return []
-    known_keys(entry, _MONTHLY, problems)
+    check_keys(entry, _MONTHLY, problems)
     first, last, months = (number_of(entry, key, problems) if text_of(entry, key, problems) else 0 for key in _MONTHLY)
     if len(columns) != 1 or not 0 < first <= last <= 9912 or months > _MONTHS_MAX:
         hint = "write `{first: 2603, last: 2912, months: 6}` in a table with one column"
@@ -141,7 +141,7 @@ def _first_day(year: int, month: int) -> str:
 
 def _parse_row(entry: YamlMapping, columns: list[str], problems: Problems) -> tuple[Row, list[str]]:
     """Return a row, and the hashes of the sentences that it encodes."""
-    known_keys(entry, (*columns, *ROW), problems)
+    check_keys(entry, (*columns, *ROW), problems)
     cells: list[Is | Order | Present | None] = []
     for column in columns:
         node = entry.get(column)

@@ -14,7 +14,7 @@ from collections.abc import Collection
 from supportable.facts.conditions import Condition, InMatrix, Is, walk
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
-from supportable.files.yaml_checks import Problems, known_keys, near, required_scalar
+from supportable.files.yaml_checks import Problems, check_keys, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.policy.parsing.parse_conditions import parse_condition, parse_test
 from supportable.policy.parsing.parse_entries import is_field
@@ -47,10 +47,10 @@ def parse_changes(file: YamlMapping, problems: Problems) -> list[FieldChange]:
         usual_node = change.get("usual")
         usual = () if usual_node is None else parse_value_list(name.text, usual_node, "`usual`", problems)
         if change.get("given") is None:
-            known_keys(change, CHANGE, problems)
+            check_keys(change, CHANGE, problems)
             changes.append(FieldChange(name.text, parse_move(name, change, KINDS_OF_WORK, problems), usual=usual))
         else:
-            known_keys(change, _GIVEN, problems)
+            check_keys(change, _GIVEN, problems)
             changes.append(FieldChange(name.text, None, text_of(change, "given", problems), usual))
     return changes
 
@@ -81,7 +81,7 @@ def parse_move(field: YamlScalar, entry: YamlMapping, kinds: Collection[str], pr
     """Return how a field is changed, by one of these kinds of work."""
     kind = required_scalar(entry, "work", problems)
     if kind is not None and kind.text not in kinds:
-        problems.add(f"unknown work `{kind.text}`", kind.place, near(kind.text, kinds, f"kinds of work: {', '.join(kinds)}"))
+        problems.add(f"unknown work `{kind.text}`", kind.place, typo_hint(kind.text, kinds, f"kinds of work: {', '.join(kinds)}"))
     to, does = entry.get("to"), entry.get("does")
     later = yes_of(entry, "later", "write `later: true` if the field can only be upgraded", problems)
     if later and not FIELDS[field.text].comparable:
@@ -108,7 +108,7 @@ def _parse_successors(field: str, entry: YamlMapping, problems: Problems) -> tup
     for pair in successors:
         for name in pair:
             if name not in families:
-                problems.add(f"`{field}` has no family `{name}`", mapping.place, near(name, families, "write `{FAMILY: FAMILY}`"))
+                problems.add(f"`{field}` has no family `{name}`", mapping.place, typo_hint(name, families, "write `{FAMILY: FAMILY}`"))
     return successors
 
 
@@ -139,7 +139,7 @@ def _parse_recorded_change(node: YamlMapping, problems: Problems) -> str:
     if isinstance(change, YamlScalar) and change.text in kinds:
         return change.text
     text = change.text if isinstance(change, YamlScalar) else ""
-    problems.add(f"unknown change `{text}`", change.place, near(text, kinds, f"changes: {', '.join(kinds)}"))
+    problems.add(f"unknown change `{text}`", change.place, typo_hint(text, kinds, f"changes: {', '.join(kinds)}"))
     return ""
 
 

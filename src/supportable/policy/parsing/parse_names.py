@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import ISSUER, SERIES, Family, Name
-from supportable.files.yaml_checks import Problems, known_keys, near, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar, as_list
 from supportable.policy.parsing.parse_values import (
     flag_of,
@@ -95,7 +95,7 @@ def parse_issuer(file: YamlMapping, issuer: str, problems: Problems) -> list[Nam
     entry = mapping_of(file, "issuer", problems)
     if entry is None:
         return []
-    known_keys(entry, ISSUER_NAMES, problems)
+    check_keys(entry, ISSUER_NAMES, problems)
     return [_parse_name(ISSUER, issuer, entry, problems)]
 
 
@@ -104,16 +104,16 @@ def parse_values(file: YamlMapping, problems: Problems) -> Iterator[Values]:
     values = mapping_or_empty(file, "values", problems)
     for key, _ in values.pairs:
         if key.text not in FIELDS or FIELDS[key.text].kind != "name":
-            hint = near(key.text, FIELDS, "a new field lists its own `values` under `fields:`")
+            hint = typo_hint(key.text, FIELDS, "a new field lists its own `values` under `fields:`")
             problems.add(f"`{key.text}` is not a field with named values", key.place, hint)
             continue
         for entry in entries_of(values, key.text, "id", problems):
             if entry.get("family") is None:
                 yield _parse_single_value(key.text, entry, problems)
             elif _has_only_dates(entry):
-                known_keys(entry, _without_names(FAMILY), problems)
+                check_keys(entry, _without_names(FAMILY), problems)
                 for release in entries_of(entry, "releases", "release", problems):
-                    known_keys(release, _without_names(_RELEASE), problems)
+                    check_keys(release, _without_names(_RELEASE), problems)
             else:
                 yield _parse_family(key.text, entry, problems)
 
@@ -146,13 +146,13 @@ def parse_own_names(field: str, entry: YamlMapping, problems: Problems) -> Itera
     """Yield the names that the entry of a field gives to its own values, and to `none`, `true` and `false`."""
     # Errors in the list itself were reported when the field was parsed.
     for value in entries_of(entry, "values", "id", Problems()):
-        known_keys(value, OWN_VALUE, problems)
+        check_keys(value, OWN_VALUE, problems)
         if len(value.pairs) > 1:
             yield _parse_name(field, text_or_empty(value, "id"), value, problems)
     allowed = ("none", "true", "false") if FIELDS[field].kind == "boolean" else ("none",)
-    known_keys(mapping_or_empty(entry, "names", Problems()), allowed, problems)
+    check_keys(mapping_or_empty(entry, "names", Problems()), allowed, problems)
     for key, name_entry in mappings_of(entry, "names", problems):
-        known_keys(name_entry, VALUE_NAMES, problems)
+        check_keys(name_entry, VALUE_NAMES, problems)
         yield _parse_name(field, key.text, name_entry, problems)
 
 
@@ -178,7 +178,7 @@ def identifier(text: str, entry: YamlMapping, key: str, problems: Problems) -> s
 
 
 def _parse_single_value(field: str, entry: YamlMapping, problems: Problems) -> Values:
-    known_keys(entry, VALUE, problems)
+    check_keys(entry, VALUE, problems)
     value = identifier(text_of(entry, "id", problems), entry, "id", problems)
     family = Family(field, value if FIELDS[field].ordered else "", (value,), text_or_empty(entry, "built_on"))
     is_named = any(entry.get(key) is not None for key in (*_VALUE_KEYS, "secondary"))
@@ -187,7 +187,7 @@ def _parse_single_value(field: str, entry: YamlMapping, problems: Problems) -> V
 
 def _parse_family(field: str, entry: YamlMapping, problems: Problems) -> Values:
     """Return a series of releases, from the oldest on."""
-    known_keys(entry, FAMILY, problems)
+    check_keys(entry, FAMILY, problems)
     family = identifier(text_of(entry, "family", problems), entry, "family", problems)
     prefix = prefix_of(entry)
     releases = entries_of(entry, "releases", "release", problems)
@@ -207,7 +207,7 @@ def _parse_family(field: str, entry: YamlMapping, problems: Problems) -> Values:
     values: list[str] = []
     names = []
     for release in releases:
-        known_keys(release, _RELEASE, problems)
+        check_keys(release, _RELEASE, problems)
         key = "release" if release.get("id") is None else "id"
         value = identifier(release_id(entry, release), release, key, problems) if text_of(release, key, problems) else ""
         # A further entry that has `with` is about an update or an edition of the same release, and defines no new value.
@@ -230,7 +230,9 @@ def _parse_series(field: str, family: str, prefix: str, entry: YamlMapping, prob
             implies.append((target, mark))
         elif target:
             problems.add(
-                f"`{target}` is not a field of the kind `{kind}`", place_of(entry, key), near(target, FIELDS, "use a field of that kind")
+                f"`{target}` is not a field of the kind `{kind}`",
+                place_of(entry, key),
+                typo_hint(target, FIELDS, "use a field of that kind"),
             )
     return name._replace(
         short=name.short.replace(RELEASE, SERIES),
@@ -262,16 +264,16 @@ def check_references(field: str, entry: YamlMapping, problems: Problems) -> None
     if family and field == _PRODUCT_RELEASE and family not in FIELDS[_PRODUCT].values:
         problems.add(f"`{family}` is not a product", place_of(entry, "family"), f"a family of `{field}` has the id of a `{_PRODUCT}`")
     if built_on and (built_on not in FIELDS[field].values or built_on == optional_text(entry, "id")):
-        hint = near(built_on, FIELDS[field].values, "`built_on` names another value of the same field")
+        hint = typo_hint(built_on, FIELDS[field].values, "`built_on` names another value of the same field")
         problems.add(f"`{built_on}` is not another value of `{field}`", place_of(entry, "built_on"), hint)
     implied = entry.get("implies")
     if not isinstance(implied, YamlMapping):
         return
     for key, node in implied.pairs:
         if key.text not in FIELDS:
-            problems.add(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, "All fields: `supportable facts --fields`"))
+            problems.add(f"unknown field `{key.text}`", key.place, typo_hint(key.text, FIELDS, "All fields: `supportable facts --fields`"))
         elif isinstance(node, YamlScalar):
             try:
                 FIELDS[key.text].parse(node.text)
             except ValueError as error:
-                problems.add(str(error), node.place, near(node.text, FIELDS[key.text].values, "write the identifier of a value"))
+                problems.add(str(error), node.place, typo_hint(node.text, FIELDS[key.text].values, "write the identifier of a value"))

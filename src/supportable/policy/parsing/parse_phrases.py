@@ -12,8 +12,8 @@ from supportable.facts.field_names import ORDINARY_PARTS
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.facts.scopes import ALWAYS
 from supportable.files.cache import dumps
-from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
+from supportable.files.strict_yaml import parse_yaml_tree
+from supportable.files.yaml_checks import Problems, check_keys, one_of, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
 from supportable.language.phrases import (
     AMOUNTS,
@@ -161,7 +161,7 @@ def _mark_as_used(topics: list[str] | tuple[str, ...], sets: Settings | None) ->
 
 @cache
 def _common_terms() -> Mapping[str, Template]:
-    tree, _ = read_marked((BASE / "vocabulary" / "terms.yaml").read_text("utf-8"), "terms.yaml")
+    tree, _ = parse_yaml_tree((BASE / "vocabulary" / "terms.yaml").read_text("utf-8"), "terms.yaml")
     return _PhraseReader(tree, Problems(), common={}).terms if isinstance(tree, YamlMapping) else {}
 
 
@@ -177,7 +177,7 @@ class _PhraseReader:
 
     def phrase(self, entry: YamlMapping, kind: str) -> Phrase:
         problems = self.problems
-        known_keys(entry, _KEYS_BY_TABLE[kind], problems)
+        check_keys(entry, _KEYS_BY_TABLE[kind], problems)
         when = parse_scope(entry, "when", problems)
         sets = self._parse_settings(entry, "sets")
         if used := _mark_as_used(parse_topics(entry.get("uses"), problems), sets):
@@ -232,7 +232,7 @@ class _PhraseReader:
     def _parse_field(self, node: YamlNode) -> str:
         name = _text(node)
         if name not in FIELDS:
-            self.problems.add(f"unknown field `{name}`", node.place, near(name, (*FIELDS, *TOPICS), "a topic is written `uses.TOPIC`"))
+            self.problems.add(f"unknown field `{name}`", node.place, typo_hint(name, (*FIELDS, *TOPICS), "a topic is written `uses.TOPIC`"))
         return name
 
     def _parse_field_pairs(self, entry: YamlMapping, key: str) -> Iterator[tuple[str, YamlNode]]:
@@ -256,7 +256,9 @@ class _PhraseReader:
         try:
             return FIELDS[field].parse(text)
         except ValueError as error:
-            self.problems.add(str(error), node.place, near(text, FIELDS[field].values, f"`{field}` is of the kind {FIELDS[field].kind}"))
+            self.problems.add(
+                str(error), node.place, typo_hint(text, FIELDS[field].values, f"`{field}` is of the kind {FIELDS[field].kind}")
+            )
             return text
 
     def _parse_formula(self, text: str, node: YamlNode) -> Formula:

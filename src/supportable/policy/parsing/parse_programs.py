@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 from supportable.facts.dates import is_date
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.files.yaml_checks import Problems, known_keys, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
 from supportable.policy.parsing.parse_entries import table_entries
 from supportable.policy.parsing.parse_values import check_day, flag_of, mapping_of, text_of, text_or_empty, texts_of
@@ -58,7 +58,7 @@ def _parse_program(entry: YamlMapping, problems: Problems) -> OwnDates:
 def _parse_cycle(name: str, node: YamlNode, problems: Problems) -> Cycle:
     if not isinstance(node, YamlMapping):
         return make_cycle(name, _parse_end(node, problems))
-    known_keys(node, _CYCLE, problems)
+    check_keys(node, _CYCLE, problems)
     return make_cycle(name, _parse_end(node.get("end") or node, problems))._replace(
         extended=_parse_day(node, "extended", problems),
         is_long_term=flag_of(node, "lts", problems),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.facts.conditions import Any
 from supportable.facts.fields import FIELDS
-from supportable.files.yaml_checks import Problems, near, place_of
+from supportable.files.yaml_checks import Problems, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.templates import PLACEHOLDERS, unknown_placeholders
 from supportable.policy.parsing.parse_conditions import NEVER, parse_scope
@@ -47,7 +47,7 @@ def parse_question(entry: YamlMapping, problems: Problems) -> RequiredQuestion:
     """Return one entry of `questions`."""
     for key in ("text", "fine", "ends"):
         for name in unknown_placeholders(text_or_empty(entry, key)):
-            hint = near(name, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
+            hint = typo_hint(name, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
             problems.add(f"`{key}` has the unknown placeholder `{name}`", place_of(entry, key), hint)
     if not any(entry.get(key) for key in _FIELD_LISTS):
         problems.add("any requirement would answer this question", entry.place, f"list its fields under one of {', '.join(_FIELD_LISTS)}")

@@ -17,7 +17,7 @@ from supportable.facts.dates import ValidityPeriod, is_date
 from supportable.facts.fact import Absence
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import Family
-from supportable.files.yaml_checks import Problems, known_keys, near, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.policy.parsing.parse_conditions import parse_test
 from supportable.policy.parsing.parse_entries import is_field, value_of
@@ -101,7 +101,7 @@ def _parse_dates_from(file: YamlMapping, problems: Problems) -> tuple[str, str]:
     source = mapping_of(file, "dates_from", problems)
     if source is None:
         return "", ""
-    known_keys(source, DATES_FROM, problems)
+    check_keys(source, DATES_FROM, problems)
     text_of(source, "product", problems)
     day = text_of(source, "as_of", problems)[:10]
     if day and not is_date(day):
@@ -192,7 +192,7 @@ def _list_announcements(end: YamlNode) -> list[YamlNode]:
 
 def _parse_end(node: YamlNode, problems: Problems) -> ValidityPeriod:
     if isinstance(node, YamlMapping):
-        known_keys(node, END, problems)
+        check_keys(node, END, problems)
         return ValidityPeriod(until=_parse_day(node, "until", problems), published=_parse_day(node, "published", problems))
     if isinstance(node, YamlScalar) and (node.text == "none" or is_date(node.text)):
         return ValidityPeriod(until=None if node.text == "none" else node.text)
@@ -215,7 +215,7 @@ def parse_rows_from(table: YamlMapping, columns: Sequence[str], own_releases: Se
     entry = mapping_of(table, "rows_from", problems)
     if entry is None:
         return []
-    known_keys(entry, ROWS_FROM, problems)
+    check_keys(entry, ROWS_FROM, problems)
     documents = texts_of(entry, "document", problems) or [text_or_empty(table, "document")]
     until, only = (tuple(texts_of(entry, key, problems)) for key in ("until", "only"))
     request = RowsFrom(tuple(documents), until, text_or_empty(entry, "after"), only)
@@ -242,7 +242,7 @@ def _find_unknown_names(
     documents = {document for release in (*own_releases, *dated_releases()) for document in release.documents}
     for document in request.documents:
         if document not in documents:
-            hint = near(document, sorted(documents), "write `document:` beside the `releases` of a vocabulary")
+            hint = typo_hint(document, sorted(documents), "write `document:` beside the `releases` of a vocabulary")
             yield f"no release has dates from the document `{document}`", hint
             return
     ends = list(dict.fromkeys([*(name for release in releases for name in release.ends), OUT]))
@@ -250,9 +250,9 @@ def _find_unknown_names(
         yield "`until` is missing", f"write one of: {', '.join(ends)}"
     for name in (*request.until, request.after):
         if name and name not in ends:
-            yield f"no release has the end `{name}`", near(name, ends, f"ends: {', '.join(ends)}")
+            yield f"no release has the end `{name}`", typo_hint(name, ends, f"ends: {', '.join(ends)}")
     rows = [release.row for release in releases]
     values = [release.value for release in releases]
     for row in request.only:
         if row not in rows and row not in values:
-            yield f"no release has the row `{row}`", near(row, rows, f"rows: {', '.join(rows)}")
+            yield f"no release has the row `{row}`", typo_hint(row, rows, f"rows: {', '.join(rows)}")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from supportable.files.yaml_checks import Problems, known_keys, near
+from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.parsing.parse_values import texts_of
@@ -22,13 +22,13 @@ def parse_rewritten(file: YamlNode, pack: Pack, problems: Problems) -> tuple[tup
     if not isinstance(file, YamlMapping) or not isinstance(entries, YamlMapping):
         problems.add("`rewritten` must be a mapping from rules to their digests", file.place, _HINT)
         return ()
-    known_keys(file, REWRITTEN_FILE, problems)
+    check_keys(file, REWRITTEN_FILE, problems)
     rules = {clause.id for clause in pack.clauses} | {rule.id for rule in pack.topic_rules}
     rewritten = []
     for rule, node in entries.pairs:
         digests = tuple(texts_of(entries, rule.text, problems))
         if rule.text not in rules:
-            problems.add(f"unknown clause `{rule.text}`", rule.place, near(rule.text, rules, "use a clause of this pack"))
+            problems.add(f"unknown clause `{rule.text}`", rule.place, typo_hint(rule.text, rules, "use a clause of this pack"))
         if len(digests) < 2 or not all(map(_DIGEST.fullmatch, digests)):
             hint = "list the old and the new digest; `supportable explain CLAUSE` shows the current one"
             problems.add(f"`{rule.text}` needs at least two digests of twelve hexadecimal digits", node.place, hint)

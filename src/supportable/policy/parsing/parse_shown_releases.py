@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.shown_releases import ShownBy, ShownRelease
-from supportable.files.yaml_checks import Problems, known_keys, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_names import FAMILY_SHOWN_AS, RELEASE_SHOWN_AS, entries_of, prefix_of, release_id
 from supportable.policy.parsing.parse_values import mapping_or_empty, text_or_empty, texts_of
@@ -41,5 +41,5 @@ def _parse_family(family: YamlMapping, problems: Problems) -> Iterator[ShownRele
 
 def _parse_shown_as(entry: YamlMapping, keys: Keys, problems: Problems) -> list[tuple[ShownBy, str]]:
     shown_as = mapping_or_empty(entry, "shown_as", problems)
-    known_keys(shown_as, keys, problems)
+    check_keys(shown_as, keys, problems)
     return [(ShownBy(key), text) for key in keys for text in texts_of(shown_as, key, problems)]

@@ -5,7 +5,7 @@ Each tier has a `level` on the scale that all vendors share: `full`, `limited` o
 
 from __future__ import annotations
 
-from supportable.files.yaml_checks import Problems, known_keys, near, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 from supportable.policy.engine.clauses import MODALITIES, PARTIES, Basis, Level, Meaning, Tier
@@ -36,7 +36,7 @@ TIER: Keys = {
 
 def parse_tier(entry: YamlMapping, problems: Problems) -> Tier:
     """Return one entry of `tiers`."""
-    known_keys(entry, TIER, problems)
+    check_keys(entry, TIER, problems)
     level = choice_of(entry, "level", _LEVELS, problems)
     return Tier(
         id=text_of(entry, "id", problems),
@@ -71,6 +71,6 @@ def parse_case_conditions(entry: YamlMapping, key: str, problems: Problems) -> t
     names = texts_of(entry, key, problems)
     for name in names:
         if name not in CASE_CONDITIONS:
-            hint = near(name, CASE_CONDITIONS, f"known conditions: {', '.join(CASE_CONDITIONS)}")
+            hint = typo_hint(name, CASE_CONDITIONS, f"known conditions: {', '.join(CASE_CONDITIONS)}")
             problems.add(f"unknown case condition `{name}`", place_of(entry, key), hint)
     return tuple(names)

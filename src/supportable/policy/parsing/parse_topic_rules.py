@@ -13,7 +13,7 @@ from supportable.facts.conditions import All, Always, Condition, Matrix
 from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.scopes import ALWAYS, topic_test
 from supportable.facts.truth import FALSE
-from supportable.files.yaml_checks import Problems, known_keys, near, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.clauses import Checked, Pack, TopicGroup, TopicRule
 from supportable.policy.engine.matrix_rules import LIMIT, TOPIC, cells_of, rule_for, shape_problem
@@ -90,13 +90,13 @@ def parse_topic_rules(files: Iterable[YamlNode], pack: Pack, problems: Problems,
         if not isinstance(file, YamlMapping) or file.get("parts") is None:
             problems.add("a topic rule file must be a mapping with `parts`", file.place, "write `parts: [{of: CLAUSE, rules: [...]}]`")
             continue
-        known_keys(file, TOPIC_FILE, problems)
+        check_keys(file, TOPIC_FILE, problems)
         for group in tables_of(file, "parts", problems):
-            known_keys(group, _GROUP, problems)
+            check_keys(group, _GROUP, problems)
             parent = text_of(group, "of", problems)
             if parent not in clauses:
                 hint = "name the clause of this pack that the rules cite; if there is none, add one with `kind: statement`"
-                problems.add(f"unknown clause `{parent}`", place_of(group, "of"), near(parent, clauses, hint))
+                problems.add(f"unknown clause `{parent}`", place_of(group, "of"), typo_hint(parent, clauses, hint))
                 continue
             group_examples = _parse_group_examples(group, problems) if examples else None
             for rule in _parse_group_rules(group, parent, pack, problems):
@@ -115,7 +115,7 @@ def _parse_group_examples(group: YamlMapping, problems: Problems) -> TopicGroup:
 def _parse_group_rules(group: YamlMapping, parent: str, pack: Pack, problems: Problems) -> Iterator[TopicRule]:
     matrix = _find_matrix(group, pack, problems)
     for entry in tables_of(group, "rules", problems):
-        known_keys(entry, _RULE, problems)
+        check_keys(entry, _RULE, problems)
         if entry.get("columns") is None and entry.get("rows") is None:
             rule = _parse_rule(entry, parent, problems)
             yield rule
@@ -166,7 +166,7 @@ def _find_matrix(group: YamlMapping, pack: Pack, problems: Problems) -> Matrix |
         return None
     matrices = {matrix.id: matrix for matrix in pack.matrices}
     if name not in matrices:
-        problems.add(f"unknown matrix `{name}`", place_of(group, "matrix"), near(name, matrices, "use a matrix of this pack"))
+        problems.add(f"unknown matrix `{name}`", place_of(group, "matrix"), typo_hint(name, matrices, "use a matrix of this pack"))
         return None
     if problem := shape_problem(matrices[name]):
         problems.add(f"topic rules cannot be made from matrix `{name}`", place_of(group, "matrix"), problem)
@@ -203,7 +203,7 @@ def _fits_matrix(entry: YamlMapping, matrix: Matrix, problems: Problems) -> bool
     columns = [column.removeprefix(TOPIC_PREFIX) for column in matrix.columns[1:]]
     for key, known in (("columns", columns), ("rows", [row.id for row in matrix.rows])):
         for name in (name for name in texts_of(entry, key, problems) if name not in known):
-            hint = near(name, known, f"its {key} are {', '.join(known)}")
+            hint = typo_hint(name, known, f"its {key} are {', '.join(known)}")
             problems.add(f"`{name}` is not among the {key} of matrix `{matrix.id}`", place_of(entry, key), hint)
     return len(problems) == problems_before
 

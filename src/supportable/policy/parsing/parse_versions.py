@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.facts.fields import FIELDS
 from supportable.facts.versions import version_key
-from supportable.files.yaml_checks import Problems, known_keys, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_builds import parse_newest_builds
 from supportable.policy.parsing.parse_conditions import parse_scope
@@ -57,7 +57,7 @@ def _parse_versions(entry: YamlMapping, problems: Problems) -> Versions:
 
 
 def _parse_range(entry: YamlMapping, problems: Problems) -> Range:
-    known_keys(entry, _RANGE, problems)
+    check_keys(entry, _RANGE, problems)
     bounds = [text_or_empty(entry, key) for key in _RANGE]
     if not any(bounds) or any(bound and version_key(bound) is None for bound in bounds):
         problems.add("invalid version range", entry.place, 'write `{at_least: "2.1", below: "3"}`, or one of the two')

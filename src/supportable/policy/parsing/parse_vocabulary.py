@@ -19,8 +19,8 @@ from supportable.facts.fields import Field
 from supportable.facts.shared_names import NEVER_DISPLACED, is_built_in, is_nested, list_displaced, without_displacing
 from supportable.facts.vocabulary import RELEASE_DATES, SHIPPED, SHOWN_AS, Name, Vocabulary, extend_catalogue, table
 from supportable.files.cache import dumps
-from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_checks import Problems, known_keys
+from supportable.files.strict_yaml import parse_yaml_tree
+from supportable.files.yaml_checks import Problems, check_keys
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.folders.pack_files import BASE, Files, is_vocabulary, text_of
 from supportable.policy.parsing import (
@@ -247,14 +247,14 @@ def _read_vocabulary_files(files: Files, problems: Problems) -> _VocabularyFiles
     issuer = ""
     tables = []
     for name, data in files:
-        if name.partition("/")[2] == "pack.yaml" and isinstance(head := read_marked(text_of(name, data), name)[0], YamlMapping):
+        if name.partition("/")[2] == "pack.yaml" and isinstance(head := parse_yaml_tree(text_of(name, data), name)[0], YamlMapping):
             pack = optional_text(head, "pack") or pack
             issuer = text_or_empty(head, "issuer")
         elif is_vocabulary(name):
-            tree, yaml_problems = read_marked(text_of(name, data), name)
+            tree, yaml_problems = parse_yaml_tree(text_of(name, data), name)
             problems.extend(yaml_problems)
             if isinstance(tree, YamlMapping):
-                known_keys(tree, BASE_KEYS if pack == BASE.name and not issuer else KEYS, problems)
+                check_keys(tree, BASE_KEYS if pack == BASE.name and not issuer else KEYS, problems)
                 tables.append(tree)
             elif tree is not None:
                 problems.add("a vocabulary must be a mapping", tree.place, "start with `values:` or `fields:`")

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.facts.conditions import Condition
 from supportable.facts.field_names import HYPERVISOR_VERSION
 from supportable.facts.fields import FIELDS
-from supportable.files.yaml_checks import Problems, known_keys, near, place_of
+from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.documents import Document, LookedFor
@@ -91,7 +91,7 @@ def parse_upkeep(tree: YamlNode, pack: Pack, problems: Problems) -> Upkeep:
     if not isinstance(tree, YamlMapping):
         problems.add("`upkeep.yaml` must be a mapping", tree.place, "write `kept_in:` and `looked_for:`")
         return Upkeep()
-    known_keys(tree, ("kept_in", "looked_for", "reviewed", "tested", "copies"), problems)
+    check_keys(tree, ("kept_in", "looked_for", "reviewed", "tested", "copies"), problems)
     copies = texts_of(tree, "copies", problems)
     _check_names(copies, [document.id for document in pack.documents], (tree, "copies"), problems)
     kept_in = tuple(_parse_document_source(entry, pack, problems) for entry in _list_entries(tree, "kept_in", problems))
@@ -112,7 +112,7 @@ def _list_entries(tree: YamlMapping, key: str, problems: Problems) -> list[YamlM
 
 
 def _parse_document_source(entry: YamlMapping, pack: Pack, problems: Problems) -> DocumentSource:
-    known_keys(entry, ("document", "repository", "path", "commit", "branch"), problems)
+    check_keys(entry, ("document", "repository", "path", "commit", "branch"), problems)
     document = text_of(entry, "document", problems)
     repository = text_of(entry, "repository", problems)
     paths = texts_of(entry, "path", problems) if isinstance(entry.get("path"), YamlList) else []
@@ -136,7 +136,7 @@ def _parse_document_source(entry: YamlMapping, pack: Pack, problems: Problems) -
 
 def _parse_looked_for(entry: YamlMapping, pack: Pack, problems: Problems) -> LookedFor:
     """Parse a document that was looked for and not found. `about` says which deployments it would concern."""
-    known_keys(entry, ("text", "day", "about", "clauses", "differs", "last_covered"), problems)
+    check_keys(entry, ("text", "day", "about", "clauses", "differs", "last_covered"), problems)
     text = text_of(entry, "text", problems)
     day = text_of(entry, "day", problems)
     check_day(day, entry, "day", problems)
@@ -163,7 +163,7 @@ def _parse_about(entry: YamlMapping, problems: Problems) -> list[tuple[str, Cond
         if key.text in FIELDS:
             tests.append((key.text, parse_test(key.text, node, problems)))
         else:
-            problems.add(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, "`supportable facts --fields` lists them"))
+            problems.add(f"unknown field `{key.text}`", key.place, typo_hint(key.text, FIELDS, "`supportable facts --fields` lists them"))
     return tests
 
 
@@ -180,7 +180,7 @@ def _parse_clause_ids(entry: YamlMapping, pack: Pack, problems: Problems) -> tup
 
 
 def _parse_reviewed(entry: YamlMapping, pack: Pack, problems: Problems) -> Reviewed:
-    known_keys(entry, ("clauses", "values", "why"), problems)
+    check_keys(entry, ("clauses", "values", "why"), problems)
     clauses, values = (tuple(texts_of(entry, key, problems)) for key in ("clauses", "values"))
     if not clauses:
         problems.add("an entry of `reviewed` needs `clauses`", entry.place, "write `clauses: [ID]`")
@@ -191,4 +191,4 @@ def _parse_reviewed(entry: YamlMapping, pack: Pack, problems: Problems) -> Revie
 def _check_names(names: Iterable[str], known: list[str], where: tuple[YamlMapping, str], problems: Problems) -> None:
     for name in names:
         if name not in known:
-            problems.add(f"the pack has no `{name}`", place_of(*where), near(name, known, "`supportable policy show` lists them"))
+            problems.add(f"the pack has no `{name}`", place_of(*where), typo_hint(name, known, "`supportable policy show` lists them"))

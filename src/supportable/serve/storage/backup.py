@@ -21,8 +21,8 @@ from supportable.case.stores.places import open_store
 from supportable.case.stores.store import verify_case
 from supportable.errors import ErrorDetail, StoreError, UsageError
 from supportable.files.moved import marked_as_moved
-from supportable.files.postgresql import url_shown
-from supportable.files.save import check_places, write_atomically
+from supportable.files.postgresql import describe_url
+from supportable.files.save import check_output_paths, write_atomically
 from supportable.files.temporary_folders import temporary_folder
 from supportable.serve.refusals import with_problems
 from supportable.serve.storage.backup_tokens import TOKENS, SavedToken, set_tokens_aside, take_tokens
@@ -113,7 +113,7 @@ def _snapshot(folder: Folder, below: Path | None) -> Iterator[Folder]:
 def save_backup(folder: Folder, target: Path, *, replace: bool = False) -> Contents:
     """Write a checked backup, completely or not at all."""
     require_console(folder)
-    check_places([target], replace)
+    check_output_paths([target], replace)
     with write_atomically(target, replace=replace, private=True) as written, _snapshot(folder, written.parent) as copy:
         with open_database(copy.database) as database:
             # The replies that are kept for repeated requests may hold secrets.
@@ -186,12 +186,12 @@ def move_to_postgresql(folder: Folder, url: str) -> Contents:
     """Copy a stopped SQLite console, with its keys and cases, into an empty database. The old files are marked as moved."""
     require_console(folder)
     # The cases may be in the target already, if the console ran with `--store`.
-    with_cases = "://" not in folder.store or url_shown(folder.store, "the store") != url_shown(url, "the database")
+    with_cases = "://" not in folder.store or describe_url(folder.store, "the store") != describe_url(url, "the database")
     with open_url(url) as target:
         require_empty(target, with_cases=with_cases)
     with locked_folder(folder, "stop it first: what it saves during the move would be left behind"), _snapshot(folder, None) as copy:
         contents = check_folder(copy)
         sqlite_files = [folder.path / DATABASE] if "://" in folder.cases else [folder.path / DATABASE, Path(folder.cases).expanduser()]
-        with marked_as_moved(sqlite_files, url_shown(url, "the database")):
+        with marked_as_moved(sqlite_files, describe_url(url, "the database")):
             load_snapshot(copy.path, url, with_cases=with_cases)
     return contents

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.errors import StoreError
-from supportable.files.postgresql import url_shown
+from supportable.files.postgresql import describe_url
 
 STORE_IN_POSTGRESQL = "postgresql://"
 """Stored in place of the URL of a case store, which may contain a password."""
@@ -38,7 +38,7 @@ class Folder(NamedTuple):
     @property
     def shown(self) -> str:
         """Where the data is, for messages."""
-        return url_shown(self.url, "the database") if self.url else str(self.path)
+        return describe_url(self.url, "the database") if self.url else str(self.path)
 
     @property
     def scratch(self) -> Path:

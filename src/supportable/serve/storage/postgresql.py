@@ -21,7 +21,7 @@ from psycopg.adapt import Loader
 from psycopg.pq import TransactionStatus
 
 from supportable.errors import StoreError
-from supportable.files.postgresql import configure_session, connect, is_read_only, parameters_of_url, safe_reason, server_shown
+from supportable.files.postgresql import configure_session, connect, describe_server, is_read_only, parameters_of_url, safe_reason
 from supportable.serve.storage.schema import STEPS, Table, for_postgresql
 
 if TYPE_CHECKING:
@@ -275,7 +275,7 @@ def open_postgresql(url: str, busy_s: float, pool: Pool | None = None) -> Iterat
     """Open a session on a pool, or on a connection of its own; psycopg's errors leave the block as `StoreError`."""
     parameters = {} if pool else parameters_of_url(url, "the database")
     # A running server shows its errors to clients, who need not know where the database is.
-    shown = "the database" if pool else server_shown(parameters)
+    shown = "the database" if pool else describe_server(parameters)
     try:
         if pool:
             with closing(PostgresqlSession(pool.take, pool.release_connection, shown)) as session:

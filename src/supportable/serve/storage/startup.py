@@ -9,7 +9,7 @@ from psycopg import pq
 from psycopg.conninfo import make_conninfo
 
 from supportable.errors import StoreError
-from supportable.files.postgresql import parameters_of_url, server_shown
+from supportable.files.postgresql import describe_server, parameters_of_url
 from supportable.serve.storage.postgresql import open_postgresql
 
 WAIT_S: float = 30
@@ -27,7 +27,7 @@ def wait_for_server(url: str, print_note: Callable[[str], None]) -> None:
 
     if not is_down():
         return
-    print_note(f"{server_shown(parameters)} does not accept connections. Waiting up to {WAIT_S:g} seconds.")
+    print_note(f"{describe_server(parameters)} does not accept connections. Waiting up to {WAIT_S:g} seconds.")
     deadline = time.monotonic() + WAIT_S
     while is_down() and time.monotonic() < deadline:
         time.sleep(_PAUSE_S)

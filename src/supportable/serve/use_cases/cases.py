@@ -34,7 +34,7 @@ from supportable.case.stores.store import CaseRow, CaseStore
 from supportable.case.summaries import is_outdated, with_present_step
 from supportable.evidence.names import issuer_called, issuer_name
 from supportable.evidence.read import Reading
-from supportable.files.archive import archive
+from supportable.files.archive import build_zip
 from supportable.serve import clock
 from supportable.serve.access import audit, visibility
 from supportable.serve.access.people import everybody
@@ -278,7 +278,7 @@ def packet(call: Call) -> Response:
         handover = packets.packet(store, case, to, call["keep_names"], omit_typed=call["omit_typed_text"])
     maker = f" ({handover.case.component.maker})" if handover.case.component.party == to and handover.case.component.maker else ""
     what = f"packet for the {to.replace('-', ' ')}{maker}{', with names' if call['keep_names'] else ''}"
-    return _logged_download(call, archive(handover.members), what=what, name=f"{handover.case.id}-packet.zip")
+    return _logged_download(call, build_zip(handover.members), what=what, name=f"{handover.case.id}-packet.zip")
 
 
 def export(call: Call) -> Response:

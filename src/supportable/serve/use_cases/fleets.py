@@ -17,7 +17,7 @@ from secrets import token_hex
 from typing import Any, NamedTuple
 
 from supportable.errors import ErrorDetail
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.serve import clock
 from supportable.serve.access import audit
@@ -113,7 +113,7 @@ def prepare_uploads(call: Call, sheet: str | None, mapping: str) -> dict[str, An
 
 
 def _find_sheet_name(mapping: str) -> str | None:
-    tree, _ = read_marked(mapping, "")
+    tree, _ = parse_yaml_tree(mapping, "")
     sheet = tree.get("sheet") if isinstance(tree, YamlMapping) else None
     return sheet.text if isinstance(sheet, YamlScalar) else None
 

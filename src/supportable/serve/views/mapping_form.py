@@ -24,7 +24,7 @@ import yaml
 from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.keys import label
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlList, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.model import NOT_CLUSTERED
 from supportable.pages.html import sentence
@@ -110,7 +110,7 @@ def _plain_value(node: YamlNode | None) -> Any:
 
 
 def _parse_mapping(text: str) -> dict[str, Any]:
-    return dict(_plain_value(read_marked(text, "")[0]))
+    return dict(_plain_value(parse_yaml_tree(text, "")[0]))
 
 
 def settings_of(fleet: Fleet) -> list[Setting]:

@@ -48,9 +48,9 @@ def observed_by_name(table: str, text: str, source: Source, item: str | None) ->
 def _load_table(table: str) -> dict[str, Name]:
     # Imported lazily for fast startup: most evidence needs no table.
     from supportable.evidence.readers.parsing.json_files import at, rows, text_at
-    from supportable.files.strict_yaml import read_marked
+    from supportable.files.strict_yaml import parse_yaml_tree
 
-    tree, _ = read_marked((_FOLDER / f"{table}.yaml").read_text("utf-8"), f"names/{table}.yaml")
+    tree, _ = parse_yaml_tree((_FOLDER / f"{table}.yaml").read_text("utf-8"), f"names/{table}.yaml")
     names: dict[str, Name] = {}
     for entry in rows(at(tree, "entries")):
         values = {key.text: _value(key.text, text_at(entry, key.text)) for key, _ in entry.pairs if key.text not in _OWN_KEYS}

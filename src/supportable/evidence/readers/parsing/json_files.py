@@ -17,7 +17,7 @@ from supportable.evidence.readers.parsing.completeness import valid_for_partial_
 from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.evidence.readers.reader import Evidence, Found
 from supportable.facts.fact import Source
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import DEPTH_MAX, YamlList, YamlMapping, YamlNode, YamlScalar
 
 # Characters that are line breaks in YAML but not in JSON. They are replaced to keep line numbers correct.
@@ -32,7 +32,7 @@ def opens_object(head: str) -> bool:
 def read_json(evidence: Evidence, again: str) -> YamlNode:
     """Return the tree of one document; raise `UnreadableEvidence`, with `again` as its hint."""
     text = _BREAKS.sub(" ", evidence.text)
-    tree, problems = read_marked(text, evidence.name)
+    tree, problems = parse_yaml_tree(text, evidence.name)
     if tree is None or problems:
         if not problems:
             raise UnreadableEvidence("it is empty", Place(evidence.name, 1), again)
@@ -52,7 +52,7 @@ def read_document(evidence: Evidence, read_facts: Callable[[YamlNode, str], Iter
     try:
         tree = read_json(evidence, again)
     except UnreadableEvidence:
-        beginning, problems = read_marked(_close_brackets(_BREAKS.sub(" ", evidence.text)), evidence.name)
+        beginning, problems = parse_yaml_tree(_close_brackets(_BREAKS.sub(" ", evidence.text)), evidence.name)
         if beginning is not None and not problems:
             yield from valid_for_partial_text(read_facts(beginning, evidence.name))
         raise

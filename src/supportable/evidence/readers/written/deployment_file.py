@@ -132,9 +132,9 @@ def _parse(evidence: Evidence) -> tuple[Rewritten | None, tuple[ErrorDetail, ...
 
 def _read_tree(evidence: Evidence) -> tuple[YamlNode | None, list[ErrorDetail]]:
     # Imported lazily for fast startup: this reader is offered every file, and most evidence is no YAML.
-    from supportable.files.strict_yaml import read_marked
+    from supportable.files.strict_yaml import parse_yaml_tree
 
-    return read_marked(evidence.text, evidence.name)
+    return parse_yaml_tree(evidence.text, evidence.name)
 
 
 def with_usual_keys(tree: YamlMapping) -> Rewritten:

@@ -14,7 +14,7 @@ from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_keys import NOTES
 from supportable.evidence.readers.written.deployment_lines import read_lines, read_lines_of_nodes
 from supportable.facts.field_names import NODES, SERVICE
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 
 _CLUSTER_KEYS = ("nodes", "hosts", "cluster")
@@ -28,7 +28,7 @@ def is_guessed_file(evidence: Evidence, *, has_data_suffix: bool) -> bool:
     Unless the file `has_data_suffix` (it ends in `.yaml`, `.yml` or `.json`), it must also have a key for the cluster or its nodes, or a
     near miss of one.
     """
-    tree, _ = read_marked(evidence.text, evidence.name)
+    tree, _ = parse_yaml_tree(evidence.text, evidence.name)
     is_broken_json = tree is None and evidence.name.lower().endswith(".json")
     if tree is None and has_data_suffix:
         # Otherwise `--each` would skip a file with a typo.

@@ -15,8 +15,8 @@ from supportable.evidence.readers.written.top_keys import top_key_test
 from supportable.evidence.waiver import Ending, Waiver, ending
 from supportable.facts.fact import Source
 from supportable.facts.written_dates import iso_date
-from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_checks import Problems, known_keys, required_scalar
+from supportable.files.strict_yaml import parse_yaml_tree
+from supportable.files.yaml_checks import Problems, check_keys, required_scalar
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _has_top_key = top_key_test(["waivers"])
@@ -40,7 +40,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> list[Waiver]:
     """Return the waivers of one file; raise `WaiverFileError` with all problems."""
-    tree, syntax_problems = read_marked(evidence.text, evidence.name)
+    tree, syntax_problems = parse_yaml_tree(evidence.text, evidence.name)
     problems = Problems(syntax_problems)
     waivers = [] if tree is None else _read_waivers(tree, problems)
     if problems:
@@ -51,7 +51,7 @@ def read(evidence: Evidence) -> list[Waiver]:
 def _read_waivers(tree: YamlNode, problems: Problems) -> list[Waiver]:
     entries = None
     if isinstance(tree, YamlMapping):
-        known_keys(tree, ("waivers",), problems)
+        check_keys(tree, ("waivers",), problems)
         entries = tree.get("waivers")
     if not isinstance(entries, YamlList):
         problems.add("`waivers` must be a list", (entries or tree).place, "write `waivers:` with one `- clause: ...` per waiver")
@@ -66,7 +66,7 @@ def _read_waivers(tree: YamlNode, problems: Problems) -> list[Waiver]:
 
 
 def _read_waiver(table: YamlMapping, problems: Problems) -> Waiver:
-    known_keys(table, _KEYS, problems)
+    check_keys(table, _KEYS, problems)
     nodes = {key: required_scalar(table, key, problems, _HINTS.get(key)) for key in _TEXTS}
     texts = {key: node.text.strip() if node is not None else "" for key, node in nodes.items()}
     if texts["issuer"] != texts["issuer"].lower():

@@ -29,9 +29,9 @@ from supportable.files.text_lines import (
     describe_reading,
     encoding_of,
     is_simple_csv,
-    opened,
-    opened_text,
-    records,
+    open_bytes,
+    open_text,
+    read_records,
 )
 from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
 from supportable.fleet.inventory.formats.later_tables import LaterTables, has_later_secrets
@@ -158,7 +158,7 @@ class CsvFile(Source):
     def number_rows(self, tally: Tally) -> Iterator[int]:
         readable, rejected = self._readable_file, tally.rejected_lines[self.place]
         has_empty_rows = len(self._format.names) == 1
-        with explain_errors(self.place, "the file cannot be read"), opened(readable.path) as file:
+        with explain_errors(self.place, "the file cannot be read"), open_bytes(readable.path) as file:
             for number, line in islice(enumerate(file, readable.offset + 1), readable.skip, None):
                 if number not in rejected and (has_empty_rows or line.strip(b"\r\n")):
                     yield number
@@ -208,14 +208,14 @@ class CsvFile(Source):
         path = self._saved_sheet.path if self._saved_sheet else self.path
         with explain_errors(self.place, "the file cannot be read"):
             encoding = UTF_8 if self._saved_sheet else encoding_of(path, self._stated_encoding)
-            with opened_text(path, encoding) as file:
+            with open_text(path, encoding) as file:
                 head = file.read(_HEAD_CHARACTERS)
             if not head.strip():
                 raise InventoryError("the file is empty", self.place, "remove it, or export it again with its header")
             if head.count("\0") > _STRAY_NULS * len(head):
                 hint = "save it as CSV or as an Excel workbook, or write `csv: {encoding: utf-16}` in the mapping"
                 raise InventoryError("the file is not text: it contains NUL bytes", self.place, hint)
-            first_records = list(islice(records(path, encoding, None, None), RECORDS_SAMPLED))
+            first_records = list(islice(read_records(path, encoding, None, None), RECORDS_SAMPLED))
         header = header_of(first_records, self._stated_delimiter)
         if header is None:
             raise InventoryError("the file has no header", self.place, "export it again with its header")
@@ -240,7 +240,7 @@ class CsvFile(Source):
             later_tables = LaterTables(layout.header)
             clean_copy = folder / f"{len(list(folder.iterdir()))}.whole.csv"
             with clean_copy.open("w", encoding="utf-8", errors="replace", newline="") as file:
-                for record in records(path, layout.encoding, layout.header.delimiter, len(layout.header.names)):
+                for record in read_records(path, layout.encoding, layout.header.delimiter, len(layout.header.names)):
                     if record.line <= through:
                         continue
                     if record.wrong is not None:

@@ -13,7 +13,7 @@ from urllib.parse import quote
 
 from supportable.errors import InventoryError, Place, SupportableError, UsageError
 from supportable.files.installation import install_command
-from supportable.files.yaml_checks import near
+from supportable.files.yaml_checks import typo_hint
 from supportable.fleet.inventory.formats.source import Source, make_text_batch
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line
 from supportable.fleet.inventory.report import Tally
@@ -61,7 +61,7 @@ class _Table(Source):
     def _make_not_found_error(self, tables: Sequence[str]) -> InventoryError:
         """Close the connection, and return the error for a table that is not among these."""
         self.close()
-        hint = near(self._table, tables, f"available tables: {', '.join(tables[:20]) or 'none'}")
+        hint = typo_hint(self._table, tables, f"available tables: {', '.join(tables[:20]) or 'none'}")
         return InventoryError(f"table `{self._table}` not found", self.place, hint)
 
     def _refuse_if_missing(self, query: str) -> None:
@@ -175,10 +175,10 @@ def connected(url: str, table: str, what: str, error_type: type[SupportableError
         import psycopg
     except ImportError:
         raise error_type(f"{what} in PostgreSQL needs the package `psycopg`", hint=f"run `{install_command('server')}`") from None
-    from supportable.files.postgresql import parameters_of_url, safe_reason, server_shown
+    from supportable.files.postgresql import describe_server, parameters_of_url, safe_reason
 
     parameters = parameters_of_url(url, what)
-    place = Place(f"{server_shown(parameters)}#{table}")
+    place = Place(f"{describe_server(parameters)}#{table}")
     settings: dict[str, Any] = {"connect_timeout": 10, "application_name": "supportable", **parameters, "client_encoding": "UTF8"}
     try:
         return psycopg.connect(autocommit=True, **settings), place

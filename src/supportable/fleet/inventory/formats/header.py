@@ -13,7 +13,7 @@ from collections.abc import Collection, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
-from supportable.files.text_lines import DELIMITERS, LINE_BREAK, Record, cells_of
+from supportable.files.text_lines import DELIMITERS, LINE_BREAK, TableRecord, cells_of
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.name_columns import has_release
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
@@ -73,7 +73,7 @@ class Header(NamedTuple):
         return names
 
 
-def header_of(first_records: Sequence[Record], delimiter: str | None) -> Header | None:
+def header_of(first_records: Sequence[TableRecord], delimiter: str | None) -> Header | None:
     """Detect the header, choosing the delimiter that yields the best one."""
     # A title may be wrapped in its cell.
     readable = [
@@ -95,7 +95,7 @@ def header_of(first_records: Sequence[Record], delimiter: str | None) -> Header 
     return header._replace(has_numbered_titles=not header.upper and bool(first_row.find_numbered_titles()))
 
 
-def _make_missing_header(first_row: Header, readable: Sequence[Record], unreadable: Sequence[Record]) -> Header:
+def _make_missing_header(first_row: Header, readable: Sequence[TableRecord], unreadable: Sequence[TableRecord]) -> Header:
     """Return a header without names or lines, for a table whose supposed header `first_row` turned out to be data."""
     delimiter = first_row.delimiter
     # Short lines above the first full row are rows too, such as `srv00`, unless they are captions, such as `Our servers`.
@@ -123,7 +123,7 @@ def _rate_header(header: Header) -> tuple[bool, int, int]:
     return len(known_titles) > 1, sum(map(bool, header.names)), -header.above
 
 
-def _is_data(header: Header, row: FirstRow, unreadable: Sequence[Record]) -> bool:
+def _is_data(header: Header, row: FirstRow, unreadable: Sequence[TableRecord]) -> bool:
     """Whether what stands in the place of the header is a row of data.
 
     The first test that fits decides. A first row that fits none, such as `alpha,Ulm` above `beta,Bonn`, is a header.
@@ -139,11 +139,11 @@ def _is_data(header: Header, row: FirstRow, unreadable: Sequence[Record]) -> boo
     return follows_lost_header or row.resembles_rows_below()
 
 
-def _split(record: Record, delimiter: str) -> list[str]:
+def _split(record: TableRecord, delimiter: str) -> list[str]:
     return [cell.strip() for cell in cells_of(record.text, delimiter)]
 
 
-def _find_header(records: Sequence[Record], delimiter: str) -> Header | None:
+def _find_header(records: Sequence[TableRecord], delimiter: str) -> Header | None:
     """Return the first record that is full enough with this delimiter, joined with the next one if the header has two rows."""
     rows = [_split(record, delimiter) for record in records]
     start = _table_start(records, rows)
@@ -165,7 +165,7 @@ def _find_header(records: Sequence[Record], delimiter: str) -> Header | None:
     return header
 
 
-def _table_start(records: Sequence[Record], rows: Sequence[Sequence[str]]) -> int:
+def _table_start(records: Sequence[TableRecord], rows: Sequence[Sequence[str]]) -> int:
     """Return the index at which the table starts. Configuration Manager reports begin with two caption lines and an empty one."""
     if len(rows) < 4:
         return 0

@@ -17,7 +17,7 @@ from typing import Any
 
 from supportable.errors import InventoryError, Place
 from supportable.files.decoding import Encoding
-from supportable.files.text_lines import opened_text
+from supportable.files.text_lines import open_text
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.formats.workspace import explain_errors, first_line
 from supportable.fleet.inventory.mapping.known_exports import known_exports
@@ -39,7 +39,7 @@ def as_lines(path: Path, encoding: Encoding, folder: Path, key: str | None, key_
     if ".json" not in map(str.lower, path.suffixes):
         return path, None
     place = Place(str(path))
-    with explain_errors(place, "the file cannot be read"), opened_text(path, encoding, "\n") as file:
+    with explain_errors(place, "the file cannot be read"), open_text(path, encoding, "\n") as file:
         head = file.read(_HEAD_CHARACTERS)
         first, _, rest = head.strip().partition("\n")
         with suppress(ValueError, RecursionError):
@@ -122,7 +122,7 @@ def _largest_number(values: Iterable[Any]) -> int:
 
 def is_oversized(path: Path, encoding: Encoding) -> bool:
     """Return whether a file, once unpacked, is too large to be read as one document."""
-    with opened_text(path, encoding, "\n") as file:
+    with open_text(path, encoding, "\n") as file:
         return len(file.read(_CHARACTERS_AT_MOST + 1)) > _CHARACTERS_AT_MOST
 
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from supportable.files.decoding import Encoding
-from supportable.files.text_lines import cells_of, join_cells, opened_text
+from supportable.files.text_lines import cells_of, join_cells, open_text
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.header import Header
@@ -63,7 +63,7 @@ class LaterTables:
 def has_later_secrets(path: Path, encoding: Encoding, header: Header) -> bool:
     """Whether a file has a further header that names a secret."""
     later_tables = LaterTables(header)
-    with opened_text(path, encoding) as file:
+    with open_text(path, encoding) as file:
         for _ in range(header.through):
             file.readline()
         while block := file.read(_BLOCK_CHARACTERS) + file.readline():

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.errors import InventoryError, Place, UsageError
-from supportable.files.yaml_checks import near
+from supportable.files.yaml_checks import typo_hint
 from supportable.fleet.inventory.columns.secret_columns import SecretCells, is_secret_column
 from supportable.fleet.inventory.formats.csv_files import CsvFile
 from supportable.fleet.inventory.formats.joins import Joined
@@ -269,7 +269,7 @@ def missing_column(name: str, columns: dict[str, str], place: Place, missing_hea
     if f"{name} (1)" in columns:
         return InventoryError(f"the column `{name}` appears twice in the header", place, f"write `{name} (1)` for the first of them")
     more = ", ..." if len(columns) > 20 else ""
-    hint = near(name, columns, f"available columns: {', '.join(list(columns)[:20])}{more}")
+    hint = typo_hint(name, columns, f"available columns: {', '.join(list(columns)[:20])}{more}")
     return InventoryError(f"the mapping refers to the column `{name}`, which does not exist", place, hint)
 
 

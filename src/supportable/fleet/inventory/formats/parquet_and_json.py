@@ -16,7 +16,7 @@ from urllib.parse import unquote
 
 from supportable.errors import InventoryError, Place
 from supportable.files.decoding import UTF_8
-from supportable.files.text_lines import REPLACEMENT, describe_reading, encoding_of, opened_text
+from supportable.files.text_lines import REPLACEMENT, describe_reading, encoding_of, open_text
 from supportable.fleet.inventory.formats.json_documents import as_lines, is_oversized
 from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line, literal
@@ -120,7 +120,7 @@ class JsonLines(Source):
 
     def _refuse_single_list(self) -> None:
         """Raise if the file is one JSON list, which `as_lines` did not convert to lines."""
-        with explain_errors(self.place, "the file cannot be read"), opened_text(self._lines, self._encoding_of_lines, "\n") as file:
+        with explain_errors(self.place, "the file cannot be read"), open_text(self._lines, self._encoding_of_lines, "\n") as file:
             if file.read(1) != "[":
                 return
             if is_oversized(self.path, self._encoding):
@@ -173,7 +173,7 @@ class JsonLines(Source):
     def _read_blocks(self) -> Iterator[tuple[int, list[str]]]:
         """The lines of the file, some megabytes at a time, each block with the number of its first line."""
         number, rest = 1, ""
-        with explain_errors(self.place, "the file cannot be read"), opened_text(self._lines, self._encoding_of_lines, "\n") as file:
+        with explain_errors(self.place, "the file cannot be read"), open_text(self._lines, self._encoding_of_lines, "\n") as file:
             while block := file.read(_BLOCK_CHARACTERS):
                 lines = (rest + block).split("\n")
                 rest = lines.pop()

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from supportable.errors import InventoryError, Place
 from supportable.files.installation import install_command
 from supportable.files.text_lines import LINE_BREAK
-from supportable.files.yaml_checks import near
+from supportable.files.yaml_checks import typo_hint
 from supportable.fleet.inventory.formats.sheet_gaps import EMPTY_ROWS_AT_MOST, close_gaps
 
 KINDS = (".xlsx", ".xlsm", ".xls", ".xlsb", ".ods")
@@ -63,7 +63,9 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
         titles_to_load = titles if name is None else {name}.intersection(book.sheet_names)
         sheets = {title: _load_sheet(book, title) for title in titles_to_load}
     if name is not None and name not in sheets:
-        raise InventoryError(f"sheet `{name}` not found", Place(str(path)), near(name, titles, f"available sheets: {', '.join(titles)}"))
+        raise InventoryError(
+            f"sheet `{name}` not found", Place(str(path)), typo_hint(name, titles, f"available sheets: {', '.join(titles)}")
+        )
     filled_titles = _widest_first(sheets)
     if name is None and not filled_titles:
         raise InventoryError("no sheet of the workbook has a header and rows", Place(str(path)), "export it again with its header")

@@ -13,7 +13,7 @@ from supportable.errors import ErrorDetail, MappingError, Place, reason_of
 from supportable.evidence.readers.naming.linux_releases import linux_releases
 from supportable.facts.vocabulary import per_catalogue
 from supportable.files.decoding import decode
-from supportable.files.strict_yaml import read_marked
+from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.fleet.inventory.mapping.model import InventoryMapping, NamesTable
@@ -61,7 +61,7 @@ def read_mapping(text: str, file: str) -> InventoryMapping:
     if choices := list_choices(text):
         hint = "choose one of the two mappings, and delete the other"
         raise MappingError([ErrorDetail(f"it is not clear whether {' or '.join(choices)}", Place(file), hint)])
-    tree, yaml_problems = read_marked(text, file)
+    tree, yaml_problems = parse_yaml_tree(text, file)
     problems = Problems(yaml_problems)
     hint = "start with `mapping: NAME`; see `docs/fleets/mappings.md` for an example"
     mapping = None

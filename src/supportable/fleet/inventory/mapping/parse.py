@@ -17,7 +17,7 @@ from collections.abc import Mapping
 
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import fold_name
-from supportable.files.yaml_checks import Problems, known_keys, near
+from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.cell_values import Meaning, read_cell
 from supportable.fleet.inventory.mapping.model import CLUSTER_SIGNS, Column, Completeness, InventoryMapping, NamesTable, listing_of
@@ -36,7 +36,7 @@ _TOP = (
 
 def parse_mapping(tree: YamlMapping, built_in: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping:
     """Parse a mapping on top of the built-in name tables."""
-    known_keys(tree, _TOP, problems)
+    check_keys(tree, _TOP, problems)
     rows = word_at(tree, "rows", problems, ROWS)
     tables = _parse_name_tables(tree, built_in, problems)
     columns, list_columns = parse_columns(tree, tables, rows, problems)
@@ -128,7 +128,7 @@ def _parse_completeness(tree: YamlMapping, rows: str, problems: Problems) -> tup
     rules = []
     for key, node in pairs_at(tree, "complete", problems):
         if key.text not in listings:
-            hint = near(key.text, listings, f"lists: {', '.join(listings)}")
+            hint = typo_hint(key.text, listings, f"lists: {', '.join(listings)}")
             problems.add(f"`{key.text}` is not a list of this mapping", key.place, hint)
         elif isinstance(node, YamlScalar) and node.text in TRUTHS:
             rules.append(Completeness(key.text, always=TRUTHS[node.text], place=key.place))
@@ -144,7 +144,7 @@ def _parse_completeness(tree: YamlMapping, rows: str, problems: Problems) -> tup
 
 def _parse_completeness_column(listing: YamlScalar, node: YamlMapping, problems: Problems) -> Completeness:
     """Parse `{column: NAME}`, a column that says yes or no, or `{count: NAME}`, a column with the number of items."""
-    known_keys(node, ("column", "values", "count"), problems)
+    check_keys(node, ("column", "values", "count"), problems)
     words = dict(TRUTHS)
     for word, value in pairs_at(node, "values", problems):
         if isinstance(value, YamlScalar) and value.text in TRUTHS:

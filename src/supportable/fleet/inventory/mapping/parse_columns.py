@@ -17,7 +17,7 @@ from supportable.evidence.names.short_releases import KERNEL
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OS_EXTENDED_SUPPORT, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, TOPICS, Field, fold_name
-from supportable.files.yaml_checks import Problems, known_keys, near
+from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.cell_values import Meaning, fields_stated_with, implied_fields
 from supportable.fleet.inventory.mapping.model import (
@@ -108,7 +108,7 @@ def is_ignored(node: YamlNode) -> bool:
 def _parse_list_column(
     key: YamlScalar, node: YamlMapping, tables: Mapping[str, NamesTable], rows: str, problems: Problems
 ) -> ListColumn | None:
-    known_keys(node, ("each", "columns"), problems)
+    check_keys(node, ("each", "columns"), problems)
     listing = word_at(node, "each", problems, MAPPED_LISTINGS)
     if rows == "node" and listing:
         problems.add("`each` cannot be used with `rows: node`", node.place, "remove it, or write `rows: deployment`")
@@ -124,7 +124,7 @@ def _parse_column(key: YamlScalar, node: YamlNode, tables: Mapping[str, NamesTab
         hint = "write `COLUMN: FIELD`, or `COLUMN: {names: TABLE}`"
         problems.add(f"the column `{key.text}` must be a field or a mapping", node.place, hint)
         return None
-    known_keys(node, COLUMN_KEYS, problems)
+    check_keys(node, COLUMN_KEYS, problems)
     field, names = node.get("field"), node.get("names")
     if (field is None) == (names is None):
         problems.add(f"the column `{key.text}` needs exactly one of `field`, `names` and `each`", node.place, "write `COLUMN: FIELD`")
@@ -170,7 +170,7 @@ def _add_name_table(column: Column, node: YamlMapping, tables: Mapping[str, Name
             problems.add(f"`{misplaced}` applies only to a column with `field`", node.place, "add the name to `names:`, with `FIELD: none`")
     table = word_at(node, "names", problems)
     if table not in tables:
-        problems.add(f"`{table}` is not a name table", node.place, near(table, tables, f"tables: {', '.join(sorted(tables))}"))
+        problems.add(f"`{table}` is not a name table", node.place, typo_hint(table, tables, f"tables: {', '.join(sorted(tables))}"))
         return None
     entries, fields, targets = tables[table].entries, tables[table].fields, tables[table].targets
     versions = words_at(node, "with", problems)

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPIC_PREFIX, TOPICS, Field
-from supportable.files.yaml_checks import Problems, near, place_of
+from supportable.files.yaml_checks import Problems, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, absent_value
 from supportable.fleet.inventory.mapping.yaml_values import words_at
@@ -29,9 +29,9 @@ def parse_field(key: YamlScalar, problems: Problems) -> Field | None:
         problems.add(f"an inventory cannot list `{THIRD_PARTY}` components", key.place, hint)
         return None
     if field is None and key.text.startswith(TOPIC_PREFIX):
-        problems.add(f"unknown topic `{key.text}`", key.place, near(key.text, TOPICS, "All topics: `supportable facts --topics`"))
+        problems.add(f"unknown topic `{key.text}`", key.place, typo_hint(key.text, TOPICS, "All topics: `supportable facts --topics`"))
     elif field is None:
-        problems.add(f"unknown field `{key.text}`", key.place, near(key.text, [*FIELDS, *ITEM_NAMES], FIELDS_HINT))
+        problems.add(f"unknown field `{key.text}`", key.place, typo_hint(key.text, [*FIELDS, *ITEM_NAMES], FIELDS_HINT))
     return field
 
 
@@ -45,7 +45,7 @@ def parse_value(field: Field, node: YamlNode, problems: Problems) -> Value | Abs
     try:
         value = field.parse(node.text)
     except ValueError as error:
-        hint = near(node.text, field.values, f"values of `{field.name}`: {', '.join(field.values) or field.kind}")
+        hint = typo_hint(node.text, field.values, f"values of `{field.name}`: {', '.join(field.values) or field.kind}")
         problems.add(str(error), node.place, hint)
         return None
     return absent_value(field.name) if value is ABSENT else value

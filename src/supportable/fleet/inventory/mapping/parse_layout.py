@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from supportable.files.yaml_checks import Problems, known_keys, near
+from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar, as_list
 from supportable.fleet.inventory.mapping.model import Join, Members
 from supportable.fleet.inventory.mapping.yaml_values import pairs_at, word_at
@@ -27,7 +27,7 @@ def parse_csv(tree: YamlMapping, problems: Problems) -> tuple[str | None, str | 
             if _is_encoding(text):
                 encoding = text.lower()
             else:
-                problems.add(f"`{text}` is not an encoding", node.place, near(text, ENCODINGS, f"such as {', '.join(ENCODINGS)}"))
+                problems.add(f"`{text}` is not an encoding", node.place, typo_hint(text, ENCODINGS, f"such as {', '.join(ENCODINGS)}"))
         else:
             problems.add(f"unknown key `{key.text}`", key.place, "valid keys: delimiter, encoding")
     return delimiter, encoding
@@ -60,7 +60,7 @@ def parse_members(tree: YamlMapping, rows: str, problems: Problems) -> Members |
         what = "must specify a file and two of its columns" if rows == "node" else "cannot be used with `rows: deployment`"
         problems.add(f"`clusters` {what}", node.place, "write `rows: node` and `clusters: {file: FILE, node: COLUMN, cluster: COLUMN}`")
         return None
-    known_keys(node, ("file", "node", "cluster"), problems)
+    check_keys(node, ("file", "node", "cluster"), problems)
     return Members(word_at(node, "file", problems), word_at(node, "node", problems), word_at(node, "cluster", problems), node.place)
 
 
@@ -71,7 +71,7 @@ def parse_join(tree: YamlMapping, problems: Problems) -> Join | None:
         if node is not None:
             problems.add("`join` needs a sheet and two columns", node.place, "write `join: {sheet: NAME, column: COLUMN, matches: COLUMN}`")
         return None
-    known_keys(node, ("sheet", "column", "matches"), problems)
+    check_keys(node, ("sheet", "column", "matches"), problems)
     return Join(word_at(node, "sheet", problems), word_at(node, "column", problems), word_at(node, "matches", problems), node.place)
 
 
