@@ -13,7 +13,7 @@ import pytest
 from console_in_process import console_in_process
 from planted_releases import save_rows
 from supportable.errors import InventoryError
-from supportable.evidence.archives.members import kind_of
+from supportable.evidence.archives.members import archive_kind
 from supportable.evidence.file_text import text_of_beginning
 from supportable.evidence.names import name_of
 from supportable.evidence.names.index import ways_to_write
@@ -437,7 +437,7 @@ def test_a_large_archive_inside_an_archive_is_named(tmp_path, name, is_named):
     with zipfile.ZipFile(tmp_path / "inner.zip", "w") as archive:
         archive.writestr("etc/os-release", "ID=rhel")
     beginning = (tmp_path / "inner.zip").read_bytes()
-    assert kind_of(beginning) == "zip"
+    assert archive_kind(beginning) == "zip"
 
     assert bool(describe_unopened(Unopened(f"case.zip/{name}", "it is too large", beginning), text_of_beginning(beginning))) is is_named
 

@@ -134,7 +134,7 @@ def test_every_argument_refuses_a_wrong_type(calls, wrong):
 def test_one_path_is_the_only_one_that_is_read(file, monkeypatch):
     """The reader is replaced, because a string that is taken for a list would lead it to `/`."""
     asked = []
-    monkeypatch.setattr(read, "_read_paths", lambda paths: asked.append(paths) or read.FileFindings())
+    monkeypatch.setattr(read, "_read_paths", lambda paths: asked.append(paths) or read.FileRecords())
 
     for paths in (str(file), file, [str(file)], (file,), {file}, iter([file])):
         read_evidence(paths)

@@ -9,7 +9,7 @@ from pathlib import Path
 from supportable.evidence.collectors.collect import Collection, collect
 from supportable.evidence.collectors.items import Item
 from supportable.evidence.collectors.linux import ITEMS
-from supportable.evidence.opening.walking import Member, open_bundle
+from supportable.evidence.opening.walking import LoadedFile, open_bundle
 
 SYSTEM = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
@@ -47,4 +47,4 @@ class Node:
 
 def everything_in(collection: Collection) -> str:
     """Return the text of all files in a bundle, including its manifest."""
-    return "\n".join(member.data.decode() for member in open_bundle(Path(collection.place)) if isinstance(member, Member))
+    return "\n".join(member.data.decode() for member in open_bundle(Path(collection.place)) if isinstance(member, LoadedFile))

@@ -18,7 +18,7 @@ from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.shell import shell_script
 from supportable.evidence.collectors.token_files import TOKEN_FILE
 from supportable.evidence.layouts.manifest import MANIFEST, parse_manifest
-from supportable.evidence.opening.walking import Member, open_bundle
+from supportable.evidence.opening.walking import LoadedFile, open_bundle
 from supportable.evidence.read import read_evidence
 
 SHELLS = {"dash": "mawk", "bash": "gawk", "busybox": "busybox"}
@@ -59,7 +59,7 @@ def collect_by_script(node: Node, shell: str, *options: str, items: Sequence[Ite
     place = node.root.parent / f"{node.root.name}-{shell}{''.join(options)}.tar.gz"
     ran = run_script(node, shell, "-o", place, *options, items=items)
     assert ran.returncode in (0, 3, 10) and not ran.stderr, ran
-    (data,) = (member.data for member in open_bundle(place) if isinstance(member, Member) and member.name.endswith(MANIFEST))
+    (data,) = (member.data for member in open_bundle(place) if isinstance(member, LoadedFile) and member.name.endswith(MANIFEST))
     return Collection(parse_manifest(data.decode()), str(place), ran.returncode != 3)
 
 

@@ -16,7 +16,7 @@ from supportable.authoring.comparing.update_report import change_lines
 from supportable.authoring.packs import run_examples
 from supportable.authoring.testing.examples import STALE_EXAMPLE
 from supportable.errors import ErrorDetail, PackError, Place, SupportableError, UsageError, reason_of
-from supportable.evidence.opening.walking import Member, open_bundle
+from supportable.evidence.opening.walking import LoadedFile, open_bundle
 from supportable.facts.dates import next_date
 from supportable.pages.words import counted
 from supportable.policy.engine.clauses import Pack
@@ -120,7 +120,7 @@ def packs_in(source: Path) -> dict[str, dict[str, bytes]]:
     """Return the files of each pack that a file or folder holds, by the name of the pack."""
     members, unread_files = dict[PurePosixPath, bytes](), dict[PurePosixPath, str]()
     for entry in open_bundle(source):
-        if isinstance(entry, Member):
+        if isinstance(entry, LoadedFile):
             members[PurePosixPath(entry.name)] = entry.data
         else:
             unread_files[PurePosixPath(entry.name)] = entry.reason

@@ -119,7 +119,7 @@ def _collect(options: argparse.Namespace, limit_s: float | None) -> int:
             # A bundle that is only sent leaves no file behind.
             place = str(Path(stack.enter_context(TemporaryDirectory()), name))
         collection = collect.collect(place, host, when, stamp, os.environ, limit_s, _show_progress, login=options.login)
-        failed = collection.manifest.ended("failed", "timed-out", "not-permitted", "too-large")
+        failed = collection.manifest.with_outcome("failed", "timed-out", "not-permitted", "too-large")
         if send is None:
             is_root = os.geteuid() == 0
             print_report(collect.report(collection, options.format, width(), is_root))

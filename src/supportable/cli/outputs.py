@@ -93,13 +93,13 @@ def _has_reader(file: Path) -> bool:
     """Whether `check` would recognise the file as evidence."""
     from supportable.evidence.dispatch import read_file
     from supportable.evidence.file_text import as_evidence
-    from supportable.evidence.opening.walking import Member, open_bundle
+    from supportable.evidence.opening.walking import LoadedFile, open_bundle
 
     try:
         for member in open_bundle(file):
             if "/" in member.name:
                 return True  # It is an archive.
-            if isinstance(member, Member) and read_file(as_evidence(member.name, member.data)).known:
+            if isinstance(member, LoadedFile) and read_file(as_evidence(member.name, member.data)).known:
                 return True
     except SupportableError:
         return True  # It is a deployment file with a mistake.

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 
 from supportable.cli.waiver_paths import is_waiver_file, read_yaml_head
 from supportable.errors import SupportableError, UsageError
-from supportable.evidence.archives.roots import outermost
+from supportable.evidence.archives.roots import outermost_folder
 from supportable.evidence.concluding.trento_agents import files_by_system
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence
@@ -124,7 +124,7 @@ def evidence_paths(paths: Sequence[str], judgement: Judgement) -> dict[str, str]
     by_name = {name: path.resolve() for name, path in zip(name_paths(input_paths), input_paths, strict=True)}
     path_by_file: dict[str, str] = {}
     for file in (*(name for name, _ in judgement.read), *(unread.file for unread in judgement.unread)):
-        name = outermost(file, by_name) or file
+        name = outermost_folder(file, by_name) or file
         location = by_name.get(name)
         for part in file.removeprefix(name).split("/")[1:]:
             if location is None or location.is_file():

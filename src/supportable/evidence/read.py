@@ -6,7 +6,7 @@
 
 The steps are:
 
-1. Each file goes to its readers, whose *records* (values with their file and line) are kept in a `FileFindings`.
+1. Each file goes to its readers, whose *records* (values with their file and line) are kept in a `FileRecords`.
 2. `combine_findings` decides what needs several files, which gives a `Gathered`.
 3. That is assembled into a `Deployment`, which has one fact for each field.
 
@@ -25,7 +25,7 @@ from supportable.evidence.concluding.combining import Gathered, combine_findings
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.own_names import with_other_names
 from supportable.evidence.names.side_applications import find_side_applications, set_aside
-from supportable.evidence.opening.file_findings import FileFindings
+from supportable.evidence.opening.file_findings import FileRecords
 from supportable.evidence.opening.walking import is_yaml_file, list_bundle, list_files, name_files, name_paths, open_bundle, open_files
 from supportable.evidence.separating.deployment_names import also_for, name_in_evidence
 from supportable.evidence.separating.several_clusters import refuse_clusters, several_clusters
@@ -38,8 +38,8 @@ from supportable.facts.instances import Instance, switch_instance
 from supportable.files.arguments import Paths, as_files, as_integer, as_optional_text, as_paths, wrong_type
 
 if TYPE_CHECKING:
-    from supportable.evidence.archives.members import Entry
-    from supportable.evidence.archives.survey import Survey
+    from supportable.evidence.archives.members import ListedFile
+    from supportable.evidence.archives.survey import ArchiveSurvey
 
 _Name = TypeVar("_Name", bound=str | PurePath)
 
@@ -102,7 +102,7 @@ def read_files(
     name = as_optional_text("name", name)
     if bytes_max is not None:
         bytes_max = as_integer("bytes_max", bytes_max)
-    files_read = FileFindings()
+    files_read = FileRecords()
     survey = _find_archives(list_files(named_files), bytes_max)
     files_read.add(survey, partial(open_files, named_files, bytes_max, survey.covers))
     files_read.name = files_read.name or name
@@ -111,7 +111,7 @@ def read_files(
     return _build_reading(files_read, first_name)
 
 
-def _build_reading(files: FileFindings, default_name: str, *, for_gate: bool = False) -> Reading:
+def _build_reading(files: FileRecords, default_name: str, *, for_gate: bool = False) -> Reading:
     """Return the reading of all files. `default_name` names the deployment if nothing in them does."""
     files_by_system, split_for_gate = _find_named_systems(files, for_gate=for_gate)
     together: tuple[Reading, ...] = ()
@@ -127,7 +127,7 @@ def _build_reading(files: FileFindings, default_name: str, *, for_gate: bool = F
     return reading._replace(inventories=tuple(files.inventories), systems=systems, together=together)
 
 
-def _find_named_systems(files: FileFindings, *, for_gate: bool) -> tuple[list[set[str]], list[set[str]]]:
+def _find_named_systems(files: FileRecords, *, for_gate: bool) -> tuple[list[set[str]], list[set[str]]]:
     """Return the deployment files of each system, and the groups of files that only a gate splits."""
     if len(files.written) < 2:
         return [], []
@@ -138,7 +138,7 @@ def _find_named_systems(files: FileFindings, *, for_gate: bool) -> tuple[list[se
     return separate_contradicting(named_systems, files) if for_gate else (named_systems, [])
 
 
-def _read_system(files: FileFindings, default_name: str) -> Reading:
+def _read_system(files: FileRecords, default_name: str) -> Reading:
     """Read files as those of one system, and split it into `instances` if it has several that differ."""
     gathered = combine_findings(files, default_name)
     reading = _assemble_reading(gathered)
@@ -169,7 +169,7 @@ def each_instance(reading: Reading) -> dict[str, Reading]:
     return by_name
 
 
-def _read_each_system(files: FileFindings, deployment_files: Sequence[set[str]]) -> tuple[Reading, ...]:
+def _read_each_system(files: FileRecords, deployment_files: Sequence[set[str]]) -> tuple[Reading, ...]:
     """Return a reading of each system, or none if their files cannot be told apart. `deployment_files` has a set for each, or is empty."""
     # Imported lazily for fast startup: most evidence is of one cluster.
     from supportable.evidence.separating.system_files import add_other_files, files_of_each_system
@@ -247,8 +247,8 @@ def _require_paths(paths: Paths | None) -> tuple[str, ...]:
     return as_paths("paths", paths)
 
 
-def _read_paths(paths: Sequence[Path]) -> FileFindings:
-    files_read = FileFindings()
+def _read_paths(paths: Sequence[Path]) -> FileRecords:
+    files_read = FileRecords()
     for path, name in zip(paths, name_paths(paths), strict=True):
         if is_yaml_file(path):
             files_read.add_loose_files(partial(open_bundle, path, name=name))
@@ -259,11 +259,11 @@ def _read_paths(paths: Sequence[Path]) -> FileFindings:
     return files_read
 
 
-def _find_archives(entries: Iterable[Entry], bytes_max: int | None = None) -> Survey:
+def _find_archives(entries: Iterable[ListedFile], bytes_max: int | None = None) -> ArchiveSurvey:
     # Imported lazily for fast startup: a deployment file holds no archive.
-    from supportable.evidence.archives.survey import Survey
+    from supportable.evidence.archives.survey import ArchiveSurvey
 
-    return Survey(entries, bytes_max)
+    return ArchiveSurvey(entries, bytes_max)
 
 
 def _name_of(paths: Sequence[Path]) -> str:

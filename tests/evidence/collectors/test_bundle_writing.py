@@ -12,7 +12,7 @@ import pytest
 
 from supportable.errors import SupportableError, UsageError
 from supportable.evidence.collectors.bundle_writing import save_bundle
-from supportable.evidence.opening.walking import Member, open_bundle
+from supportable.evidence.opening.walking import LoadedFile, open_bundle
 
 MEMBERS = (("MANIFEST.json", b"{}"), ("commands/a.txt", b"a\n"), ("files/etc/b", b"\xff\n"))
 
@@ -23,7 +23,7 @@ def test_a_bundle_round_trips_and_only_its_owner_can_read_it(place, tmp_path):
     target = tmp_path / place
     save_bundle(f"{tmp_path}/{place}", MEMBERS, "node1", 1_700_000_000)
 
-    read = {member.name: member.data for member in open_bundle(target) if isinstance(member, Member)}
+    read = {member.name: member.data for member in open_bundle(target) if isinstance(member, LoadedFile)}
     top = "" if place == "a/" else "node1/"
     assert read == {f"{target.name}/{top}{name}": data for name, data in MEMBERS}
     assert target.stat().st_mode & 0o077 == 0
@@ -72,4 +72,4 @@ def test_a_killed_collection_leaves_no_partial_bundle(tmp_path):
     assert places
     for place in places:
         members = list(open_bundle(place))
-        assert len(members) == 20 and all(isinstance(member, Member) and len(member.data) == 20_000 for member in members), place
+        assert len(members) == 20 and all(isinstance(member, LoadedFile) and len(member.data) == 20_000 for member in members), place

@@ -18,8 +18,8 @@ from supportable.evidence.collectors.collect import collect
 from supportable.evidence.collectors.items import Copy, Item, Run
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.file_text import text_of
-from supportable.evidence.layouts.manifest import SCHEMA, CollectedItem, Manifest, parse_manifest, written
-from supportable.evidence.opening.walking import Member, open_bundle
+from supportable.evidence.layouts.manifest import SCHEMA, CollectedItem, Manifest, parse_manifest, write_manifest
+from supportable.evidence.opening.walking import LoadedFile, open_bundle
 from supportable.evidence.read import read_evidence
 from supportable.evidence.readers.gathered.collected_manifest import READER
 from supportable.evidence.readers.reader import Evidence
@@ -62,7 +62,7 @@ def test_bundles_of_all_nodes_are_one_deployment(tmp_path):
     assert reading.deployment.unattributed == ()
     assert [name for name, fact in reading.deployment.facts.items() if isinstance(fact, Unknown)] == []
     assert reading.deployment.fact("cluster.token_timeout_ms").value == 5000
-    kept = [member.data for place in places for member in open_bundle(Path(place)) if isinstance(member, Member)]
+    kept = [member.data for place in places for member in open_bundle(Path(place)) if isinstance(member, LoadedFile)]
     assert len(kept) == 8 and not [data for data in kept if b"geheim" in data and b"schema" not in data]
 
 
@@ -226,7 +226,7 @@ ENTRIES = st.builds(
 def test_a_manifest_round_trips_and_damage_gives_a_clear_error(entries, text, data):
     """A truncated or corrupted manifest is either read or rejected with a line number and a hint; nothing else is raised."""
     manifest = Manifest("supportable 1", "linux", text, text, "2026-11-25T23:40:00Z", tuple(entries))
-    whole = written(manifest).encode()
+    whole = write_manifest(manifest).encode()
     assert parse_manifest(whole.decode()) == manifest
 
     at = data.draw(st.integers(0, len(whole)))

@@ -126,7 +126,7 @@ def test_both_collectors_report_a_missing_client_and_save_only_the_lines_that_ar
     collection = node.collect(login=True)
     saved = everything_in(collection)
 
-    assert [entry.reason for entry in collection.manifest.ended("failed")] == ["command `sqlcmd` not found: add its folder to PATH"]
+    assert [entry.reason for entry in collection.manifest.with_outcome("failed")] == ["command `sqlcmd` not found: add its folder to PATH"]
     assert f"FSTYPE {node.root}/dev/a '{node.root}/dev/b c'\"" in saved
     assert [text for text in ("esx7", "00:00:5e", "mirror.example", "watchdog0") if text in saved] == []
     assert_same_bundle(collection, collect_by_script(node, "dash", "--login"))

@@ -16,7 +16,7 @@ from prerequisites import require
 from supportable.answer.assuming.defaults import doubted
 from supportable.evidence.collectors.collect import report
 from supportable.evidence.collectors.script import LINUX, products, script
-from supportable.evidence.layouts.manifest import CollectedItem, Manifest, lacking, remedies
+from supportable.evidence.layouts.manifest import CollectedItem, Manifest, list_missing_items, list_remedies
 from supportable.evidence.read import read_evidence
 from supportable.facts.deployment import derive
 
@@ -51,7 +51,7 @@ def test_no_question_is_asked_that_a_node_can_answer(product, tmp_path):
     places = [collection.place for collection in collections]
     whole, first = (json_answer("check", *given, *DAY) for given in (places, places[:1]))
 
-    assert all(collection.cluster and not collection.manifest.ended("failed", "not-asked") for collection in collections)
+    assert all(collection.cluster and not collection.manifest.with_outcome("failed", "not-asked") for collection in collections)
     assert not [word for collection in collections for word in PASSWORD.split() if word in everything_in(collection)]
     assert found_in(places, product) == (FACTS[product], CLUSTERS[product][1])
     assert [question["fields"] for question in whole["questions"]] == ONLY_PEOPLE_KNOW.get(product, [])
@@ -89,7 +89,7 @@ def test_an_empty_output_in_an_earlier_bundle_is_no_failure():
     items = tuple(CollectedItem(name, "", "failed", "produced no output", exit_code=0) for name in names)
     manifest = Manifest("supportable", "linux", "n1", "n1", "", items)
 
-    assert (lacking("MANIFEST.json", manifest), remedies(manifest)) == ((), ())
+    assert (list_missing_items("MANIFEST.json", manifest), list_remedies(manifest)) == ((), ())
 
 
 def test_a_refused_login_is_tried_once_and_the_answer_names_what_is_missing(tmp_path, command):
@@ -101,7 +101,7 @@ def test_a_refused_login_is_tried_once_and_the_answer_names_what_is_missing(tmp_
     said = " ".join(command("check", collection.place, *DAY).stdout.split())
 
     assert (node.root / "ran").read_text().split().count("sqlcmd") == 1
-    assert [entry.reason.endswith("Login failed for user") for entry in collection.manifest.ended("failed")] == [True]
+    assert [entry.reason.endswith("Login failed for user") for entry in collection.manifest.with_outcome("failed")] == [True]
     assert "Not collected: sqlcmd_version.txt." in said and "not fully read: hastatus.txt." in said
 
 

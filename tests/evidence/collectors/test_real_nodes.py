@@ -16,7 +16,7 @@ from prerequisites import program
 from real_cluster import COMMAND, Cluster, alone, cluster_script
 from shell_collecting import SHELLS, facts_of, tools_of
 from supportable.evidence.collectors.shell import shell_script
-from supportable.evidence.opening.walking import Member, open_bundle
+from supportable.evidence.opening.walking import LoadedFile, open_bundle
 from supportable.evidence.read import Reading, read_evidence, read_files
 from supportable.facts.fact import ABSENT, Known, ReportUse, Unknown
 from team_server import until_judged
@@ -143,7 +143,7 @@ def test_a_forbidden_resource_and_a_disabled_fence_device_reach_the_answer(clust
 
     def problems(name: str) -> set[str]:
         (bundle,) = cluster.collect(name, 1)
-        members = [member for member in open_bundle(bundle) if isinstance(member, Member) and member.name.endswith(CLUSTER_FILES)]
+        members = [member for member in open_bundle(bundle) if isinstance(member, LoadedFile) and member.name.endswith(CLUSTER_FILES)]
         files = [cluster.folder / f"{name}-{Path(member.name).name}" for member in members]
         for file, member in zip(files, members, strict=True):
             file.write_bytes(member.data)
@@ -307,7 +307,7 @@ def test_the_facts_change_as_the_cluster_does(cluster):
 def states(bundle: Path) -> dict[str, str]:
     """Which nodes the bundle's `crm_mon` shows online."""
     data = next(
-        member.data for member in open_bundle(bundle) if isinstance(member, Member) and member.name.endswith("crm_mon.xml")
+        member.data for member in open_bundle(bundle) if isinstance(member, LoadedFile) and member.name.endswith("crm_mon.xml")
     ).decode()
     return dict(re.findall(r'<node name="(\w+)" id="\d+" online="(\w+)"', data))
 

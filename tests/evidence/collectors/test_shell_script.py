@@ -125,7 +125,7 @@ def test_an_item_is_left_out_if_redaction_cannot_run(awk, tmp_path):
         link.write_text(f"#!/bin/sh\n{awk.replace('REAL', str(real))}\n")
         link.chmod(0o755)
     collection = collect_by_script(node, "dash")
-    left_out = {entry.name for entry in collection.manifest.ended("failed") if "redaction could not run" in entry.reason}
+    left_out = {entry.name for entry in collection.manifest.with_outcome("failed") if "redaction could not run" in entry.reason}
 
     assert "geheim" not in everything_in(collection) and "commands/cib.xml" in left_out
     assert bool(collection.manifest.collected_items) == ("REAL" in (awk or ""))

@@ -14,7 +14,7 @@ from schema_checks import validator
 from support_archives import CIB, COROSYNC, DATE, KINDS, PACKAGES, RHEL, crm_report, insights, packed, sos, uname, under
 from supportable import Advisor
 from supportable.evidence.file_text import as_evidence
-from supportable.evidence.layouts.manifest import CollectedItem, Manifest, written
+from supportable.evidence.layouts.manifest import CollectedItem, Manifest, write_manifest
 from supportable.evidence.layouts.times import add_time
 from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.read import read_evidence, read_files
@@ -54,7 +54,7 @@ def report(host, day, *changes, kind=sos, hour=9, without=(), more=None):
     if kind is bundle:
         items = tuple(CollectedItem(name, name, "collected", sha256=hashlib.sha256(data).hexdigest()) for name, data in files.items())
         manifest = Manifest("supportable collect", "linux", host, host, f"2026-12-{day:02}T{hour:02}:00:00Z", items)
-        files = {"MANIFEST.json": written(manifest).encode(), **files}
+        files = {"MANIFEST.json": write_manifest(manifest).encode(), **files}
     return packed("tar", under(f"report-{host}-{day}", files))
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from support_archives import CIB, COROSYNC, FORMS, KINDS, PACKAGES, RHEL, packed, sos, under
 from supportable import Advisor
-from supportable.evidence.layouts.manifest import CollectedItem, Manifest, written
+from supportable.evidence.layouts.manifest import CollectedItem, Manifest, write_manifest
 from supportable.evidence.node_reports.losses import find_losses
 from supportable.evidence.read import read_files
 from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
@@ -54,7 +54,7 @@ def bundle(outcome="collected"):
         failed.append(CollectedItem("commands/cib.xml", "cibadmin --query", outcome, "no connection"))
     items = [CollectedItem(name, name, "collected", sha256=hashlib.sha256(data).hexdigest()) for name, data in files.items()]
     manifest = Manifest("supportable collect", "linux", "web1", "web1", "2026-12-01T09:00:00Z", (*items, *failed))
-    return {"MANIFEST.json": written(manifest).encode(), **files}
+    return {"MANIFEST.json": write_manifest(manifest).encode(), **files}
 
 
 @pytest.mark.sampled(one_in=4)

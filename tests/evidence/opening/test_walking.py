@@ -26,7 +26,7 @@ from fixed_day import REAL_CLOCK
 from supportable.errors import EvidenceError, UsageError
 from supportable.evidence.archives import members
 from supportable.evidence.opening import walking
-from supportable.evidence.opening.walking import Member, open_bundle
+from supportable.evidence.opening.walking import LoadedFile, open_bundle
 from supportable.evidence.readers.reader import Unopened
 
 MIB = 1024 * 1024
@@ -34,7 +34,7 @@ FILES = {"b/two.xml": b"<two/>", "a.txt": b"one", "b.yaml": b"three: 3", "c/d/fo
 IN_ORDER = ["a.txt", "b/two.xml", "b.yaml", "c/d/four"]
 
 
-def opened(path: Path) -> list[Member | Unopened]:
+def opened(path: Path) -> list[LoadedFile | Unopened]:
     return list(open_bundle(path))
 
 
@@ -43,7 +43,7 @@ def reasons(path: Path) -> dict[str, str]:
 
 
 def names(path: Path) -> list[str]:
-    return [member.name for member in open_bundle(path) if isinstance(member, Member)]
+    return [member.name for member in open_bundle(path) if isinstance(member, LoadedFile)]
 
 
 def zip_of(path: Path, files: dict[str, bytes], method: int = zipfile.ZIP_DEFLATED) -> Path:
@@ -84,8 +84,8 @@ def peak_mib() -> Iterator[Callable[[], float]]:
 
 def test_a_file_is_one_member_named_by_its_basename(tmp_path: Path) -> None:
     """A file is yielded completely, and its name contains no local directory."""
-    assert opened(file_of(tmp_path / "facts.yaml", b"a: 1\n")) == [Member("facts.yaml", b"a: 1\n")]
-    assert opened(file_of(tmp_path / "empty", b"")) == [Member("empty", b"")]
+    assert opened(file_of(tmp_path / "facts.yaml", b"a: 1\n")) == [LoadedFile("facts.yaml", b"a: 1\n")]
+    assert opened(file_of(tmp_path / "empty", b"")) == [LoadedFile("empty", b"")]
 
 
 def test_a_directory_is_walked_in_name_order(tmp_path: Path) -> None:
@@ -93,7 +93,7 @@ def test_a_directory_is_walked_in_name_order(tmp_path: Path) -> None:
     for name, data in reversed(FILES.items()):
         (tmp_path / "bundle" / name).parent.mkdir(parents=True, exist_ok=True)
         file_of(tmp_path / "bundle" / name, data)
-    assert opened(tmp_path / "bundle") == [Member(f"bundle/{name}", FILES[name]) for name in IN_ORDER]
+    assert opened(tmp_path / "bundle") == [LoadedFile(f"bundle/{name}", FILES[name]) for name in IN_ORDER]
 
 
 def test_an_empty_directory_yields_nothing(tmp_path: Path) -> None:
@@ -117,8 +117,8 @@ def test_the_argument_may_be_a_link(tmp_path: Path) -> None:
     file_of(tmp_path / "real" / "x", b"1")
     (tmp_path / "link").symlink_to("real")
     (tmp_path / "file").symlink_to("real/x")
-    assert opened(tmp_path / "link") == [Member("link/x", b"1")]
-    assert opened(tmp_path / "file") == [Member("file", b"1")]
+    assert opened(tmp_path / "link") == [LoadedFile("link/x", b"1")]
+    assert opened(tmp_path / "file") == [LoadedFile("file", b"1")]
 
 
 def test_links_inside_a_directory_are_not_followed(tmp_path: Path) -> None:
@@ -196,7 +196,7 @@ def test_unreadable_entries_do_not_stop_a_directory_walk(tmp_path: Path, monkeyp
     denied(monkeypatch, "open", bundle / "secret")
     denied(monkeypatch, "scandir", bundle / "closed")
     reason = "cannot be read: permission denied"
-    assert opened(bundle) == [Unopened("bundle/closed", reason), Unopened("bundle/secret", reason), Member("bundle/zebra", b"1")]
+    assert opened(bundle) == [Unopened("bundle/closed", reason), Unopened("bundle/secret", reason), LoadedFile("bundle/zebra", b"1")]
 
 
 def test_a_file_without_read_permission_is_skipped(tmp_path: Path) -> None:
@@ -261,7 +261,7 @@ def test_the_file_size_limit_is_inclusive(tmp_path: Path, peak_mib: Callable[[],
         file.truncate(64 * MIB)
     with (tmp_path / "b").open("wb") as file:
         file.truncate(64 * MIB + 1)
-    sizes = [len(member.data) if isinstance(member, Member) else member.reason for member in open_bundle(tmp_path)]
+    sizes = [len(member.data) if isinstance(member, LoadedFile) else member.reason for member in open_bundle(tmp_path)]
     assert sizes == [64 * MIB, "it is 64 MiB; files over 64 MiB are not read"]
     assert peak_mib() < 150
 
@@ -270,7 +270,7 @@ def test_the_file_size_limit_is_inclusive(tmp_path: Path, peak_mib: Callable[[],
 def test_a_file_is_read_completely_regardless_of_its_reported_size() -> None:
     """Files in /proc report a size of zero, but still have content."""
     (found,) = opened(Path("/proc/self/status"))
-    assert isinstance(found, Member)
+    assert isinstance(found, LoadedFile)
     assert found.data.startswith(b"Name:")
 
 
@@ -281,7 +281,7 @@ def test_depth_is_limited(tmp_path: Path) -> None:
     file_of(deepest / "below", b"")
     file_of(tmp_path.joinpath(*["d"] * 63) / "above", b"")
     (above, deep) = opened(tmp_path / "d")
-    assert above == Member("/".join(["d"] * 63) + "/above", b"")
+    assert above == LoadedFile("/".join(["d"] * 63) + "/above", b"")
     assert deep == Unopened("/".join(["d"] * 65), "a directory more than 64 levels deep, which was not searched")
 
 
@@ -308,7 +308,10 @@ def test_logs_do_not_use_up_the_limit_before_evidence(form, tmp_path, monkeypatc
         (tmp_path / file).write_text("a")
     place = tmp_path / "x" if form == "folder" else Path(shutil.make_archive(str(tmp_path / "y"), form, tmp_path / "x"))
 
-    assert [member.name.partition("/")[2] for member in open_bundle(place) if isinstance(member, Member)] == ["n1/cib.xml", "n2/cib.xml"]
+    assert [member.name.partition("/")[2] for member in open_bundle(place) if isinstance(member, LoadedFile)] == [
+        "n1/cib.xml",
+        "n2/cib.xml",
+    ]
 
 
 def test_a_directory_with_too_many_entries_is_truncated_in_name_order(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -344,8 +347,8 @@ def test_the_total_size_of_a_bundle_is_limited(kind: str, tmp_path: Path, monkey
     else:
         file_of(path, tar_bytes(*(entry(*content) for content in files.items()), mode="w:gz" if kind == "tar.gz" else "w"))
     found = opened(path)
-    assert sum(len(member.data) for member in found if isinstance(member, Member)) <= 5000
-    assert len([member for member in found if isinstance(member, Member)]) in (2, 3)
+    assert sum(len(member.data) for member in found if isinstance(member, LoadedFile)) <= 5000
+    assert len([member for member in found if isinstance(member, LoadedFile)]) in (2, 3)
     assert "the limit of 4.9 KiB in total was reached" in found[-1].reason
 
 
@@ -356,7 +359,7 @@ def test_the_total_size_of_a_bundle_is_limited(kind: str, tmp_path: Path, monkey
 def test_a_zip_is_recognised_by_content_and_read_in_name_order(name: str, tmp_path: Path) -> None:
     """The file extension makes no difference."""
     path = zip_of(tmp_path / name, FILES)
-    assert opened(path) == [Member(f"{name}/{inner}", FILES[inner]) for inner in IN_ORDER]
+    assert opened(path) == [LoadedFile(f"{name}/{inner}", FILES[inner]) for inner in IN_ORDER]
 
 
 @pytest.mark.parametrize("form", [tarfile.USTAR_FORMAT, tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
@@ -366,7 +369,7 @@ def test_a_tar_is_recognised_by_content_in_every_format_and_compression(mode: st
     entries = [entry("./c", kind=tarfile.DIRTYPE), *(entry(f"./{name}", data) for name, data in FILES.items())]
     path = file_of(tmp_path / "bundle.txt", tar_bytes(*entries, mode=mode, form=form))
     order = IN_ORDER if mode == "w" else FILES
-    assert opened(path) == [Member(f"bundle.txt/{name}", FILES[name]) for name in order]
+    assert opened(path) == [LoadedFile(f"bundle.txt/{name}", FILES[name]) for name in order]
 
 
 def test_a_tar_from_before_posix_is_recognised_by_its_checksum(tmp_path: Path) -> None:
@@ -376,7 +379,7 @@ def test_a_tar_from_before_posix_is_recognised_by_its_checksum(tmp_path: Path) -
     header[148:156] = b" " * 8
     header[148:156] = b"%06o\0 " % sum(header)
     path = file_of(tmp_path / "v7", bytes(header) + b"x".ljust(512, b"\0") + bytes(1024))
-    assert opened(path) == [Member("v7/old", b"x")]
+    assert opened(path) == [LoadedFile("v7/old", b"x")]
 
 
 @pytest.mark.parametrize("form", [tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
@@ -386,9 +389,9 @@ def test_long_and_non_ascii_names_in_a_tar_are_read(form: int, mode: str, tmp_pa
     long = "/".join(["é" * 60] * 5)
     entries = entry("link", kind=tarfile.SYMTYPE, target="t" * 200), entry(long, b"1"), entry("next", b"2")
     found = opened(file_of(tmp_path / "x.tar", tar_bytes(*entries, mode=mode, form=form)))
-    assert [member for member in found if isinstance(member, Member)] in (
-        [Member("x.tar/next", b"2"), Member(f"x.tar/{long}", b"1")],
-        [Member(f"x.tar/{long}", b"1"), Member("x.tar/next", b"2")],
+    assert [member for member in found if isinstance(member, LoadedFile)] in (
+        [LoadedFile("x.tar/next", b"2"), LoadedFile(f"x.tar/{long}", b"1")],
+        [LoadedFile(f"x.tar/{long}", b"1"), LoadedFile("x.tar/next", b"2")],
     )
 
 
@@ -420,9 +423,9 @@ def test_an_archive_in_a_directory_is_opened_and_one_in_an_archive_is_not(tmp_pa
     assert opened(tmp_path) == [
         Unopened(f"{root}/a.tar/n.gz", "a file compressed with gzip inside an archive, which is not opened"),
         Unopened(f"{root}/a.tar/n.zip", "a zip archive inside an archive, which is not opened"),
-        Member(f"{root}/a.tar/ok", b"2"),
+        LoadedFile(f"{root}/a.tar/ok", b"2"),
         Unopened(f"{root}/b.zip/n.tar", "a tar archive inside an archive, which is not opened"),
-        Member(f"{root}/b.zip/ok", b"3"),
+        LoadedFile(f"{root}/b.zip/ok", b"3"),
     ]
 
 
@@ -477,7 +480,7 @@ def test_control_characters_in_an_archive_are_escaped_and_long_names_refused(kin
     else:
         file_of(path, tar_bytes(*(entry(name, data) for name, data in bad.items())))
     first, two = opened(path)
-    assert first == Member("x/a\\x1b]0;x\\x07", b"1")
+    assert first == LoadedFile("x/a\\x1b]0;x\\x07", b"1")
     assert two == Unopened("x/" + "b" * 1024 + "...", "its name is longer than 1,024 characters")
 
 
@@ -505,7 +508,7 @@ def test_links_in_a_zip_are_skipped(tmp_path: Path) -> None:
         link.external_attr = (stat.S_IFLNK | 0o777) << 16
         archive.writestr(link, "/etc/passwd")
         archive.writestr("plain", "1")
-    assert opened(path) == [Unopened("x/link", "a symbolic link, which is not followed", has_content=False), Member("x/plain", b"1")]
+    assert opened(path) == [Unopened("x/link", "a symbolic link, which is not followed", has_content=False), LoadedFile("x/plain", b"1")]
 
 
 def test_a_sparse_file_in_a_tar_is_skipped_and_the_next_one_read(tmp_path: Path) -> None:
@@ -517,7 +520,7 @@ def test_a_sparse_file_in_a_tar_is_skipped_and_the_next_one_read(tmp_path: Path)
     header[148:156] = b" " * 8
     header[148:156] = b"%06o\0 " % sum(header)
     path = file_of(tmp_path / "x", bytes(header) + bytes(512) + b"x" * 512 + tar_bytes(entry("z", b"1")))
-    assert opened(path) == [Unopened("x/sparse", "a sparse file, which is not read", has_content=False), Member("x/z", b"1")]
+    assert opened(path) == [Unopened("x/sparse", "a sparse file, which is not read", has_content=False), LoadedFile("x/z", b"1")]
 
 
 # Bombs and damage
@@ -530,7 +533,7 @@ def test_a_zip_bomb_is_stopped_while_it_unpacks(tmp_path: Path, peak_mib: Callab
     found = opened(path)
     assert found == [
         Unopened("x.zip/bomb", "it expands to more than 200 times its size, which suggests a zip bomb"),
-        Member("x.zip/ok", b"1"),
+        LoadedFile("x.zip/ok", b"1"),
     ]
     assert peak_mib() < 20
 
@@ -569,10 +572,10 @@ def test_a_bomb_in_a_compressed_tar_is_stopped_while_it_unpacks(
     del bombs
     tracemalloc.reset_peak()
     assert opened(path) == [
-        Member("x/a", b"1"),
+        LoadedFile("x/a", b"1"),
         Unopened("x/bomb", "it expands to more than 200 times its size, which suggests a zip bomb"),
         Unopened("x/huge", "it is 65 MiB; files over 64 MiB are not read", has_content=False),
-        Member("x/z", b"2"),
+        LoadedFile("x/z", b"2"),
     ]
     assert peak_mib() < 60
 
@@ -582,8 +585,8 @@ def test_repetitive_text_is_not_a_bomb(tmp_path: Path) -> None:
     """A log with many similar lines compresses well, and is still read."""
     log = b"".join(b"2026-01-01T00:00:%02d node%d corosync: token received %d\n" % (n % 60, n % 3, n * 7919 % 65521) for n in range(50_000))
     for mode in ("w:gz", "w:bz2", "w:xz"):
-        assert opened(file_of(tmp_path / "x", tar_bytes(entry("log", log), mode=mode))) == [Member("x/log", log)]
-    assert opened(zip_of(tmp_path / "x", {"log": log})) == [Member("x/log", log)]
+        assert opened(file_of(tmp_path / "x", tar_bytes(entry("log", log), mode=mode))) == [LoadedFile("x/log", log)]
+    assert opened(zip_of(tmp_path / "x", {"log": log})) == [LoadedFile("x/log", log)]
 
 
 @pytest.mark.sampled(one_in=3)
@@ -624,7 +627,7 @@ def test_a_header_that_claims_any_size_takes_no_memory(
     info.size, info.type = size, kind
     path = file_of(tmp_path / "x", pack(tar_bytes(entry("a", b"1"))[:1024] + info.tobuf(tarfile.GNU_FORMAT) + bytes(4096)))
     found = opened(path)
-    assert found[0] == Member("x/a", b"1")
+    assert found[0] == LoadedFile("x/a", b"1")
     assert all(isinstance(member, Unopened) for member in found[1:])
     assert found[-1].name == "x"
     assert peak_mib() < 5
@@ -634,7 +637,7 @@ def test_ten_thousand_extended_headers_cause_no_recursion(tmp_path: Path) -> Non
     """Headers that only describe the next header are processed in a loop."""
     header = tarfile.TarInfo._create_pax_generic_header({"comment": "x"}, tarfile.XHDTYPE, "utf-8")
     path = file_of(tmp_path / "x", header * 10_000 + tar_bytes(entry("a", b"1")))
-    assert opened(path) == [Member("x/a", b"1")]
+    assert opened(path) == [LoadedFile("x/a", b"1")]
 
 
 @pytest.mark.parametrize("body", [b"0 a=b\n", b"5 a=b\n" * 2, b"99 path=x\n", b"x path=y\n", b"1" * 64, b"12 size=-12\n", b"-5 a=b\n"])
@@ -652,7 +655,7 @@ def test_damage_in_the_middle_of_a_tar_is_reported(tmp_path: Path) -> None:
     data = bytearray(tar_bytes(entry("a", b"1"), entry("b", b"2"), entry("c", b"3")))
     data[1024 + 10] ^= 0xFF
     found = opened(file_of(tmp_path / "x", bytes(data)))
-    assert found == [Member("x/a", b"1"), Unopened("x", "the archive is truncated or damaged, and was read only up to that point")]
+    assert found == [LoadedFile("x/a", b"1"), Unopened("x", "the archive is truncated or damaged, and was read only up to that point")]
 
 
 @pytest.mark.parametrize("mode", ["w", "w:gz", "w:bz2", "w:xz"])
@@ -670,7 +673,7 @@ def test_a_missing_tar_end_marker_is_reported(tmp_path: Path) -> None:
     """A tar truncated between two members looks complete, except for the missing end marker."""
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1"), entry("b", b"2"))[:1024])
     assert opened(path) == [
-        Member("x/a", b"1"),
+        LoadedFile("x/a", b"1"),
         Unopened("x", "the tar archive has no end marker: it may be truncated"),
     ]
 
@@ -679,7 +682,7 @@ def test_a_missing_tar_end_marker_is_reported(tmp_path: Path) -> None:
 def test_data_after_the_end_of_a_tar_is_reported(mode: str, tmp_path: Path) -> None:
     """If a file contains two tars, the second is not read, and this is reported."""
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1"), mode=mode) + tar_bytes(entry("b", b"2"), mode=mode))
-    assert opened(path) == [Member("x/a", b"1"), Unopened("x", "data after the end of the archive was not read")]
+    assert opened(path) == [LoadedFile("x/a", b"1"), Unopened("x", "data after the end of the archive was not read")]
 
 
 def test_an_xz_with_an_oversized_dictionary_is_skipped(tmp_path: Path) -> None:
@@ -694,7 +697,7 @@ def test_a_compressed_tar_in_several_streams_is_one_archive(tmp_path: Path) -> N
     data = tar_bytes(entry("a", b"1"), entry("b", b"2"))
     for pack in (gzip.compress, bz2.compress, lzma.compress):
         path = file_of(tmp_path / "x", pack(data[:700]) + pack(data[700:]))
-        assert opened(path) == [Member("x/a", b"1"), Member("x/b", b"2")]
+        assert opened(path) == [LoadedFile("x/a", b"1"), LoadedFile("x/b", b"2")]
 
 
 def test_an_encrypted_member_is_skipped_and_the_others_read(tmp_path: Path) -> None:
@@ -703,7 +706,7 @@ def test_an_encrypted_member_is_skipped_and_the_others_read(tmp_path: Path) -> N
     data[data.index(b"PK\x01\x02") + 8] |= 1
     data[6] |= 1
     found = opened(file_of(tmp_path / "x", bytes(data)))
-    assert found == [Unopened("x/a", "encrypted: extract the archive with its password and specify the directory"), Member("x/b", b"2")]
+    assert found == [Unopened("x/a", "encrypted: extract the archive with its password and specify the directory"), LoadedFile("x/b", b"2")]
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA, 9, 97])
@@ -721,7 +724,10 @@ def test_a_zip_member_with_a_wrong_checksum_is_damaged_and_the_next_is_read(tmp_
     data = bytearray(zip_of(tmp_path / "x", {"a": b"supported", "b": b"2"}, zipfile.ZIP_STORED).read_bytes())
     data[data.index(b"supported")] ^= 1
     found = opened(file_of(tmp_path / "x", bytes(data)))
-    assert found == [Unopened("x/a", "damaged: the contents do not match the archive's header", damaged_archive="x"), Member("x/b", b"2")]
+    assert found == [
+        Unopened("x/a", "damaged: the contents do not match the archive's header", damaged_archive="x"),
+        LoadedFile("x/b", b"2"),
+    ]
 
 
 def test_a_truncated_zip_is_reported(tmp_path: Path) -> None:
@@ -780,7 +786,7 @@ def test_a_corrupted_archive_never_raises(kind: str, tmp_path: Path) -> None:
         path.write_bytes(data)
         found = opened(path)
         assert all(
-            isinstance(member, Member | Unopened) and member.name.split("/")[0] == "x" and member.name.isprintable() for member in found
+            isinstance(member, LoadedFile | Unopened) and member.name.split("/")[0] == "x" and member.name.isprintable() for member in found
         )
         assert all(member.reason for member in found if isinstance(member, Unopened))
         assert found == opened(path)
@@ -805,7 +811,7 @@ def test_a_corrupted_tar_header_with_a_valid_checksum_never_raises(kind: str, tm
             data[start + 148 : start + 156] = b"%06o\0 " % sum(data[start : start + 512])
         path.write_bytes(data if kind == "tar" else gzip.compress(data, 1))
         for member in opened(path):
-            assert isinstance(member, Member | Unopened)
+            assert isinstance(member, LoadedFile | Unopened)
 
     check()
 
@@ -819,7 +825,7 @@ def test_any_small_file_is_read_unchanged_or_skipped(tmp_path: Path) -> None:
     def check(data: bytes) -> None:
         path.write_bytes(data)
         (found,) = opened(path)
-        assert found == Member("x", data) or isinstance(found, Unopened)
+        assert found == LoadedFile("x", data) or isinstance(found, Unopened)
 
     check()
 
@@ -834,7 +840,8 @@ def test_a_directory_and_its_zip_and_tar_give_the_same_members(tmp_path: Path) -
         tar.add(tmp_path / "x", ".")
     zip_of(tmp_path / "z", FILES)
     found = [
-        [(member.name.split("/", 1)[1], member.data) for member in opened(tmp_path / name) if isinstance(member, Member)] for name in "xtz"
+        [(member.name.split("/", 1)[1], member.data) for member in opened(tmp_path / name) if isinstance(member, LoadedFile)]
+        for name in "xtz"
     ]
     assert found[0] == found[1] == found[2]
     assert len(found[0]) == 4
@@ -851,7 +858,7 @@ def test_one_member_is_in_memory_at_a_time(tmp_path: Path, peak_mib: Callable[[]
     tracemalloc.reset_peak()
     total = 0
     for member in open_bundle(tmp_path):
-        assert isinstance(member, Member)
+        assert isinstance(member, LoadedFile)
         total += len(member.data)
     assert total == 13 * 32 * MIB
     assert peak_mib() < 110

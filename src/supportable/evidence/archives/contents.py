@@ -12,12 +12,12 @@ from typing import NamedTuple
 
 from supportable.evidence.archives.kept_files import KeptFile
 from supportable.evidence.archives.survey import SupportArchive
-from supportable.evidence.layouts.layout import SECTION, Layout, matches
+from supportable.evidence.layouts.layout import SECTION, Layout, matches_path
 
 _LINKS_MAX = 4
 
 
-class Contents(NamedTuple):
+class MachineFiles(NamedTuple):
     """The files about one machine. `node` is the name of its folder, in an archive that has one for each node."""
 
     files: list[tuple[str, KeptFile]]
@@ -26,16 +26,16 @@ class Contents(NamedTuple):
     def at(self, pattern: str) -> list[KeptFile]:
         """Return the files or sections at a path of the layout. A file that could not be read stands for its sections."""
         file_path = pattern.partition(SECTION)[0]
-        return [file for path, file in self.files if path == file_path or matches(pattern, path)]
+        return [file for path, file in self.files if path == file_path or matches_path(pattern, path)]
 
 
-def contents_by_machine(archive: SupportArchive) -> list[Contents]:
+def contents_by_machine(archive: SupportArchive) -> list[MachineFiles]:
     """Return the contents of each machine. Files in the top folder belong to all."""
-    all_contents = Contents(list(_list_with_paths(archive)))
+    all_contents = MachineFiles(list(_list_with_paths(archive)))
     machines = []
     for node in _node_folders(all_contents, archive.layout):
         files = [(path, file) for path, file in all_contents.files if posixpath.dirname(path) in ("", node)]
-        machines.append(Contents(files, node))
+        machines.append(MachineFiles(files, node))
     return machines or [all_contents]
 
 
@@ -62,16 +62,16 @@ def _follow_links(file: KeptFile, by_name: dict[str, KeptFile], root: str) -> Ke
     return None
 
 
-def _node_folders(all_contents: Contents, layout: Layout) -> list[str]:
+def _node_folders(all_contents: MachineFiles, layout: Layout) -> list[str]:
     """Return the folders that the list of nodes names, or that have a file such as `RUNNING`. If there is none, return all folders."""
     if not layout.node_markers:
         return []
     listed_nodes = {name for file in all_contents.at(layout.node_list) for name in file.text.split()}
     folders, nodes = set(), set()
     for path, _ in all_contents.files:
-        if matches("*/*", path):
+        if matches_path("*/*", path):
             folder = posixpath.dirname(path)
             folders.add(folder)
-            if folder in listed_nodes or any(matches(marker, path) for marker in layout.node_markers):
+            if folder in listed_nodes or any(matches_path(marker, path) for marker in layout.node_markers):
                 nodes.add(folder)
     return sorted(nodes or folders)

@@ -12,11 +12,11 @@ from collections.abc import Callable, Iterator
 from typing import BinaryIO
 
 from supportable.evidence.archives.members import (
-    BOMB,
     BYTES_MAX,
     CHUNK_BYTES,
     FILES_MAX,
     RATIO_MAX,
+    ZIP_BOMB_REASON,
     OverLimit,
     TooLarge,
     may_unpack,
@@ -29,7 +29,7 @@ STEPS_MAX = 5_000_000
 """The number of directory entries and tar headers. A file in a sos report has three."""
 
 
-class Effort:
+class SearchBudget:
     """The counters for one path that the user gave. Call `enter` and `leave` around each outermost packed file."""
 
     def __init__(self, bytes_max: int | None) -> None:
@@ -61,7 +61,7 @@ class Effort:
     def unpack(self, count: int) -> None:
         self._unpacked += count
         if self._unpacked > self._unpacked_max:
-            raise OverLimit(f"it was not read completely: {BOMB}")
+            raise OverLimit(f"it was not read completely: {ZIP_BOMB_REASON}")
 
     def keep(self, count: int) -> None:
         """Count a file that stays in memory."""
@@ -81,5 +81,5 @@ class Effort:
         for chunk in chunks:
             size += len(chunk)
             if not may_unpack(position() - start, size):
-                raise TooLarge(BOMB)
+                raise TooLarge(ZIP_BOMB_REASON)
             yield chunk

@@ -15,9 +15,18 @@ from typing import TYPE_CHECKING, BinaryIO
 from zipfile import ZipFile, ZipInfo
 
 from supportable.evidence.archives import tars, zips
-from supportable.evidence.archives.effort import Effort
-from supportable.evidence.archives.members import CHUNK_BYTES, MIB, NAME_CHARS_MAX, Entry, Refused, Stopped, inside, read_limited
-from supportable.evidence.archives.tar_headers import CUT, FILE, HARD_LINK, SYMBOLIC_LINK, Header, headers
+from supportable.evidence.archives.effort import SearchBudget
+from supportable.evidence.archives.members import (
+    CHUNK_BYTES,
+    MIB,
+    NAME_CHARS_MAX,
+    ArchiveStopped,
+    FileRefused,
+    ListedFile,
+    name_member,
+    read_limited,
+)
+from supportable.evidence.archives.tar_headers import CUT, FILE, HARD_LINK, SYMBOLIC_LINK, Header, read_headers
 
 if TYPE_CHECKING:
     from _typeshed import WriteableBuffer
@@ -28,7 +37,7 @@ _FAULTS = (*tars.FAULTS, *zips.FAULTS)
 _DAMAGED = f"the archive is {CUT}"
 
 
-def packed_entries(file: BinaryIO, kind: str, name: str, effort: Effort) -> Iterator[Entry]:
+def packed_entries(file: BinaryIO, kind: str, name: str, effort: SearchBudget) -> Iterator[ListedFile]:
     """Yield the files and links of an archive. Each can be opened only until the next is requested. Raise `FileRefused` at any damage."""
     try:
         if kind == "zip":
@@ -43,7 +52,7 @@ def packed_entries(file: BinaryIO, kind: str, name: str, effort: Effort) -> Iter
                 while read(CHUNK_BYTES):  # The checksum is at the end.
                     pass
     except _FAULTS as error:
-        raise Refused(_DAMAGED) from error
+        raise FileRefused(_DAMAGED) from error
 
 
 class _ReadAdapter(io.RawIOBase):
@@ -60,7 +69,7 @@ class _ReadAdapter(io.RawIOBase):
         try:
             data = self._read(len(view))
         except _FAULTS as error:
-            raise Refused(_DAMAGED) from error
+            raise FileRefused(_DAMAGED) from error
         view[: len(data)] = data
         return len(data)
 
@@ -69,7 +78,7 @@ def _as_file(read: Callable[[int], bytes]) -> BinaryIO:
     return io.BufferedReader(_ReadAdapter(read), CHUNK_BYTES)
 
 
-def _read_and_count(read: Callable[[int], bytes], effort: Effort, count: int) -> bytes:
+def _read_and_count(read: Callable[[int], bytes], effort: SearchBudget, count: int) -> bytes:
     data = read(count)
     effort.unpack(len(data))
     return data
@@ -78,7 +87,7 @@ def _read_and_count(read: Callable[[int], bytes], effort: Effort, count: int) ->
 class _Tar:
     """A tar archive that is read forwards only, as the `Stream` of `tar_headers.py`. Each read of a header counts as a step."""
 
-    def __init__(self, file: BinaryIO, effort: Effort) -> None:
+    def __init__(self, file: BinaryIO, effort: SearchBudget) -> None:
         self._file = file
         self._can_seek = file.seekable()
         self._effort = effort
@@ -95,7 +104,7 @@ class _Tar:
         """Read up to `count` bytes of a member whose data ends at the position `end`."""
         data = self._file.read(min(count, end - self.position))
         if not data and self.position < end:
-            raise Stopped(_DAMAGED)
+            raise ArchiveStopped(_DAMAGED)
         self.position += len(data)
         return data
 
@@ -109,41 +118,41 @@ class _Tar:
         return _as_file(partial(self.read_before, header.start + header.size))
 
 
-def _tar_entries(tar: _Tar, name: str) -> Iterator[Entry]:
-    for header in headers(tar):
+def _tar_entries(tar: _Tar, name: str) -> Iterator[ListedFile]:
+    for header in read_headers(tar):
         if header.kind not in (FILE, SYMBOLIC_LINK, HARD_LINK):
             continue
-        member_name, refusal = inside(name, header.name, backslash_separates=False)
+        member_name, refusal = name_member(name, header.name, backslash_separates=False)
         if refusal:
             continue
         link = header.link
         if header.kind == HARD_LINK:
             # A hard link's target is relative to the archive's top. Make it relative to the link's folder, like a symbolic one.
             link = posixpath.relpath(f"/{link}", posixpath.dirname(f"/{header.name}"))
-        yield Entry(member_name, partial(tar.open, header), link)
+        yield ListedFile(member_name, partial(tar.open, header), link)
 
 
-def _zip_entries(file: BinaryIO, name: str, effort: Effort) -> Iterator[Entry]:
+def _zip_entries(file: BinaryIO, name: str, effort: SearchBudget) -> Iterator[ListedFile]:
     if not file.seekable():
         # The table of contents is at the end.
         file = io.BytesIO(read_limited(file.read))
     with ZipFile(zips.CountingFile(file, _CONTENTS_BYTES_MAX)) as archive:
         for info in archive.infolist():
             effort.step()
-            member_name, refusal = inside(name, info.orig_filename, backslash_separates=True)
+            member_name, refusal = name_member(name, info.orig_filename, backslash_separates=True)
             if refusal or info.orig_filename.endswith(("/", "\\")):
                 continue
             open_member = partial(_open_in_zip, archive, info, effort)
             is_link = stat.S_ISLNK(info.external_attr >> 16) and not zips.why_unreadable(info)
             # A zip stores the target of a link as the member's content.
             link = open_member().read(NAME_CHARS_MAX).decode("utf-8", "replace") if is_link else ""
-            yield Entry(member_name, open_member, link)
+            yield ListedFile(member_name, open_member, link)
 
 
-def _open_in_zip(archive: ZipFile, info: ZipInfo, effort: Effort) -> BinaryIO:
+def _open_in_zip(archive: ZipFile, info: ZipInfo, effort: SearchBudget) -> BinaryIO:
     if reason := zips.why_unreadable(info):
-        raise Refused(reason)
+        raise FileRefused(reason)
     try:
         return _as_file(partial(_read_and_count, archive.open(info).read, effort))
     except _FAULTS as error:
-        raise Refused(_DAMAGED) from error
+        raise FileRefused(_DAMAGED) from error

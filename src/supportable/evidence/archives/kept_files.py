@@ -18,11 +18,19 @@ from itertools import chain
 from typing import BinaryIO, NamedTuple
 
 from supportable.errors import reason_of
-from supportable.evidence.archives.effort import Effort
-from supportable.evidence.archives.members import BEGINNING_BYTES, CHUNK_BYTES, Entry, Refused, Stopped, TooLarge, read_limited
+from supportable.evidence.archives.effort import SearchBudget
+from supportable.evidence.archives.members import (
+    BEGINNING_BYTES,
+    CHUNK_BYTES,
+    ArchiveStopped,
+    FileRefused,
+    ListedFile,
+    TooLarge,
+    read_limited,
+)
 from supportable.evidence.file_text import text_of, text_of_beginning
-from supportable.evidence.layouts.layout import SECTION, Role, matches
-from supportable.evidence.layouts.sections import sections, trimmed
+from supportable.evidence.layouts.layout import SECTION, ItemRole, matches_path
+from supportable.evidence.layouts.sections import split_sections, trim_section
 from supportable.evidence.layouts.vendor_archives import LAYOUTS
 from supportable.facts.fact import FileProblem
 from supportable.files.decoding import find_encoding
@@ -31,7 +39,7 @@ _PATHS = [path for layout in LAYOUTS for path in layout.paths()]
 _SECTIONS = [path for path in _PATHS if SECTION in path]
 _FILES = list(dict.fromkeys(path.partition(SECTION)[0] for path in _PATHS))
 _FILES_WITH_SECTIONS = {path.partition(SECTION)[0] for path in _SECTIONS}
-_LOGS = [path for layout in LAYOUTS for item in layout.items if item.role is Role.START_OF_LOG for path in item.paths]
+_LOGS = [path for layout in LAYOUTS for item in layout.items if item.role is ItemRole.START_OF_LOG for path in item.paths]
 _PATHS_READ_PARTLY = (*_LOGS, *(path for layout in LAYOUTS for path in layout.dates))
 
 
@@ -66,10 +74,10 @@ def _ends_like(pattern: str, name: str) -> bool:
     if not name.endswith(pattern.rpartition("*")[2]):
         return False
     depth = pattern.count("/") + 1
-    return matches(pattern, "/".join(name.split("/")[-depth:]))
+    return matches_path(pattern, "/".join(name.split("/")[-depth:]))
 
 
-def kept_parts(entry: Entry, effort: Effort) -> Iterator[KeptFile]:
+def kept_parts(entry: ListedFile, effort: SearchBudget) -> Iterator[KeptFile]:
     """Yield a file, or those of its sections that a layout lists. Only `ArchiveStopped`, which ends the whole archive, is raised."""
     if entry.link:
         yield KeptFile(entry.name, link=entry.link)
@@ -83,17 +91,17 @@ def kept_parts(entry: Entry, effort: Effort) -> Iterator[KeptFile]:
                 yield KeptFile(entry.name, text_of_beginning(file.read(BEGINNING_BYTES)))
             else:
                 yield _read_whole(entry.name, _chunks(file), effort, text_of)
-    except Stopped:
+    except ArchiveStopped:
         raise
-    except Refused as refusal:
+    except FileRefused as refusal:
         yield KeptFile(entry.name, problem=FileProblem.DAMAGED, reason=str(refusal))
     except OSError as error:
         yield KeptFile(entry.name, problem=FileProblem.DAMAGED, reason=f"cannot be read: {reason_of(error)}")
 
 
-def kept_if_small(entry: Entry) -> Iterator[KeptFile]:
+def kept_if_small(entry: ListedFile) -> Iterator[KeptFile]:
     """Yield a file unless it is unreadable, or too large to be a deployment file or waiver file that a person wrote."""
-    with suppress(Refused, OSError), entry.open() as file:
+    with suppress(FileRefused, OSError), entry.open() as file:
         data = file.read(BEGINNING_BYTES)
         if len(data) < BEGINNING_BYTES:
             yield KeptFile(entry.name, text_of(data))
@@ -103,7 +111,7 @@ def _chunks(file: BinaryIO) -> Iterator[bytes]:
     return iter(partial(file.read, CHUNK_BYTES), b"")
 
 
-def _read_whole(name: str, chunks: Iterator[bytes], effort: Effort, as_text: Callable[[bytes], str]) -> KeptFile:
+def _read_whole(name: str, chunks: Iterator[bytes], effort: SearchBudget, as_text: Callable[[bytes], str]) -> KeptFile:
     checked_chunks = filter(None, effort.guarded(chunks))
     try:
         # The chunks already have their size, so the size that `read_limited` asks for is ignored.
@@ -112,15 +120,15 @@ def _read_whole(name: str, chunks: Iterator[bytes], effort: Effort, as_text: Cal
         return KeptFile(name, problem=FileProblem.TOO_LARGE, reason=str(refusal))
 
 
-def _listed_sections(file: BinaryIO, name: str, effort: Effort) -> Iterator[KeptFile]:
+def _listed_sections(file: BinaryIO, name: str, effort: SearchBudget) -> Iterator[KeptFile]:
     base_name = name.rpartition("/")[2]
     listed_sections = [path for path in _SECTIONS if path.startswith(base_name)]
-    for section, pieces in sections(_decode_chunks(_chunks(file))):
+    for section, pieces in split_sections(_decode_chunks(_chunks(file))):
         effort.step()
-        if any(matches(path, f"{base_name}{SECTION}{section.title}") for path in listed_sections):
+        if any(matches_path(path, f"{base_name}{SECTION}{section.title}") for path in listed_sections):
             # The limits count bytes.
             kept_file = _read_whole(name, map(str.encode, pieces), effort, bytes.decode)
-            text, lines_before = trimmed(section, kept_file.text)
+            text, lines_before = trim_section(section, kept_file.text)
             yield kept_file._replace(text=text, title=section.title, lines_before=lines_before)
 
 

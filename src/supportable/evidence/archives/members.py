@@ -2,9 +2,9 @@
 
 A member is one file in a directory or archive. Its name begins with that of the path which the user gave:
 
->>> inside("a.zip", "./etc/os-release", backslash_separates=True)
+>>> name_member("a.zip", "./etc/os-release", backslash_separates=True)
 ('a.zip/etc/os-release', None)
->>> inside("a.zip", "../passwd", backslash_separates=True)
+>>> name_member("a.zip", "../passwd", backslash_separates=True)
 ('a.zip/../passwd', 'its path points outside the archive')
 
 Names and contents are untrusted. Names are escaped so that they are safe to print. A size in a header can cause a file to be rejected, but
@@ -31,7 +31,7 @@ RATIO_MAX = 200
 RATIO_FROM_BYTES = MIB
 """Up to this unpacked size, any ratio of compression is accepted."""
 CHUNK_BYTES = 64 * 1024
-BOMB = f"it expands to more than {RATIO_MAX} times its size, which suggests a zip bomb"
+ZIP_BOMB_REASON = f"it expands to more than {RATIO_MAX} times its size, which suggests a zip bomb"
 
 # Magic numbers. A tar archive has none at its start and is recognised by its header.
 _MAGIC = {
@@ -69,7 +69,7 @@ def reading_order(*folders: str) -> tuple[tuple[bool, str], ...]:
     return tuple((name.casefold() in _FOLDERS_READ_LAST, name) for name in folders)
 
 
-class Entry(NamedTuple):
+class ListedFile(NamedTuple):
     """A file that was listed and not yet read, or a link with its target."""
 
     name: str
@@ -77,26 +77,26 @@ class Entry(NamedTuple):
     link: str = ""
 
 
-class Member(NamedTuple):
+class LoadedFile(NamedTuple):
     """A file that was read: its name, starting with the name of the user's argument, and its bytes."""
 
     name: str
     data: bytes
 
 
-class Refused(Exception):
+class FileRefused(Exception):
     """This file must not be read; `str()` is the reason."""
 
 
-class TooLarge(Refused):
+class TooLarge(FileRefused):
     """The file exceeds a limit for one file."""
 
 
-class Stopped(Refused):
+class ArchiveStopped(FileRefused):
     """The rest of the enclosing archive cannot be read either."""
 
 
-class OverLimit(Stopped):
+class OverLimit(ArchiveStopped):
     """The archive may be whole, but it exceeds a limit."""
 
 
@@ -107,10 +107,10 @@ class Quota:
     are admitted. `covered` tells the files and folders that were already read as parts of support archives. They are passed at no cost.
     """
 
-    __slots__ = ("_bytes_left", "_files_left", "_is_count_exact", "_limit_reached", "_skipped", "_wanted_left", "bytes_max", "covered")
+    __slots__ = ("_bytes_left", "_files_left", "_is_count_exact", "_limit_reached", "_skipped", "_wanted_left", "bytes_max", "is_covered")
 
     def __init__(self, bytes_max: int | None = None, covered: Callable[[str], bool] | None = None) -> None:
-        self.covered = covered or (lambda _: False)
+        self.is_covered = covered or (lambda _: False)
         self.bytes_max = BYTES_MAX if bytes_max is None else bytes_max
         self._files_left = FILES_MAX
         self._wanted_left = WANTED_FILES_MAX
@@ -140,15 +140,15 @@ class Quota:
         if self._bytes_left < 0:
             self._limit_reached = self._limit_reached or f"{size_text(self.bytes_max)} in total"
             self._is_count_exact = False
-            raise Stopped(f"it was not read completely: the limit of {size_text(self.bytes_max)} in total was reached")
+            raise ArchiveStopped(f"it was not read completely: the limit of {size_text(self.bytes_max)} in total was reached")
 
-    def leave(self, count: int) -> None:
+    def count_skipped(self, count: int) -> None:
         """Count skipped entries that were not examined, some of which may be directories."""
         self._limit_reached = self._limit_reached or f"{FILES_MAX:,} files"
         self._skipped += count
         self._is_count_exact = False
 
-    def rest(self, name: str) -> Unopened | None:
+    def describe_skipped(self, name: str) -> Unopened | None:
         """Return a report of the skipped files, or `None` if there are none."""
         if not self._skipped:
             return None
@@ -178,7 +178,7 @@ def size_text(count: int) -> str:
     return f"{size:.0f} {unit}" if size >= 10 else f"{size:.1f} {unit}"
 
 
-def too_big(name: str, size: int, beginning: bytes) -> Unopened:
+def describe_oversized(name: str, size: int, beginning: bytes) -> Unopened:
     """Return the `Unopened` entry for an oversized file."""
     reason = f"it is {size_text(size)}; files over {size_text(FILE_BYTES_MAX)} are not read"
     if not beginning.strip(b"\0"):
@@ -186,10 +186,10 @@ def too_big(name: str, size: int, beginning: bytes) -> Unopened:
     return Unopened(name, reason, beginning[:BEGINNING_BYTES])
 
 
-def shown(name: str) -> str:
+def printable_name(name: str) -> str:
     """Escape unprintable characters (terminal escapes, bidirectional marks, undecodable bytes) and truncate long names.
 
-    >>> shown("a\\x1b[31mb")
+    >>> printable_name("a\\x1b[31mb")
     'a\\\\x1b[31mb'
     """
     if len(name) > NAME_CHARS_MAX:
@@ -199,7 +199,7 @@ def shown(name: str) -> str:
     return "".join(char if char.isprintable() else char.encode("unicode_escape").decode() for char in name)
 
 
-def inside(archive: str, name: str, *, backslash_separates: bool) -> tuple[str, str | None]:
+def name_member(archive: str, name: str, *, backslash_separates: bool) -> tuple[str, str | None]:
     """Return the display name of an archive member, and the reason to reject it or `None`.
 
     Nothing is extracted to disk, so path traversal is harmless here, but it indicates a malicious archive.
@@ -209,14 +209,14 @@ def inside(archive: str, name: str, *, backslash_separates: bool) -> tuple[str, 
     slashed = name.replace("\\", "/")
     path = slashed if backslash_separates else name
     parts = [part for part in path.split("/") if part not in ("", ".")]
-    display_name = f"{archive}/{shown('/'.join(parts))}"
+    display_name = f"{archive}/{printable_name('/'.join(parts))}"
     if len(name) > NAME_CHARS_MAX:
         return display_name, f"its name is longer than {NAME_CHARS_MAX:,} characters"
     has_drive_letter = slashed[1:2] == ":" and slashed[0].isascii() and slashed[0].isalpha()
     if slashed.startswith("/") or has_drive_letter or ".." in slashed.split("/"):
-        return f"{archive}/{shown(name)}", "its path points outside the archive"
+        return f"{archive}/{printable_name(name)}", "its path points outside the archive"
     if not parts:
-        return f"{archive}/{shown(name)}", "it has no name"
+        return f"{archive}/{printable_name(name)}", "it has no name"
     return display_name, None
 
 
@@ -230,7 +230,7 @@ def _is_plain(name: str) -> bool:
     return len(name) <= NAME_CHARS_MAX and name.isprintable()
 
 
-def kind_of(head: bytes) -> str | None:
+def archive_kind(head: bytes) -> str | None:
     """Recognise an archive or a compressed file by its first 512 bytes, `None` when it is neither."""
     for magic, kind in _MAGIC.items():
         if head.startswith(magic) and (kind != "bzip2" or head[4:10] in _BZIP2_BLOCKS):
@@ -251,9 +251,9 @@ def is_tar(head: bytes) -> bool:
     return int(digits, 8) == sum(head[:148]) + 8 * ord(" ") + sum(head[156:512])
 
 
-def nested(data: bytes) -> str | None:
+def refuse_nested_archive(data: bytes) -> str | None:
     """Return the reason to skip an archive member that is itself an archive or compressed, or `None`."""
-    kind = kind_of(data[:512])
+    kind = archive_kind(data[:512])
     if kind in ("gzip", "bzip2", "xz", "zstd"):
         return f"a file compressed with {kind} inside an archive, which is not opened"
     return f"a {kind} archive inside an archive, which is not opened" if kind else None

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.archives.contents import Contents
+from supportable.evidence.archives.contents import MachineFiles
 from supportable.evidence.archives.survey import SupportArchive
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.times import add_time
@@ -20,7 +20,7 @@ from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import NodeReport
 
 
-def add_provenance(report: NodeReport, archive: SupportArchive, contents: Contents, records: EvidenceRecords) -> NodeReport:
+def add_provenance(report: NodeReport, archive: SupportArchive, contents: MachineFiles, records: EvidenceRecords) -> NodeReport:
     """Return the record with its node and time. File times are not used, because copying changes them."""
     report = identify(add_time(report, _list_dated_lines(archive, contents)), records)
     host_in_name = machine_name(_in_folder_name(archive, "host").partition(".")[0])
@@ -31,7 +31,7 @@ def add_provenance(report: NodeReport, archive: SupportArchive, contents: Conten
     return report._replace(host=report.host or report.machine)
 
 
-def _list_dated_lines(archive: SupportArchive, contents: Contents) -> Iterator[str]:
+def _list_dated_lines(archive: SupportArchive, contents: MachineFiles) -> Iterator[str]:
     """Yield the lines that may begin with the time of collection, and last the day in the folder's name."""
     for path in archive.layout.dates:
         for file in contents.at(path):

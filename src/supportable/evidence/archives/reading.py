@@ -12,14 +12,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.errors import WrittenEvidenceError
-from supportable.evidence.archives.contents import Contents, contents_by_machine
+from supportable.evidence.archives.contents import MachineFiles, contents_by_machine
 from supportable.evidence.archives.kept_files import KeptFile
 from supportable.evidence.archives.provenance import add_provenance
 from supportable.evidence.archives.survey import SupportArchive
 from supportable.evidence.dispatch import is_written, read_file, read_generated
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.layouts.expected_items import lose_item
-from supportable.evidence.layouts.layout import SECTION, Item, Role
+from supportable.evidence.layouts.expected_items import with_lost_item
+from supportable.evidence.layouts.layout import SECTION, ItemRole, LayoutItem
 from supportable.evidence.layouts.sections import file_name
 from supportable.evidence.layouts.vendor_archives import OWN_FILES
 from supportable.evidence.names.own_names import Named, names_in_output
@@ -42,7 +42,7 @@ from supportable.facts.fact import (
     is_unknown_value,
 )
 
-_NAME_BY_ROLE = {Role.PACKAGES: "the package list", Role.CIB: "cib.xml"}
+_NAME_BY_ROLE = {ItemRole.PACKAGES: "the package list", ItemRole.CIB: "cib.xml"}
 """What an answer calls the items whose files have different names from one system to the next."""
 _Results = list[tuple[KeptFile, FileResult]]
 
@@ -75,7 +75,7 @@ class ArchiveReading:
             items = list(archive.layout.items)
             # Pacemaker's configuration (the CIB) on a stopped node's disk is out of date while other nodes run.
             if running_nodes and contents.node not in running_nodes:
-                items = [item for item in items if item.role is not Role.CIB]
+                items = [item for item in items if item.role is not ItemRole.CIB]
             folder = f"{archive.root}/{contents.node}" if len(machines) > 1 else archive.root
             self._read_machine(contents, items, folder)
         self._find_own_files()
@@ -90,12 +90,12 @@ class ArchiveReading:
         """The listed files that are too large or damaged, and the expected ones that are missing."""
         return [UnreadFile(file, "; ".join(reasons)) for file, reasons in self._reasons.items()]
 
-    def _read_machine(self, contents: Contents, items: list[Item], folder: str) -> None:
+    def _read_machine(self, contents: MachineFiles, items: list[LayoutItem], folder: str) -> None:
         """Read the items of one machine, and add its `NodeReport` record."""
         host = machine_name(contents.node)
         records: list[Found] = []
         gaps: list[FileGap] = []
-        items_without_result: list[Item] = []
+        items_without_result: list[LayoutItem] = []
         if fault := self._archive.fault:
             gaps.append(self._record_gap(fault.file, FileProblem.DAMAGED, fault.reason))
         for item in items:
@@ -104,7 +104,7 @@ class ArchiveReading:
                 items_without_result.append(item)
             for file, result in results:
                 file_records = result.found
-                if item.role is Role.HOST:
+                if item.role is ItemRole.HOST:
                     host = host or _find_host_name(file_records)
                     file_records = _with_host_name(file_records, host)
                 records += file_records
@@ -122,17 +122,17 @@ class ArchiveReading:
         )
         for gap in gaps:
             if gap.problem is not FileProblem.MISSING:
-                report = lose_item(report, gap.name, f"{gap.name} is {gap.problem.value}")
+                report = with_lost_item(report, gap.name, f"{gap.name} is {gap.problem.value}")
         self.found.append(add_provenance(report, self._archive, contents, EvidenceRecords(records)))
 
-    def _record_file(self, file: KeptFile, result: FileResult, role: Role) -> list[FileGap]:
+    def _record_file(self, file: KeptFile, result: FileResult, role: ItemRole) -> list[FileGap]:
         """Record the result for a file, once even if several machines share it. Return its gap, if it has one."""
         if file not in self._recorded_files:
             self._recorded_files.add(file)
             result, groups = result.split_names()
             self.found += result.found
             self.names.setdefault(file.name, []).extend(names_in_output(file.text, groups) if result.known else ())
-            is_filtered = role is Role.FILTERED
+            is_filtered = role is ItemRole.FILTERED
             self.items.append(describe_item(file.name, file.text, result, title=file.title, is_filtered=is_filtered))
             self._readers.setdefault(file.name, {}).update(dict.fromkeys(result.known))
         if result.reason is None:
@@ -142,7 +142,7 @@ class ArchiveReading:
         # A file that names a system without a policy is not damaged.
         return [] if any(map(is_unknown_value, result.found)) else [gap]
 
-    def _record_missing(self, item: Item, contents: Contents, folder: str) -> FileGap:
+    def _record_missing(self, item: LayoutItem, contents: MachineFiles, folder: str) -> FileGap:
         """Record an expected item that gave nothing: as damaged if one of its files is there, and otherwise as missing."""
         name = _NAME_BY_ROLE.get(item.role) or item.paths[0].rpartition("/")[2]
         for path in item.paths:
@@ -176,7 +176,7 @@ class ArchiveReading:
                 self.own_files.append(evidence)
 
 
-def _best_results(item: Item, contents: Contents) -> _Results:
+def _best_results(item: LayoutItem, contents: MachineFiles) -> _Results:
     """Return the results at the first path that gives facts without a fault, or else at the first that gives anything."""
     attempts = []
     for path in item.paths:
@@ -197,16 +197,16 @@ def _has_facts(results: _Results) -> bool:
     return any(result.found for _, result in results)
 
 
-def _read_kept_file(file: KeptFile, role: Role) -> FileResult:
+def _read_kept_file(file: KeptFile, role: ItemRole) -> FileResult:
     if file.problem:
         return FileResult((), [], file.reason)
     name = f"{file.name}/{file_name(file.title)}" if file.title else file.name
     result = read_generated(unwrapped(Evidence(name, file.text)), file.name, file.lines_before)
-    if role is Role.FILTERED:
+    if role is ItemRole.FILTERED:
         # The archiving tool kept only some lines, so a missing setting shows nothing.
         return FileResult(result.known, list(valid_for_partial_text(result.found)), None)
     # A mixed file also has output that no reader knows, which is no damage.
-    return result._replace(reason=None) if role is Role.MIXED else result
+    return result._replace(reason=None) if role is ItemRole.MIXED else result
 
 
 def _find_host_name(records: list[Found]) -> str:
@@ -229,7 +229,7 @@ def _with_host_name(records: list[Found], host: str) -> list[Found]:
     return renamed
 
 
-def _list_expected_roles(records: Sequence[Found]) -> set[Role]:
+def _list_expected_roles(records: Sequence[Found]) -> set[ItemRole]:
     """Return the roles of the items that an archive should have, given what the readers found in it.
 
     Most archives lack some items. A missing `cib.xml` matters only if the other files show that the machine may have Pacemaker.
@@ -242,20 +242,20 @@ def _list_expected_roles(records: Sequence[Found]) -> set[Role]:
     runs_corosync = ("cluster.stack", "corosync") in values
     has_pacemaker = "nodes.cluster_stack_version" in present_fields or ("cluster.service", "pacemaker") in values
     may_have_pacemaker = runs_corosync and "nodes.cluster_stack_version" not in fields
-    roles = {Role.PACKAGES}
+    roles = {ItemRole.PACKAGES}
     if "nodes.os.release" not in fields:
-        roles.add(Role.SYSTEM)
+        roles.add(ItemRole.SYSTEM)
     if (has_pacemaker or may_have_pacemaker) and "cluster.fencing_enabled" not in fields:
-        roles.add(Role.CIB)
+        roles.add(ItemRole.CIB)
     if runs_corosync or (has_pacemaker and "cluster.stack" not in fields):
-        roles.add(Role.COROSYNC)
+        roles.add(ItemRole.COROSYNC)
     return roles
 
 
-def _choose_usual_path(item: Item) -> str:
+def _choose_usual_path(item: LayoutItem) -> str:
     """Return the path under which a missing item is reported.
 
-    >>> _choose_usual_path(Item("*/cib.xml", "cib.xml")), _choose_usual_path(Item("ha.txt#cibadmin -Q"))
+    >>> _choose_usual_path(LayoutItem("*/cib.xml", "cib.xml")), _choose_usual_path(LayoutItem("ha.txt#cibadmin -Q"))
     ('cib.xml', 'ha.txt')
     """
     files = [path.partition(SECTION)[0] for path in item.paths]

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Container
 
-from supportable.evidence.archives.effort import Effort
-from supportable.evidence.layouts.layout import Layout, matches
+from supportable.evidence.archives.effort import SearchBudget
+from supportable.evidence.layouts.layout import Layout, matches_path
 from supportable.evidence.layouts.vendor_archives import LAYOUTS
 
 _MARKERS = sorted({marker for layout in LAYOUTS for group in layout.markers for marker in group})
@@ -18,10 +18,10 @@ _FILE_MARKERS = [marker for marker in _MARKERS if not marker.endswith("/")]
 MARKER_NAMES = {marker.rpartition("/")[2] for marker in _FILE_MARKERS}
 
 
-def outermost(name: str, folders: Container[str]) -> str | None:
+def outermost_folder(name: str, folders: Container[str]) -> str | None:
     """Return the shortest of these folders that is `name` or holds it.
 
-    >>> outermost("a/b/c", {"a/b", "a/b/c"}), outermost("a/bc", {"a/b"})
+    >>> outermost_folder("a/b/c", {"a/b", "a/b/c"}), outermost_folder("a/bc", {"a/b"})
     ('a/b', None)
     """
     end = name.find("/")
@@ -32,10 +32,10 @@ def outermost(name: str, folders: Container[str]) -> str | None:
     return name if name in folders else None
 
 
-class Roots:
+class RootFinder:
     """Collects markers as the files go by. `layouts` has the roots that are recognised so far, each with its layout."""
 
-    def __init__(self, effort: Effort) -> None:
+    def __init__(self, effort: SearchBudget) -> None:
         self.layouts: dict[str, Layout] = {}
         self._markers: dict[str, set[str]] = {}
         self._effort = effort
@@ -51,7 +51,7 @@ class Roots:
         """Note a file whose name is one of `MARKER_NAMES`: `a/n1/cib.xml` gives `a` the marker `*/cib.xml`."""
         for marker in _FILE_MARKERS:
             root, *rest = name.rsplit("/", marker.count("/") + 1)
-            if matches(marker, "/".join(rest)):
+            if matches_path(marker, "/".join(rest)):
                 self._note(root, marker)
 
     def _note(self, root: str, marker: str) -> None:

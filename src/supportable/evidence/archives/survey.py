@@ -2,7 +2,7 @@
 
 Given `case.zip` with `sosreport-db1.tar.xz` and `notes.txt`, it finds the top folder (the root) of the sosreport, and keeps in memory the
 files that `reading.py` will need. `notes.txt` is a loose file: one outside all support archives. Those are left to
-`evidence/opening/walking.py`, which asks `Survey.covers` what to skip.
+`evidence/opening/walking.py`, which asks `ArchiveSurvey.covers` what to skip.
 
 An archive inside another support archive is history, such as last month's crm report in a supportconfig, and is ignored.
 """
@@ -12,11 +12,11 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import BinaryIO, NamedTuple
 
-from supportable.evidence.archives.effort import Effort
+from supportable.evidence.archives.effort import SearchBudget
 from supportable.evidence.archives.kept_files import KeptFile, kept_if_small, kept_parts, may_be_listed
-from supportable.evidence.archives.members import Entry, OverLimit, Refused, Stopped, TooLarge, kind_of
-from supportable.evidence.archives.roots import MARKER_NAMES, Roots, outermost
-from supportable.evidence.layouts.expected_items import lose_archive
+from supportable.evidence.archives.members import ArchiveStopped, FileRefused, ListedFile, OverLimit, TooLarge, archive_kind
+from supportable.evidence.archives.roots import MARKER_NAMES, RootFinder, outermost_folder
+from supportable.evidence.layouts.expected_items import describe_lost_archive
 from supportable.evidence.layouts.layout import Layout
 from supportable.evidence.layouts.vendor_archives import COMPANIONS, OWN_FILES, SUPPORTCONFIG
 from supportable.facts.fact import ArchiveLoss, UnreadFile
@@ -41,12 +41,12 @@ class SupportArchive(NamedTuple):
     fault: UnreadFile | None = None
 
 
-class Survey:
+class ArchiveSurvey:
     """The support archives in one path. The whole search runs when it is created."""
 
-    def __init__(self, entries: Iterable[Entry], bytes_max: int | None = None) -> None:
-        self._effort = Effort(bytes_max)
-        self._roots = Roots(self._effort)
+    def __init__(self, entries: Iterable[ListedFile], bytes_max: int | None = None) -> None:
+        self._effort = SearchBudget(bytes_max)
+        self._roots = RootFinder(self._effort)
         self._kept: dict[str, list[KeptFile]] = {}  # By file name: the file, or its sections.
         self._faults: dict[str, str] = {}  # Why a packed file or a root was not read to its end.
         self._covered: set[str] = set()  # The roots and packed files that must not be read again as loose files.
@@ -56,7 +56,7 @@ class Survey:
         """The archives that were not read to their end, by name."""
         try:
             self._visit(self._count_entries(entries), "", 0, set())
-        except Stopped as stopped:
+        except ArchiveStopped as stopped:
             self._faults.update(dict.fromkeys(self._roots.layouts, str(stopped)))
             self.losses.update({root: _make_over_limit_loss(root) for root in self._roots.layouts})
         self._covered.update(self._roots.layouts)
@@ -66,12 +66,12 @@ class Survey:
         layouts = self._roots.layouts
         archives = {}
         for root in sorted(layouts):
-            if outermost(root, layouts) == root:
-                damaged_name = outermost(root, self._faults)
+            if outermost_folder(root, layouts) == root:
+                damaged_name = outermost_folder(root, self._faults)
                 fault = UnreadFile(damaged_name, self._faults[damaged_name]) if damaged_name else None
                 archives[root] = SupportArchive(root, layouts[root], [], fault)
         for name in sorted(self._kept):
-            if root_of_file := outermost(name, archives):
+            if root_of_file := outermost_folder(name, archives):
                 archives[root_of_file].files.extend(self._kept[name])
         return list(archives.values())
 
@@ -79,19 +79,19 @@ class Survey:
         """Whether a file or folder belongs to the support archives, so that it is no loose file."""
         if not self._covered:
             return False
-        return outermost(name, self._covered) is not None or _COMPANION.search(name) is not None
+        return outermost_folder(name, self._covered) is not None or _COMPANION.search(name) is not None
 
     def fragment(self, name: str) -> SupportArchive | None:
         """Return the listed sections of a loose file that was taken out of a supportconfig."""
         files = [file for file in self._kept.get(name, ()) if file.title]
         return SupportArchive(name.rpartition("/")[0], SUPPORTCONFIG, files) if files else None
 
-    def _count_entries(self, entries: Iterable[Entry]) -> Iterator[Entry]:
+    def _count_entries(self, entries: Iterable[ListedFile]) -> Iterator[ListedFile]:
         for entry in entries:
             self._effort.step()
             yield entry
 
-    def _visit(self, entries: Iterable[Entry], container: str, nesting: int, loose_folders: set[str]) -> None:
+    def _visit(self, entries: Iterable[ListedFile], container: str, nesting: int, loose_folders: set[str]) -> None:
         """Look at each entry of the path, or of the packed file `container`, which is `nesting` packed files deep.
 
         Add to `loose_folders` the folders of the files that were in no known root when they came. Their root may be recognised later.
@@ -126,10 +126,10 @@ class Survey:
     def _find_root(self, folder: str) -> str | None:
         """Return the root that holds a folder. If none is known yet, note the markers in the folder's path, which may complete one."""
         layouts = self._roots.layouts
-        if layouts and (root := outermost(folder, layouts)):
+        if layouts and (root := outermost_folder(folder, layouts)):
             return root
         self._roots.see_folder(folder)
-        return outermost(folder, layouts) if layouts else None
+        return outermost_folder(folder, layouts) if layouts else None
 
     def _keep(self, name: str, files: Iterable[KeptFile]) -> None:
         if name in self._kept:
@@ -138,12 +138,12 @@ class Survey:
             self._effort.keep(len(file.text) + len(file.link))
             self._kept.setdefault(name, []).append(file)
 
-    def _look_inside(self, entry: Entry, nesting: int) -> None:
+    def _look_inside(self, entry: ListedFile, nesting: int) -> None:
         if entry.link or nesting >= NESTING_MAX:
             return
         # A file that cannot be opened is reported as a loose file.
-        with suppress(Refused, OSError), entry.open() as file:
-            kind = kind_of(file.peek(512)[:512])  # type: ignore[attr-defined]
+        with suppress(FileRefused, OSError), entry.open() as file:
+            kind = archive_kind(file.peek(512)[:512])  # type: ignore[attr-defined]
             if kind in _SUPPORTED_KINDS:
                 self._visit_packed(file, kind, entry.name, nesting)
 
@@ -164,17 +164,17 @@ class Survey:
             fault = str(refusal)
             if len(layouts) > roots_before:
                 self.losses[name] = _make_over_limit_loss(name)
-        except Refused as refusal:
+        except FileRefused as refusal:
             fault = str(refusal)
             # A compressed log is refused too, because it holds no tar. That is no damaged archive.
             had_members = bool(loose_folders) or len(layouts) > roots_before
             if kind in ("zip", "tar") or had_members or _TAR_NAME.search(name):
-                self.losses[name] = lose_archive(name)
+                self.losses[name] = describe_lost_archive(name)
         if nesting == 0:
             self._effort.leave()
         if len(layouts) == roots_before:
             return  # It holds no support archive.
-        has_loose_files = any(outermost(folder, layouts) is None for folder in loose_folders)
+        has_loose_files = any(outermost_folder(folder, layouts) is None for folder in loose_folders)
         if fault:
             self._faults[name] = fault
         elif has_loose_files and nesting == 0:
@@ -190,5 +190,5 @@ def _make_over_limit_loss(name: str) -> ArchiveLoss:
 
 def _add_folder(folders: set[str], folder: str, container: str) -> None:
     """Add a folder, unless one above it is there. With too many, the whole container stands for them."""
-    if outermost(folder, folders) is None:
+    if outermost_folder(folder, folders) is None:
         folders.add(folder if len(folders) < _FOLDERS_MAX else container)

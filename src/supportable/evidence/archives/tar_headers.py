@@ -19,7 +19,7 @@ from collections.abc import Iterator
 from typing import NamedTuple, Protocol
 from zlib import adler32
 
-from supportable.evidence.archives.members import Stopped
+from supportable.evidence.archives.members import ArchiveStopped
 
 BLOCK = 512
 CUT = "truncated or damaged"
@@ -57,7 +57,7 @@ class Stream(Protocol):
     def go(self, position: int) -> None: ...
 
 
-def headers(stream: Stream) -> Iterator[Header]:
+def read_headers(stream: Stream) -> Iterator[Header]:
     """Yield the entries up to the end marker. Raise `ArchiveStopped` if there is none, because the archive may be truncated."""
     extensions: dict[bytes, bytes] = {}
     while (block := _read_exactly(stream, BLOCK)) != _END:
@@ -71,7 +71,7 @@ def headers(stream: Stream) -> Iterator[Header]:
         if kind in _KINDS_WITHOUT_DATA:
             size = 0
         if size < 0:
-            raise Stopped(_DAMAGED)
+            raise ArchiveStopped(_DAMAGED)
         if kind == SPARSE:
             _skip_sparse_map(stream, block)
         header = _parse_header(block, extensions, stream.position, size)
@@ -106,14 +106,14 @@ def _checked_size(block: bytes) -> int:
     try:
         stated_checksum, size = _parse_number(checksum), _parse_number(block[124:136])
     except ValueError:
-        raise Stopped(_DAMAGED) from None
+        raise ArchiveStopped(_DAMAGED) from None
     # The checksum is the sum of all bytes, with spaces in its own place. The low half of Adler-32 is that sum, ten times as fast.
     difference = (adler32(block, 0) & 0xFFFF) - sum(checksum) + 8 * ord(" ") - stated_checksum
     if difference % _ADLER_MODULUS:
         # Some old programs add the bytes with their signs.
         difference -= 256 * sum(byte > 127 for byte in block)
         if difference % _ADLER_MODULUS:
-            raise Stopped(_DAMAGED)
+            raise ArchiveStopped(_DAMAGED)
     return size
 
 
@@ -134,9 +134,9 @@ def _skip_sparse_map(stream: Stream, block: bytes) -> None:
 def _read_extension(stream: Stream, kind: int, size: int) -> dict[bytes, bytes]:
     """Read an extended header, which describes the next entry. Global headers hold only comments and are ignored."""
     if size < 0:
-        raise Stopped(_DAMAGED)
+        raise ArchiveStopped(_DAMAGED)
     if size > _EXTENSION_BYTES_MAX:
-        raise Stopped("a name or header in the archive is over 64 KiB, and nothing after it was read")
+        raise ArchiveStopped("a name or header in the archive is over 64 KiB, and nothing after it was read")
     body = _read_exactly(stream, size + -size % BLOCK)[:size]
     if kind in _PAX_KINDS:
         return _parse_pax(body)
@@ -162,5 +162,5 @@ def _parse_pax(body: bytes) -> dict[bytes, bytes]:
 def _read_exactly(stream: Stream, count: int) -> bytes:
     data = stream.read(count)
     if len(data) < count:
-        raise Stopped("the tar archive has no end marker: it may be truncated")
+        raise ArchiveStopped("the tar archive has no end marker: it may be truncated")
     return data

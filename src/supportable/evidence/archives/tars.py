@@ -21,23 +21,23 @@ from typing import TYPE_CHECKING, BinaryIO
 from supportable.evidence.archives import tar_headers
 from supportable.evidence.archives.members import (
     BEGINNING_BYTES,
-    BOMB,
     CHUNK_BYTES,
     FILE_BYTES_MAX,
     MIB,
-    Member,
+    ZIP_BOMB_REASON,
+    ArchiveStopped,
+    FileRefused,
+    LoadedFile,
     Quota,
-    Refused,
-    Stopped,
-    inside,
+    describe_oversized,
     is_tar,
     may_unpack,
-    nested,
+    name_member,
     read_limited,
     reading_order,
-    too_big,
+    refuse_nested_archive,
 )
-from supportable.evidence.archives.tar_headers import BLOCK, CUT, Header, headers
+from supportable.evidence.archives.tar_headers import BLOCK, CUT, Header, read_headers
 from supportable.evidence.readers.reader import Unopened
 
 if TYPE_CHECKING:
@@ -69,7 +69,7 @@ class _UncompressedTar:
 
     def go(self, position: int) -> None:
         if position > self._end:
-            raise Stopped(f"the archive is {CUT}")
+            raise ArchiveStopped(f"the archive is {CUT}")
         self.position = self._file.seek(position)
 
     def read(self, count: int) -> bytes:
@@ -101,7 +101,7 @@ class _CompressedTar:
     def go(self, position: int) -> None:
         while self.position < position:
             if not self.read(min(CHUNK_BYTES, position - self.position)):
-                raise Stopped(f"the archive is {CUT}")
+                raise ArchiveStopped(f"the archive is {CUT}")
 
     def read(self, count: int) -> bytes:
         data = self._unpacked.read(count)
@@ -153,12 +153,12 @@ class _Xz(io.RawIOBase):
                 return len(unpacked)
 
 
-def plain_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+def plain_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
     """Yield the members of a tar archive in name order. Malformed content never raises an exception."""
     return _members(_UncompressedTar(file, quota), name, quota)
 
 
-def packed_members(file: BinaryIO, kind: str, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+def packed_members(file: BinaryIO, kind: str, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
     """Yield the members of a compressed tar archive in archive order. Other compressed files are reported as not read."""
     try:
         with decompressed(file, kind) as unpacked:
@@ -181,14 +181,14 @@ def decompressed(file: BinaryIO, kind: str) -> BinaryIO:
     return BZ2File(file) if kind == "bzip2" else io.BufferedReader(_Xz(file))  # type: ignore[return-value]
 
 
-def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
     """Yield the members, and last the damage that ended the archive, if any. The members before the damage are still read."""
     to_read_later: list[Header] = []
     seen_names: set[str] = set()
     fault: str | None = None
     try:
-        for header in headers(stream):
-            if quota.covered(inside(name, header.name, backslash_separates=False)[0]):
+        for header in read_headers(stream):
+            if quota.is_covered(name_member(name, header.name, backslash_separates=False)[0]):
                 stream.skip_without_cost(header.size)
                 continue
             if header.kind == tar_headers.DIRECTORY or not quota.admits(header.name):
@@ -198,7 +198,7 @@ def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota)
             else:
                 yield _read_member(stream, header, name, seen_names)
         _check_end(stream)
-    except Refused as refusal:
+    except FileRefused as refusal:
         fault = str(refusal)
     except FAULTS:
         fault = f"the archive is {CUT}"
@@ -206,16 +206,16 @@ def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota)
         try:
             stream.go(header.start)
             yield _read_member(stream, header, name, seen_names)
-        except (Refused, *FAULTS) as error:
-            member_name, _ = inside(name, header.name, backslash_separates=False)
-            yield Unopened(member_name, str(error) if isinstance(error, Refused) else CUT)
+        except (FileRefused, *FAULTS) as error:
+            member_name, _ = name_member(name, header.name, backslash_separates=False)
+            yield Unopened(member_name, str(error) if isinstance(error, FileRefused) else CUT)
     if fault:
         yield Unopened(name, fault)
 
 
-def _read_member(stream: _UncompressedTar | _CompressedTar, header: Header, name: str, seen_names: set[str]) -> Member | Unopened:
+def _read_member(stream: _UncompressedTar | _CompressedTar, header: Header, name: str, seen_names: set[str]) -> LoadedFile | Unopened:
     """Read the entry at the stream's position in the archive `name`, and add its name to `seen_names`."""
-    member_name, reason = inside(name, header.name, backslash_separates=False)
+    member_name, reason = name_member(name, header.name, backslash_separates=False)
     if not reason and member_name in seen_names:
         reason = "its name appears twice in the archive, and only the first entry was read"
     seen_names.add(member_name)
@@ -223,17 +223,17 @@ def _read_member(stream: _UncompressedTar | _CompressedTar, header: Header, name
         reason = _SKIP_REASON_BY_KIND.get(header.kind, "neither a file nor a directory")
     if not reason and header.size > FILE_BYTES_MAX:
         stream.spend(BEGINNING_BYTES)
-        return too_big(member_name, header.size, stream.read(BEGINNING_BYTES))
+        return describe_oversized(member_name, header.size, stream.read(BEGINNING_BYTES))
     if reason:
         return Unopened(member_name, reason, has_content=header.kind == tar_headers.FILE)
     try:
         data = _read_data(stream, header)
-    except Stopped:
+    except ArchiveStopped:
         raise
-    except Refused as refusal:
+    except FileRefused as refusal:
         return Unopened(member_name, str(refusal))
-    reason = nested(data)
-    return Unopened(member_name, reason) if reason else Member(member_name, data)
+    reason = refuse_nested_archive(data)
+    return Unopened(member_name, reason) if reason else LoadedFile(member_name, data)
 
 
 def _read_data(stream: _UncompressedTar | _CompressedTar, header: Header) -> bytes:
@@ -245,10 +245,10 @@ def _read_data(stream: _UncompressedTar | _CompressedTar, header: Header) -> byt
     def read(count: int) -> bytes:
         chunk = stream.read(min(count, end - stream.position))
         if not chunk and stream.position < end:
-            raise Stopped(f"the archive is {CUT}")
+            raise ArchiveStopped(f"the archive is {CUT}")
         stream.spend(len(chunk))
         if not may_unpack(stream.packed_position() - packed_start, stream.position - header.start):
-            raise Refused(BOMB)
+            raise FileRefused(ZIP_BOMB_REASON)
         return chunk
 
     return read_limited(read)
@@ -258,4 +258,4 @@ def _check_end(stream: _UncompressedTar | _CompressedTar) -> None:
     """Raise `ArchiveStopped` if anything but zeros follows the end marker."""
     while rest := stream.read(CHUNK_BYTES):
         if rest.strip(b"\0"):
-            raise Stopped("data after the end of the archive was not read")
+            raise ArchiveStopped("data after the end of the archive was not read")

@@ -18,20 +18,20 @@ from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
 from supportable.evidence.archives.members import (
     BEGINNING_BYTES,
-    BOMB,
     FILE_BYTES_MAX,
     MIB,
-    Member,
+    ZIP_BOMB_REASON,
+    FileRefused,
+    LoadedFile,
     OverLimit,
     Quota,
-    Refused,
-    inside,
+    describe_oversized,
     may_unpack,
-    nested,
+    name_member,
     read_limited,
     reading_order,
+    refuse_nested_archive,
     size_text,
-    too_big,
 )
 from supportable.evidence.readers.reader import Unopened
 
@@ -60,12 +60,12 @@ class CountingFile:
         return data
 
 
-def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
     """Yield the members of a zip archive. Malformed content never raises an exception."""
     counting_file = CountingFile(file)
     try:
         archive = ZipFile(counting_file)
-    except Refused as refusal:
+    except FileRefused as refusal:
         yield Unopened(name, str(refusal))
         return
     except FAULTS:
@@ -77,16 +77,16 @@ def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Un
         for info in sorted(archive.infolist(), key=lambda info: reading_order(*info.orig_filename.replace("\\", "/").split("/"))):
             if info.orig_filename.endswith(("/", "\\")) and info.file_size == 0:
                 continue
-            member_name, _ = inside(name, info.orig_filename, backslash_separates=True)
-            if not quota.covered(member_name) and quota.admits(info.orig_filename):
+            member_name, _ = name_member(name, info.orig_filename, backslash_separates=True)
+            if not quota.is_covered(member_name) and quota.admits(info.orig_filename):
                 yield _read_member(archive, info, name, counting_file, quota, seen_names)
 
 
 def _read_member(
     archive: ZipFile, info: ZipInfo, name: str, counting_file: CountingFile, quota: Quota, seen_names: set[str]
-) -> Member | Unopened:
+) -> LoadedFile | Unopened:
     """Read one member of the archive `name`, and add its name to `seen_names`."""
-    member_name, reason = inside(name, info.orig_filename, backslash_separates=True)
+    member_name, reason = name_member(name, info.orig_filename, backslash_separates=True)
     if not reason and member_name in seen_names:
         reason = "its name appears twice in the archive, and only the first entry was read"
     reason = reason or _find_refusal(info)
@@ -97,14 +97,14 @@ def _read_member(
         if info.file_size > FILE_BYTES_MAX:
             quota.spend(BEGINNING_BYTES)
             with archive.open(info) as member:
-                return too_big(member_name, info.file_size, member.read(BEGINNING_BYTES))
+                return describe_oversized(member_name, info.file_size, member.read(BEGINNING_BYTES))
         data = _read_data(archive, info, counting_file, quota)
-    except Refused as refusal:
+    except FileRefused as refusal:
         return Unopened(member_name, str(refusal))
     except FAULTS:
         return Unopened(member_name, "damaged: the contents do not match the archive's header", damaged_archive=name)
-    reason = nested(data)
-    return Unopened(member_name, reason) if reason else Member(member_name, data)
+    reason = refuse_nested_archive(data)
+    return Unopened(member_name, reason) if reason else LoadedFile(member_name, data)
 
 
 def _find_refusal(info: ZipInfo) -> str | None:
@@ -138,7 +138,7 @@ def _read_data(archive: ZipFile, info: ZipInfo, counting_file: CountingFile, quo
             unpacked_size += len(chunk)
             quota.spend(len(chunk))
             if not may_unpack(counting_file.count, unpacked_size):
-                raise Refused(BOMB)
+                raise FileRefused(ZIP_BOMB_REASON)
             return chunk
 
         data = read_limited(read)

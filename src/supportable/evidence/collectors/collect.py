@@ -17,7 +17,7 @@ from supportable.evidence.collectors.items import Item
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.node_name import node_name
 from supportable.evidence.collectors.script import windows_script as windows_script
-from supportable.evidence.layouts.manifest import MANIFEST, Manifest, written
+from supportable.evidence.layouts.manifest import MANIFEST, Manifest, write_manifest
 from supportable.files.decoding import decode
 
 
@@ -60,7 +60,7 @@ def collect(
         items=tuple(result.entry for result in fetched),
     )
     members = [(result.entry.name, result.data) for result in fetched if result.data is not None]
-    save_bundle(place, [(MANIFEST, written(manifest).encode()), *members], host, when)
+    save_bundle(place, [(MANIFEST, write_manifest(manifest).encode()), *members], host, when)
     return Collection(manifest, place, any(result.cluster and result.data is not None for result in fetched))
 
 

@@ -30,12 +30,12 @@ def render(manifest: Manifest, place: str, cluster: bool, is_root: bool, width: 
     heading = f"Collected on {printable(manifest.host)}{printable(node_note)} at {manifest.when}: {printable(place)}"
     lines = wrap_lines(heading, width, 0, 2)
     lines += _indent(f"{counted(len(collected), 'item')}, {_format_size(size)}; {counted(redacted, 'secret')} redacted", width)
-    lines += _describe_failures(manifest.ended("failed", "timed-out", "not-permitted", "too-large"), width)
-    if skipped_queries := manifest.ended("not-asked"):
+    lines += _describe_failures(manifest.with_outcome("failed", "timed-out", "not-permitted", "too-large"), width)
+    if skipped_queries := manifest.with_outcome("not-asked"):
         lines += ["", "Database queries skipped"]
         for entry in skipped_queries:
             lines += _indent(entry.reason, width)
-    if absent_items := manifest.ended("not-here"):
+    if absent_items := manifest.with_outcome("not-here"):
         commands = ", ".join(dict.fromkeys(entry.how.replace("`", "") for entry in absent_items))
         lines += ["", "Not found on this machine", *_indent(printable(commands), width)]
     lines += ["", "Next steps"]

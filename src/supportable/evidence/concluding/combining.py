@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.own_names import Named
-from supportable.evidence.opening.file_findings import FileFindings
+from supportable.evidence.opening.file_findings import FileRecords
 from supportable.evidence.reader_calls import NEVER_QUOTED
 from supportable.evidence.readers.reader import INSTALLED_PROGRAM, Found, Hint, OptionFile
 from supportable.evidence.waiver import Waiver
@@ -62,7 +62,7 @@ class Gathered(NamedTuple):
     unsettled: tuple[UnclearInput, ...] = ()
 
 
-def combine_findings(files: FileFindings, default_name: str) -> Gathered:
+def combine_findings(files: FileRecords, default_name: str) -> Gathered:
     """Resolve what only all files together decide. `default_name` is the name to use if no deployment file sets one."""
     all_records = files.findings
     records, files_set_aside = _select_among_reports(all_records, files)
@@ -106,7 +106,7 @@ def combine_findings(files: FileFindings, default_name: str) -> Gathered:
     )
 
 
-def _select_among_reports(records: EvidenceRecords, files: FileFindings) -> tuple[EvidenceRecords, set[str]]:
+def _select_among_reports(records: EvidenceRecords, files: FileRecords) -> tuple[EvidenceRecords, set[str]]:
     """Return the records of the reports that count, and the files whose records were all set aside."""
     if not records.has(NodeReport):
         return records, set()
@@ -142,7 +142,7 @@ def _conclude_from_outputs(
 
 
 def _count_explained_as_read(
-    files: FileFindings, *, before: EvidenceRecords, after: EvidenceRecords
+    files: FileRecords, *, before: EvidenceRecords, after: EvidenceRecords
 ) -> tuple[list[tuple[str, str]], list[UnreadFile]]:
     """Return the read and the unread files. A file with an unknown value counts as read once none of its records is left.
 
@@ -163,7 +163,7 @@ def list_written(read: Iterable[tuple[str, str]]) -> set[str]:
     return {file for file, readers in read if readers in NEVER_QUOTED}
 
 
-def has_output(files: FileFindings) -> bool:
+def has_output(files: FileRecords) -> bool:
     """Return whether anything but written files says something. A file that gave nothing does not count."""
     if any(readers not in NEVER_QUOTED for _, readers in files.read):
         return True
@@ -177,7 +177,7 @@ def has_output(files: FileFindings) -> bool:
     return any(source.file not in fully_read for source in sources)
 
 
-def _has_only_options(files: FileFindings) -> bool:
+def _has_only_options(files: FileRecords) -> bool:
     """Return whether all outputs are option files of MariaDB or MySQL."""
     records = files.findings
     option_files = records.files() - records.without(records.of(OptionFile)).files()

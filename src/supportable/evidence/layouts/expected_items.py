@@ -18,37 +18,37 @@ _FENCING = "cluster.fencing_enabled"
 _WITNESS = "cluster.witness.kind"
 
 
-class Expected(NamedTuple):
+class ExpectedField(NamedTuple):
     """A field that any whole file of one kind gives. With a `service`, the file is the configuration of that cluster software."""
 
     field: str
     service: str = ""
 
 
-EXPECTED = {
-    "cib.xml": Expected(_FENCING, "pacemaker"),
-    "cib.xml.live": Expected(_FENCING, "pacemaker"),
-    "ha.txt": Expected(_FENCING, "pacemaker"),
-    "cluster.conf": Expected(_FENCING, "red-hat-cluster-suite"),
-    "Get-ClusterNode.xml": Expected(NODES, "mscs"),
-    "Get-ClusterQuorum.xml": Expected(_WITNESS, "mscs"),
-    "Failover Clustering": Expected(_WITNESS, "mscs"),
-    "corosync.conf": Expected("cluster.transport"),
-    "sbd": Expected("cluster.sbd_devices"),
+EXPECTED_BY_FILE = {
+    "cib.xml": ExpectedField(_FENCING, "pacemaker"),
+    "cib.xml.live": ExpectedField(_FENCING, "pacemaker"),
+    "ha.txt": ExpectedField(_FENCING, "pacemaker"),
+    "cluster.conf": ExpectedField(_FENCING, "red-hat-cluster-suite"),
+    "Get-ClusterNode.xml": ExpectedField(NODES, "mscs"),
+    "Get-ClusterQuorum.xml": ExpectedField(_WITNESS, "mscs"),
+    "Failover Clustering": ExpectedField(_WITNESS, "mscs"),
+    "corosync.conf": ExpectedField("cluster.transport"),
+    "sbd": ExpectedField("cluster.sbd_devices"),
 }
 
 
-def lose_archive(name: str) -> ArchiveLoss:
+def describe_lost_archive(name: str) -> ArchiveLoss:
     """Return the loss of an archive that is cut off or damaged."""
     return ArchiveLoss(name, "is cut off or damaged", "Copy it again.")
 
 
-def lose_item(report: NodeReport, file: str, reason: str, remedy: str = COLLECT_AGAIN) -> NodeReport:
+def with_lost_item(report: NodeReport, file: str, reason: str, remedy: str = COLLECT_AGAIN) -> NodeReport:
     """Return the report with an `UnclearInput` record for one of its files that could not be read, if that file has an expected field."""
     name = file.rpartition("/")[2]
-    if name not in EXPECTED:
+    if name not in EXPECTED_BY_FILE:
         return report
-    field, service = EXPECTED[name]
+    field, service = EXPECTED_BY_FILE[name]
     subject = "the cluster's configuration" if service else f"`{name}`"
     record = UnclearInput(
         fields=(field,),
@@ -63,13 +63,13 @@ def lose_item(report: NodeReport, file: str, reason: str, remedy: str = COLLECT_
 
 def describe_damaged(file: str, reason: str) -> list[UnclearInput]:
     """Return what a loose file that was not read to its end should have shown, if its name tells."""
-    expected = EXPECTED.get(file.rpartition("/")[2])
+    expected = EXPECTED_BY_FILE.get(file.rpartition("/")[2])
     if expected is None:
         return []
-    return [miss_file(file, expected, f"was not fully read ({_shorten(reason)})", COLLECT_AGAIN)]
+    return [describe_missed_file(file, expected, f"was not fully read ({_shorten(reason)})", COLLECT_AGAIN)]
 
 
-def miss_file(file: str, expected: Expected, reason: str, remedy: str) -> UnclearInput:
+def describe_missed_file(file: str, expected: ExpectedField, reason: str, remedy: str) -> UnclearInput:
     """Return the record that a file did not show a field."""
     field, service = expected
     return UnclearInput((field,), reason, Source(file), typed=file, remedy=remedy, obstacle=UnclearReason.UNOPENED, service=service)

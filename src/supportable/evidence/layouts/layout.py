@@ -18,7 +18,7 @@ SECTION = "#"
 _NO_COPY = r"(?!\.|[^/]*(?:~|[._-](?:bak|old|orig|save|rpm(?:new|save|orig))|\.\d)(?:/|$)|[^/]*\.example$|(?:old|backups?)/)"
 
 
-class Role(Enum):
+class ItemRole(Enum):
     """What an item shows, where that affects how it is read or whether it is missed."""
 
     SYSTEM = auto()
@@ -37,13 +37,13 @@ class Role(Enum):
     OTHER = auto()
 
 
-class Item:
+class LayoutItem:
     """One piece of the present state, with the paths that may have it. The first path that gives facts is used.
 
     In a path, `*` stands for any part of a name, or any part of a section's title.
     """
 
-    def __init__(self, *paths: str, role: Role = Role.OTHER) -> None:
+    def __init__(self, *paths: str, role: ItemRole = ItemRole.OTHER) -> None:
         self.paths = paths
         self.role = role
 
@@ -54,7 +54,7 @@ class Layout(NamedTuple):
     kind: CollectedBy
     markers: tuple[tuple[str, ...], ...]
     """A folder is such an archive if it has one path of each group. A path that ends in `/` is a folder."""
-    items: tuple[Item, ...]
+    items: tuple[LayoutItem, ...]
     dates: tuple[str, ...]
     """The files that begin with the time of collection."""
     folder_name: str = ""
@@ -89,10 +89,10 @@ def _compile_pattern(pattern: str) -> re.Pattern[str]:
     return re.compile("/".join(names) + separator + re.escape(title).replace(r"\*", ".*"))
 
 
-def matches(pattern: str, path: str) -> bool:
+def matches_path(pattern: str, path: str) -> bool:
     """Whether a path of a layout stands for this path.
 
-    >>> matches("etc/*.cnf", "etc/my.cnf"), matches("etc/*.cnf", "etc/old/my.cnf"), matches("ha.txt#crm_mon *", "ha.txt#crm_mon -1")
+    >>> matches_path("etc/*.cnf", "etc/my.cnf"), matches_path("etc/*.cnf", "etc/old/my.cnf"), matches_path("ha.txt#crm_mon *", "ha.txt#crm_mon -1")
     (True, False, True)
     """
     start, wildcard, _ = pattern.partition("*")

@@ -17,7 +17,7 @@ import json
 import re
 from typing import Any, NamedTuple
 
-from supportable.evidence.layouts.expected_items import lose_item
+from supportable.evidence.layouts.expected_items import with_lost_item
 from supportable.facts.fact import NodeReport
 
 SCHEMA = "supportable/collected/1"
@@ -67,7 +67,7 @@ class Manifest(NamedTuple):
         """The items whose file is in the bundle."""
         return tuple(item for item in self.items if item.outcome == "collected")
 
-    def ended(self, *outcomes: str) -> tuple[CollectedItem, ...]:
+    def with_outcome(self, *outcomes: str) -> tuple[CollectedItem, ...]:
         return tuple(item for item in self.items if item.outcome in outcomes)
 
 
@@ -92,7 +92,7 @@ def manifest_as_dict(manifest: Manifest) -> dict[str, Any]:
     return {"schema": SCHEMA, **origin, "items": items}
 
 
-def written(manifest: Manifest) -> str:
+def write_manifest(manifest: Manifest) -> str:
     """Return a manifest as JSON."""
     return json.dumps(manifest_as_dict(manifest), indent=1, ensure_ascii=False) + "\n"
 
@@ -155,7 +155,7 @@ def _read_number(tree: dict[str, Any], name: str) -> float:
     return value
 
 
-def lacking(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
+def list_missing_items(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
     """Return (file, reason) for each failed or incomplete item, and one entry for all items not found on the machine."""
     folder = file.rpartition("/")[0]
     prefix = f"{folder}/" if folder else ""
@@ -168,22 +168,22 @@ def lacking(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
         for item in manifest.collected_items
         if item.reason
     ]
-    absent = list(dict.fromkeys(item.how for item in manifest.ended("not-here")))
+    absent = list(dict.fromkeys(item.how for item in manifest.with_outcome("not-here")))
     if absent:
         gaps.append((file, f"not found on the machine: {', '.join(absent)}"))
     return tuple(gaps)
 
 
-def remedies(manifest: Manifest) -> tuple[str, ...]:
+def list_remedies(manifest: Manifest) -> tuple[str, ...]:
     """Return what to do about the items that failed, each sentence once."""
-    failed = [item for item in manifest.ended(*_REMEDIES) if not _is_harmless_failure(item)]
+    failed = [item for item in manifest.with_outcome(*_REMEDIES) if not _is_harmless_failure(item)]
     return tuple(dict.fromkeys(map(_choose_remedy, failed)))
 
 
 def add_losses(report: NodeReport, manifest: Manifest) -> NodeReport:
     """Return a bundle's record with the fields that its failed items should have shown, so that no usual value is assumed for them."""
-    for item in manifest.ended(*_REMEDIES):
-        report = lose_item(report, item.name, item.reason or item.outcome, _choose_remedy(item))
+    for item in manifest.with_outcome(*_REMEDIES):
+        report = with_lost_item(report, item.name, item.reason or item.outcome, _choose_remedy(item))
     return report
 
 

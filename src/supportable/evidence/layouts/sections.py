@@ -25,10 +25,10 @@ class Section(NamedTuple):
     title_line: int
 
 
-def sections(chunks: Iterable[str]) -> Iterator[tuple[Section, Iterator[str]]]:
+def split_sections(chunks: Iterable[str]) -> Iterator[tuple[Section, Iterator[str]]]:
     """Yield each section with its text, which begins with the line break after the title.
 
-    >>> [(section.title, "".join(text)) for section, text in sections(["#==[ Command ]==#\\n# /bin/una", "me -m\\nx86_64\\n"])]
+    >>> [(section.title, "".join(text)) for section, text in split_sections(["#==[ Command ]==#\\n# /bin/una", "me -m\\nx86_64\\n"])]
     [('uname -m', '\\nx86_64\\n')]
     """
     for section, pieces in groupby(_split_pieces(chunks), key=itemgetter(0)):
@@ -36,7 +36,7 @@ def sections(chunks: Iterable[str]) -> Iterator[tuple[Section, Iterator[str]]]:
             yield section, map(itemgetter(1), pieces)
 
 
-def trimmed(section: Section, text: str) -> tuple[str, int]:
+def trim_section(section: Section, text: str) -> tuple[str, int]:
     """Return a section's text without the empty lines around it, and the number of the file's lines before it."""
     rest = text.lstrip("\r\n")
     breaks = text.count("\n", 0, len(text) - len(rest))

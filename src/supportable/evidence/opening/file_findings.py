@@ -14,10 +14,10 @@ from typing import TYPE_CHECKING, NamedTuple
 from supportable.evidence.dispatch import read_file, read_oversized
 from supportable.evidence.file_text import as_evidence, text_of_beginning
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.layouts.expected_items import describe_damaged, lose_archive
+from supportable.evidence.layouts.expected_items import describe_damaged, describe_lost_archive
 from supportable.evidence.names.own_names import Named, names_in_output
 from supportable.evidence.opening.integrity import ManifestVerifier
-from supportable.evidence.opening.walking import Member
+from supportable.evidence.opening.walking import LoadedFile
 from supportable.evidence.pasted.unwrapping import unwrapped
 from supportable.evidence.reader_calls import NEVER_QUOTED, FileResult
 from supportable.evidence.readers import open_reader
@@ -27,7 +27,7 @@ from supportable.facts.fact import INFERRED, SPARE_COPY, THIS_MACHINE, ArchiveLo
 from supportable.facts.namesakes import mark_namesake_entries
 
 if TYPE_CHECKING:
-    from supportable.evidence.archives.survey import SupportArchive, Survey
+    from supportable.evidence.archives.survey import ArchiveSurvey, SupportArchive
     from supportable.evidence.node_reports.items import ReportItem
 
 
@@ -39,7 +39,7 @@ class WrittenFile(NamedTuple):
     inferred: list[Found]
 
 
-class FileFindings:
+class FileRecords:
     """What the readers have found so far. Call `add` or `add_loose_files` for each path, and then `set_aside_copies`."""
 
     def __init__(self) -> None:
@@ -61,9 +61,9 @@ class FileFindings:
         """What was found so far, for the code that concludes."""
         return EvidenceRecords(mark_namesake_entries(self.found))
 
-    def only(self, names: set[str]) -> FileFindings:
+    def only(self, names: set[str]) -> FileRecords:
         """Return what was found in some of the files."""
-        part = FileFindings()
+        part = FileRecords()
         # Inferred records cite no file. They are added below, with the deployment file that implies them.
         part.found = [entry for entry in self.found if entry.source.file in names and entry.source is not INFERRED]
         part.read = [entry for entry in self.read if entry[0] in names]
@@ -99,7 +99,7 @@ class FileFindings:
         self.unread = [entry for entry in self.unread if entry.file not in copies]
         self.unread += [UnreadFile(file, SPARE_COPY) for file in sorted(copies)]
 
-    def add(self, survey: Survey, loose_files: Callable[[], Iterable[Member | Unopened]]) -> None:
+    def add(self, survey: ArchiveSurvey, loose_files: Callable[[], Iterable[LoadedFile | Unopened]]) -> None:
         """Read one path: its support archives by their layouts, and then its loose files by content."""
         first_record = len(self.found)
         for archive in survey.archives():
@@ -112,14 +112,14 @@ class FileFindings:
             self._record_losses(losses, first_record)
 
     def add_loose_files(
-        self, loose_files: Callable[[], Iterable[Member | Unopened]], survey: Survey | None = None
+        self, loose_files: Callable[[], Iterable[LoadedFile | Unopened]], survey: ArchiveSurvey | None = None
     ) -> dict[str, ArchiveLoss]:
         """Read files by their content, and return the archives among them that are damaged."""
         losses = {}
         verifier = ManifestVerifier(loose_files)
         first_found, first_read, first_unread = len(self.found), len(self.read), len(self.unread)
         for member in loose_files():
-            if isinstance(member, Member):
+            if isinstance(member, LoadedFile):
                 verifier.see(member, self._add_file(as_evidence(member.name, member.data)))
             elif survey and (fragment := survey.fragment(member.name)):
                 # A file from a supportconfig was not opened whole, but the survey has kept its useful sections.
@@ -133,11 +133,11 @@ class FileFindings:
                 self._add_records(beginning, result)
                 self.unread.append(UnreadFile(member.name, result.reason or member.reason))
                 if member.damaged_archive:
-                    losses[member.damaged_archive] = lose_archive(member.damaged_archive)
+                    losses[member.damaged_archive] = describe_lost_archive(member.damaged_archive)
                 elif not result.known:
                     self._add_unopened(member, beginning.text)
         # Of what this call has added, take back what came from files that do not match the manifest of our collector.
-        verified = verifier.settle(self.found[first_found:], self.read[first_read:], self.unread[first_unread:])
+        verified = verifier.drop_unverified(self.found[first_found:], self.read[first_read:], self.unread[first_unread:])
         self.found[first_found:], self.read[first_read:], self.unread[first_unread:] = verified
         return losses
 
@@ -154,12 +154,12 @@ class FileFindings:
 
         A damaged archive without any report gets a record of its own in `unplaced`.
         """
-        from supportable.evidence.archives.roots import outermost
+        from supportable.evidence.archives.roots import outermost_folder
 
-        self.unopened = [record for record in self.unopened if not outermost(record.source.file, losses)]
-        unplaced = {name for name in losses if outermost(name, losses) == name}
+        self.unopened = [record for record in self.unopened if not outermost_folder(record.source.file, losses)]
+        unplaced = {name for name in losses if outermost_folder(name, losses) == name}
         for place, entry in enumerate(self.found[first_record:], first_record):
-            if type(entry) is NodeReport and (archive := outermost(entry.folder, losses)):
+            if type(entry) is NodeReport and (archive := outermost_folder(entry.folder, losses)):
                 self.found[place] = entry._replace(losses=(losses[archive],))
                 unplaced.discard(archive)
         self.unplaced += [NodeReport(THIS_MACHINE, Source(f"{name}/"), losses=(losses[name],)) for name in sorted(unplaced)]

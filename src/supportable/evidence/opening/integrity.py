@@ -12,8 +12,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 
-from supportable.evidence.layouts.expected_items import lose_item
-from supportable.evidence.opening.walking import Member
+from supportable.evidence.layouts.expected_items import with_lost_item
+from supportable.evidence.opening.walking import LoadedFile
 from supportable.evidence.readers.reader import Found, Unopened
 from supportable.facts.fact import NodeReport, Observation, UnreadFile
 from supportable.facts.field_names import SERVICE
@@ -28,13 +28,13 @@ _REMEDY = "Add the cluster cmdlets with `Install-WindowsFeature RSAT-Clustering-
 class ManifestVerifier:
     """Tracks the manifests in one path and the hashes of their files. Call `see` for each file, then `drop_unverified`."""
 
-    def __init__(self, reopen: Callable[[], Iterable[Member | Unopened]]) -> None:
+    def __init__(self, reopen: Callable[[], Iterable[LoadedFile | Unopened]]) -> None:
         self._reopen = reopen
         self._manifests: list[NodeReport] = []
         self._unhashed_names: set[str] = set()
         self._digests: dict[str, str] = {}
 
-    def see(self, member: Member, records: Iterable[Found]) -> None:
+    def see(self, member: LoadedFile, records: Iterable[Found]) -> None:
         """Record a file, and hash it if it is in the folder of a manifest seen so far."""
         self._manifests += [entry for entry in records if isinstance(entry, NodeReport)]
         if self._is_in_bundle(member.name):
@@ -45,7 +45,7 @@ class ManifestVerifier:
     def _is_in_bundle(self, name: str) -> bool:
         return any(name.startswith(_folder_prefix(manifest)) for manifest in self._manifests)
 
-    def settle(
+    def drop_unverified(
         self, records: Sequence[Found], read: Sequence[tuple[str, str]], unread: Sequence[UnreadFile]
     ) -> tuple[list[Found], list[tuple[str, str]], list[UnreadFile]]:
         """Return the records, read files and unread files, with files that fail verification moved to the unread ones."""
@@ -70,7 +70,7 @@ class ManifestVerifier:
         if not unhashed:
             return
         for member in self._reopen():
-            if isinstance(member, Member) and member.name in unhashed:
+            if isinstance(member, LoadedFile) and member.name in unhashed:
                 self._digests[member.name] = _sha256(member.data)
 
     def _keep_verified(self, records: Sequence[Found], broken_files: dict[str, str]) -> list[Found]:
@@ -107,7 +107,7 @@ def _add_losses(manifest: NodeReport, broken_files: dict[str, str]) -> NodeRepor
     """Return a manifest that also records the fields which its broken files should have shown."""
     for name, _ in manifest.file_hashes:
         if _folder_prefix(manifest) + name in broken_files:
-            manifest = lose_item(manifest, name, f"{name} is missing from the bundle, or was changed")
+            manifest = with_lost_item(manifest, name, f"{name} is missing from the bundle, or was changed")
     return manifest
 
 
@@ -155,7 +155,7 @@ def _with_unrecorded_gaps(bundle: NodeReport, records: Sequence[Found]) -> NodeR
     service_facts = {(entry.field, entry.value) for entry in observations if entry.source.file == prefix + _SERVICES_ITEM}
     if (SERVICE, "mscs") not in service_facts:
         return bundle
-    return lose_item(bundle, _CLUSTER_ITEM, _REASON, _REMEDY)._replace(
+    return with_lost_item(bundle, _CLUSTER_ITEM, _REASON, _REMEDY)._replace(
         missing_items=(*bundle.missing_items, (prefix + _CLUSTER_ITEM, f"not collected: {_REASON}")),
         remedies=(*bundle.remedies, _REMEDY),
     )

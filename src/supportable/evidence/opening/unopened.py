@@ -9,8 +9,8 @@ from __future__ import annotations
 
 import re
 
-from supportable.evidence.archives.members import kind_of
-from supportable.evidence.layouts.expected_items import EXPECTED, Expected, miss_file
+from supportable.evidence.archives.members import archive_kind
+from supportable.evidence.layouts.expected_items import EXPECTED_BY_FILE, ExpectedField, describe_missed_file
 from supportable.evidence.readers.reader import Unopened
 from supportable.facts.fact import UnclearInput
 from supportable.facts.field_names import NODES
@@ -18,7 +18,7 @@ from supportable.facts.field_names import NODES
 RECORDS_MAX = 50
 """Once there are more records than this, the caller adds only those for a field that has none yet."""
 _REMEDY = "Provide its contents as readable files, or leave it out if it is unrelated."
-_IN_REPORTS = (Expected("cluster.validation"), Expected("nodes.dynamic_memory"))
+_IN_REPORTS = (ExpectedField("cluster.validation"), ExpectedField("nodes.dynamic_memory"))
 """What validation reports and health checks show, whose files have no fixed name."""
 _COMPRESSED = re.compile(r"(?i)\.(?:gz|bz2|xz|zst)$")
 _LOG = re.compile(r"(?i)\.log\b|^(?:logs?|messages|syslog|errorlog|journal|dmesg|secure|core|pe-[a-z]+)\b")
@@ -30,13 +30,13 @@ _PRIVATE = ("authkey", "lost+found")
 def describe_unopened(file: Unopened, beginning: str) -> list[UnclearInput]:
     """Return a record for each field that a file should have shown. `beginning` is the text with which it starts, if known."""
     name = _COMPRESSED.sub("", file.name.rpartition("/")[2])
-    if name in EXPECTED:
-        expected = [EXPECTED[name]]
+    if name in EXPECTED_BY_FILE:
+        expected = [EXPECTED_BY_FILE[name]]
     elif _may_be_evidence(file, name, beginning):
-        expected = [entry for entry in dict.fromkeys((*EXPECTED.values(), *_IN_REPORTS)) if entry.field != NODES]
+        expected = [entry for entry in dict.fromkeys((*EXPECTED_BY_FILE.values(), *_IN_REPORTS)) if entry.field != NODES]
     else:
         return []
-    return [miss_file(file.name, entry, f"was skipped ({file.reason})", _REMEDY) for entry in expected]
+    return [describe_missed_file(file.name, entry, f"was skipped ({file.reason})", _REMEDY) for entry in expected]
 
 
 def _may_be_evidence(file: Unopened, name: str, beginning: str) -> bool:
@@ -45,7 +45,7 @@ def _may_be_evidence(file: Unopened, name: str, beginning: str) -> bool:
         return False
     if "/var/log/" in file.name:
         return False
-    packing = kind_of(file.beginning[:512])
+    packing = archive_kind(file.beginning[:512])
     # `logs.zip` may hold the report of a node, but `messages.1.gz` is one log.
     if packing and (not _COMPRESSED.search(file.name) or name.lower().endswith(".tar")):
         return True

@@ -29,20 +29,20 @@ from supportable.evidence.archives.members import (
     BYTES_MAX,
     DEPTH_MAX,
     FILE_BYTES_MAX,
-    Entry,
-    Member,
+    FileRefused,
+    ListedFile,
+    LoadedFile,
     Quota,
-    Refused,
+    archive_kind,
+    describe_oversized,
     entries_max,
-    kind_of,
+    printable_name,
     reading_order,
-    shown,
     size_text,
-    too_big,
 )
 from supportable.evidence.readers.reader import Unopened
 
-__all__ = ["Member", "is_yaml_file", "list_bundle", "list_files", "name_files", "name_paths", "open_bundle", "open_files"]
+__all__ = ["LoadedFile", "is_yaml_file", "list_bundle", "list_files", "name_files", "name_paths", "open_bundle", "open_files"]
 
 _ARCHIVE_NAME = re.compile(r"(?i)\.(?:zip|tgz|tbz2?|txz|tar(?:\.\w+)?)$")
 _LINK = "a symbolic link, which is not followed"
@@ -68,7 +68,7 @@ def name_paths(paths: Sequence[Path]) -> list[str]:
             length += 1
         for place, path in parts.items():
             names[place] = "/".join((*path[-length:-1], names[place]))
-    return [shown(name) for name in names]
+    return [printable_name(name) for name in names]
 
 
 def name_files(files: Iterable[tuple[str, bytes]]) -> list[tuple[str, bytes]]:
@@ -93,11 +93,11 @@ def is_yaml_file(path: Path) -> bool:
     with suppress(OSError, ValueError):
         if path.suffix in (".yaml", ".yml") and path.is_file():
             with path.open("rb") as file:
-                return kind_of(file.read(512)) is None
+                return archive_kind(file.read(512)) is None
     return False
 
 
-def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: str = "") -> Iterator[Member | Unopened]:
+def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: str = "") -> Iterator[LoadedFile | Unopened]:
     """Yield each file in `path`, or why it was not read, in name order (archive order for a compressed tar).
 
     Only problems with `path` itself are raised: `UsageError` if it is missing or is neither a file nor a directory, and `EvidenceError` if
@@ -105,9 +105,9 @@ def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: 
     """
     disk_path, quota = os.fspath(path), Quota(covered=covered)
     try:
-        name = name or shown(_basename(path))
+        name = name or printable_name(_basename(path))
         status = os.stat(disk_path)  # noqa: PTH116  # the rest of this module needs `os` as well
-        if quota.covered(name):
+        if quota.is_covered(name):
             return
         if stat.S_ISDIR(status.st_mode):
             members = _read_directory(disk_path, _list_directory(disk_path), name, quota, 1)
@@ -115,64 +115,67 @@ def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: 
             members = _read_file_or_archive(_open_checked(disk_path, status, _FLAGS), name, quota)
         else:
             raise UsageError(
-                f"`{shown(disk_path)}` is {_describe_special(status.st_mode)}", hint="save its contents to a file and specify that file"
+                f"`{printable_name(disk_path)}` is {_describe_special(status.st_mode)}",
+                hint="save its contents to a file and specify that file",
             )
     except (FileNotFoundError, NotADirectoryError, ValueError) as error:
         advice = (
-            "standard input is not read: save it to a file, and name that" if shown(disk_path) == "-" else "check the spelling of the path"
+            "standard input is not read: save it to a file, and name that"
+            if printable_name(disk_path) == "-"
+            else "check the spelling of the path"
         )
-        raise UsageError(f"no such file or directory: `{shown(disk_path)}`", hint=advice) from error
-    except Refused as refused:
+        raise UsageError(f"no such file or directory: `{printable_name(disk_path)}`", hint=advice) from error
+    except FileRefused as refused:
         raise EvidenceError(
-            f"`{shown(disk_path)}` was not read: {refused}", hint="try again when no other program is writing to it"
+            f"`{printable_name(disk_path)}` was not read: {refused}", hint="try again when no other program is writing to it"
         ) from refused
     except OSError as error:
         hint = "ask its owner for read permission" if isinstance(error, PermissionError) else None
-        raise EvidenceError(f"`{shown(disk_path)}` {_describe_read_error(error)}", hint=hint) from error
+        raise EvidenceError(f"`{printable_name(disk_path)}` {_describe_read_error(error)}", hint=hint) from error
     yield from members
-    if rest := quota.rest(name):
+    if rest := quota.describe_skipped(name):
         yield rest
 
 
 def open_files(
     files: Iterable[tuple[str, bytes]], bytes_max: int | None = None, covered: Callable[[str], bool] | None = None
-) -> Iterator[Member | Unopened]:
+) -> Iterator[LoadedFile | Unopened]:
     """Like `open_bundle`, but for in-memory files given as names and bytes."""
     quota = Quota(bytes_max, covered)
     for name, data in files:
-        if not quota.covered(_display_name(name)) and quota.admits(name):
+        if not quota.is_covered(_display_name(name)) and quota.admits(name):
             yield from _read_file_or_archive(BytesIO(data), _display_name(name), quota)
-    if rest := quota.rest("(all files)"):
+    if rest := quota.describe_skipped("(all files)"):
         yield rest
 
 
-def list_bundle(path: Path, name: str = "") -> Iterator[Entry]:
+def list_bundle(path: Path, name: str = "") -> Iterator[ListedFile]:
     """Yield the files and links in `path` without opening them. What cannot be listed is left for `open_bundle` to report."""
     disk_path = os.fspath(path)
     with suppress(OSError, ValueError):
-        name, status = name or shown(_basename(path)), path.stat()
+        name, status = name or printable_name(_basename(path)), path.stat()
         if stat.S_ISDIR(status.st_mode):
             yield from _directory_entries(disk_path, name, 1)
         elif stat.S_ISREG(status.st_mode):
-            yield Entry(name, partial(_open_checked, disk_path, status, _FLAGS))
+            yield ListedFile(name, partial(_open_checked, disk_path, status, _FLAGS))
 
 
-def list_files(files: Iterable[tuple[str, bytes]]) -> Iterator[Entry]:
+def list_files(files: Iterable[tuple[str, bytes]]) -> Iterator[ListedFile]:
     """Like `list_bundle`, but for in-memory files."""
     for name, data in files:
-        yield Entry(_display_name(name), partial(BufferedReader, BytesIO(data)))
+        yield ListedFile(_display_name(name), partial(BufferedReader, BytesIO(data)))
 
 
-def _directory_entries(disk_path: str, name: str, depth: int) -> Iterator[Entry]:
+def _directory_entries(disk_path: str, name: str, depth: int) -> Iterator[ListedFile]:
     with suppress(OSError):
         with os.scandir(disk_path) as listing:
             children = nsmallest(entries_max(), listing, key=lambda child: child.name)
         for child in children:
-            child_name = f"{name}/{shown(child.name)}"
+            child_name = f"{name}/{printable_name(child.name)}"
             if child.is_symlink():
-                yield Entry(child_name, BytesIO, os.readlink(child.path).replace(os.sep, "/"))  # noqa: PTH115
+                yield ListedFile(child_name, BytesIO, os.readlink(child.path).replace(os.sep, "/"))  # noqa: PTH115
             elif child.is_file():
-                yield Entry(child_name, partial(_open_without_following, child.path))
+                yield ListedFile(child_name, partial(_open_without_following, child.path))
             elif child.is_dir() and depth < DEPTH_MAX:
                 yield from _directory_entries(child.path, child_name, depth + 1)
 
@@ -182,7 +185,7 @@ def _open_without_following(disk_path: str) -> BinaryIO:
 
 
 def _display_name(name: str) -> str:
-    return shown(name.lstrip("/")) or "(unnamed file)"
+    return printable_name(name.lstrip("/")) or "(unnamed file)"
 
 
 def _basename(path: Path) -> str:
@@ -213,11 +216,11 @@ def _shorten(names: list[str], limit: int) -> int:
     return omitted_count
 
 
-def _read_directory(disk_path: str, listing: tuple[list[str], int], name: str, quota: Quota, depth: int) -> Iterator[Member | Unopened]:
+def _read_directory(disk_path: str, listing: tuple[list[str], int], name: str, quota: Quota, depth: int) -> Iterator[LoadedFile | Unopened]:
     entries, omitted = listing
     for entry in entries:
-        child_path, child_name = os.path.join(disk_path, entry), f"{name}/{shown(entry)}"  # noqa: PTH118  # 20,000 `Path`s take a second
-        if quota.covered(child_name):
+        child_path, child_name = os.path.join(disk_path, entry), f"{name}/{printable_name(entry)}"  # noqa: PTH118  # 20,000 `Path`s take a second
+        if quota.is_covered(child_name):
             continue
         try:
             status = os.lstat(child_path)
@@ -231,10 +234,10 @@ def _read_directory(disk_path: str, listing: tuple[list[str], int], name: str, q
             members = iter([Unopened(child_name, _describe_read_error(error))])
         yield from members
     if omitted:
-        quota.leave(omitted)
+        quota.count_skipped(omitted)
 
 
-def _read_entry(disk_path: str, status: os.stat_result, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+def _read_entry(disk_path: str, status: os.stat_result, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
     """Yield the contents of one directory entry. Links and special files are never opened."""
     if not quota.admits(name):
         return
@@ -245,7 +248,7 @@ def _read_entry(disk_path: str, status: os.stat_result, name: str, quota: Quota)
     else:
         try:
             file = _open_checked(disk_path, status, _FLAGS | _NOFOLLOW)
-        except Refused as refused:
+        except FileRefused as refused:
             yield Unopened(name, str(refused))
         except OSError as error:
             yield Unopened(name, _LINK if error.errno == errno.ELOOP else _describe_read_error(error))
@@ -259,17 +262,17 @@ def _open_checked(disk_path: str, checked_status: os.stat_result, flags: int) ->
     status = os.fstat(file.fileno())
     if not stat.S_ISREG(status.st_mode) or not os.path.samestat(status, checked_status):
         file.close()
-        raise Refused("the file was replaced while it was being opened")
+        raise FileRefused("the file was replaced while it was being opened")
     return file
 
 
-def _read_file_or_archive(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+def _read_file_or_archive(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
     """Yield an open file, or its members if its content shows that it is an archive. Close it afterwards."""
     with file:
         try:
             # Seeking to the end does not give the size of files in /proc.
             size = len(file.getbuffer()) if isinstance(file, BytesIO) else os.fstat(file.fileno()).st_size
-            kind = kind_of(file.read(512))
+            kind = archive_kind(file.read(512))
             file.seek(0)
         except OSError as error:
             yield Unopened(name, _describe_read_error(error))
@@ -294,23 +297,23 @@ def _read_file_or_archive(file: BinaryIO, name: str, quota: Quota) -> Iterator[M
             yield Unopened(name, f"{kind} archives are not supported: extract it and specify the directory")
 
 
-def _read_plain_file(file: BinaryIO, size: int, name: str, quota: Quota) -> Member | Unopened:
+def _read_plain_file(file: BinaryIO, size: int, name: str, quota: Quota) -> LoadedFile | Unopened:
     try:
         if size > FILE_BYTES_MAX:
             quota.spend(BEGINNING_BYTES)
-            return too_big(name, size, file.read(BEGINNING_BYTES))
+            return describe_oversized(name, size, file.read(BEGINNING_BYTES))
         # The reported size is unreliable: logs grow, and files in /proc report a size of 0.
         data = file.read(size + 1)
         if len(data) > size:
             data += file.read(FILE_BYTES_MAX + 1 - len(data))
         if len(data) > FILE_BYTES_MAX:
-            return too_big(name, len(data), data)
+            return describe_oversized(name, len(data), data)
         quota.spend(len(data))
     except OSError as error:
         return Unopened(name, _describe_read_error(error))
-    except Refused as refused:
+    except FileRefused as refused:
         return Unopened(name, str(refused))
-    return Member(name, data)
+    return LoadedFile(name, data)
 
 
 def _describe_special(mode: int) -> str:

@@ -15,12 +15,12 @@ from supportable.evidence.concluding.combining import Gathered, combine_findings
 from supportable.evidence.concluding.instances import split_instances
 from supportable.evidence.concluding.topologies import has_both_topologies, split_topologies, without_network_names
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.opening.file_findings import FileFindings
+from supportable.evidence.opening.file_findings import FileRecords
 from supportable.evidence.separating.organisations import split_organisation
 from supportable.facts.fact import Observation, Source
 
 
-def split_system(files: FileFindings, whole: Gathered) -> dict[str, Gathered]:
+def split_system(files: FileRecords, whole: Gathered) -> dict[str, Gathered]:
     """Return each part by its name, or nothing if the evidence needs no splitting. `whole` is all of `files`, combined.
 
     It is split by DAG or else by instance, and a part that has two topologies is split again.

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.evidence.concluding.trento_agents import files_by_system
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.opening.file_findings import FileFindings
+from supportable.evidence.opening.file_findings import FileRecords
 from supportable.evidence.separating.deployment_names import DEFAULT_NAME
 from supportable.evidence.separating.several_clusters import ADDRESS
 from supportable.evidence.separating.stated_facts import StatedFacts
@@ -48,7 +48,7 @@ def files_of_each_system(records: EvidenceRecords, files: Sequence[str]) -> list
     return [system.intersection(files) - unassigned for system in systems]
 
 
-def find_named_systems(files: FileFindings) -> list[set[str]]:
+def find_named_systems(files: FileRecords) -> list[set[str]]:
     """Return the deployment files of each name that states an operating system. Different nodes of one named cluster are one system."""
     by_name: dict[str, set[str]] = {}
     for file, written_file in sorted(files.written.items()):
@@ -92,7 +92,7 @@ class Separated(NamedTuple):
     split_groups: list[set[str]]
 
 
-def separate_contradicting(named_systems: Sequence[set[str]], files: FileFindings) -> Separated:
+def separate_contradicting(named_systems: Sequence[set[str]], files: FileRecords) -> Separated:
     """Return the named systems (from step 1), except that deployment files which contradict each other become systems of their own."""
     deployment_files = _DeploymentFiles(files)
     all_files = [file for file, _ in (*files.read, *files.unread)]
@@ -111,7 +111,7 @@ def separate_contradicting(named_systems: Sequence[set[str]], files: FileFinding
 class _DeploymentFiles:
     """What each deployment file says about which system it describes."""
 
-    def __init__(self, files: FileFindings) -> None:
+    def __init__(self, files: FileRecords) -> None:
         records = files.findings
         self._stated = StatedFacts(records)
         self._clusters = _clusters_by_file(records)
@@ -173,7 +173,7 @@ def _files_by_design(records: EvidenceRecords) -> list[set[str]]:
     return list(files.values())
 
 
-def add_other_files(named_systems: Sequence[set[str]], files: FileFindings, file_names: Sequence[str]) -> list[set[str]]:
+def add_other_files(named_systems: Sequence[set[str]], files: FileRecords, file_names: Sequence[str]) -> list[set[str]]:
     """Return the files of each system, given the deployment files of the named ones. Files that fit none make further systems."""
     systems, unassigned = _assign_by_folder(named_systems, file_names)
     records = files.findings
@@ -212,7 +212,7 @@ def _assign_by_folder(named_systems: Sequence[set[str]], file_names: Sequence[st
     return systems, unassigned
 
 
-def _group_unassigned(unassigned: set[str], files: FileFindings, records: EvidenceRecords) -> list[set[str]]:
+def _group_unassigned(unassigned: set[str], files: FileRecords, records: EvidenceRecords) -> list[set[str]]:
     """Group the output of programs by its machines. Each other file is a group of its own, or is left out if it has no facts."""
     outputs = unassigned.difference(files.written)
     groups = files_of_each_system(files.only(outputs).findings, sorted(outputs))

@@ -17,7 +17,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from supportable.evidence.layouts.expected_items import lose_item
+from supportable.evidence.layouts.expected_items import with_lost_item
 from supportable.evidence.layouts.times import add_time
 from supportable.evidence.node_reports.losses import list_unreplaced
 from supportable.facts.deployment import Deployment
@@ -87,7 +87,7 @@ def stored_configuration_losses(stored: Iterable[Sequence[Any]]) -> list[Unclear
     for machine, file, _, losses in stored:
         for item, reason, remedy, *shown in losses:
             if any(shown):
-                records += lose_item(NodeReport(machine, Source(file)), item, reason, remedy).unclear_inputs
+                records += with_lost_item(NodeReport(machine, Source(file)), item, reason, remedy).unclear_inputs
     return records
 
 

@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from supportable.evidence.layouts.manifest import MANIFEST, Manifest, parse_manifest
-from supportable.evidence.opening.walking import Member, open_files
+from supportable.evidence.opening.walking import LoadedFile, open_files
 from supportable.evidence.read import Reading, read_files
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import Namesakes
@@ -58,7 +58,7 @@ def _read_manifest(data: bytes) -> Manifest:
     members = open_files([("bundle", data)], UNPACKED_MAX)
     manifests = []
     for member in members:
-        if isinstance(member, Member) and member.name.endswith(f"/{MANIFEST}"):
+        if isinstance(member, LoadedFile) and member.name.endswith(f"/{MANIFEST}"):
             manifests.append(member.data)
     if len(manifests) != 1:
         raise Refusal(422, "this is not the bundle of one node", _HINT)

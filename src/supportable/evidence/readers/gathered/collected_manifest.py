@@ -10,7 +10,7 @@ import json
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.layouts.manifest import SCHEMA, add_losses, lacking, parse_manifest, remedies
+from supportable.evidence.layouts.manifest import SCHEMA, add_losses, list_missing_items, list_remedies, parse_manifest
 from supportable.evidence.layouts.times import add_time
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.reader import Evidence, Reader
@@ -40,10 +40,10 @@ def read(evidence: Evidence) -> Iterator[NodeReport]:
         machine=machine_name(manifest.node, manifest.host),
         source=Source(evidence.name, 1, "node"),
         file_hashes=digests,
-        missing_items=lacking(evidence.name, manifest),
+        missing_items=list_missing_items(evidence.name, manifest),
         host=manifest.host,
-        login_items=tuple(entry.name for entry in manifest.ended("not-asked")),
-        remedies=remedies(manifest),
+        login_items=tuple(entry.name for entry in manifest.with_outcome("not-asked")),
+        remedies=list_remedies(manifest),
     )
     yield add_time(add_losses(record, manifest), [manifest.when])
 

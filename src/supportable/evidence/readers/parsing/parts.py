@@ -15,7 +15,7 @@ import re
 from typing import NamedTuple
 
 from supportable.evidence.layouts.layout import SECTION
-from supportable.evidence.layouts.sections import file_name, sections, trimmed
+from supportable.evidence.layouts.sections import file_name, split_sections, trim_section
 from supportable.evidence.layouts.vendor_archives import SUPPORTCONFIG
 from supportable.evidence.readers.reader import Evidence
 
@@ -43,10 +43,10 @@ def parts(evidence: Evidence) -> tuple[Part, ...] | None:
         return None
     file_parts = []
     has_cib = False
-    for section, pieces in sections([evidence.text]):
+    for section, pieces in split_sections([evidence.text]):
         if section.kind != "Command" and section.title not in _WANTED_FILES:
             continue
-        text, lines_before = trimmed(section, "".join(pieces))
+        text, lines_before = trim_section(section, "".join(pieces))
         # The running CIB comes before its copy on disk.
         is_cib = text.startswith("<cib")
         is_copy_of_cib = is_cib and has_cib and section.kind != "Command"
