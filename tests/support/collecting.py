@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from supportable.evidence.collectors.collect import Collection, collect
-from supportable.evidence.collectors.items import Item
+from supportable.evidence.collectors.items import CollectorItem
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.opening.walking import LoadedFile, open_bundle
 
@@ -39,7 +39,7 @@ class Node:
             if found := shutil.which(program, path=SYSTEM):
                 self.link(f"/usr/bin/{program}", found)
 
-    def collect(self, *, login: bool = False, items: Sequence[Item] = ITEMS, limit_s: int | None = None) -> Collection:
+    def collect(self, *, login: bool = False, items: Sequence[CollectorItem] = ITEMS, limit_s: int | None = None) -> Collection:
         place = self.root.parent / f"{self.root.name}{'-login' * login}.tar.gz"
         when = 1_798_000_000, "2026-12-23T04:26:40Z"
         return collect(str(place), self.host, *when, self.variables, limit_s, items=items, root=self.root, login=login)

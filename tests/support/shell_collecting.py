@@ -13,7 +13,7 @@ from pathlib import Path
 from collecting import SYSTEM, Node
 from prerequisites import program
 from supportable.evidence.collectors.collect import Collection
-from supportable.evidence.collectors.items import Item
+from supportable.evidence.collectors.items import CollectorItem
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.shell import shell_script
 from supportable.evidence.collectors.token_files import TOKEN_FILE
@@ -37,7 +37,7 @@ def tools_of(shell: str, folder: Path) -> Path:
     return tools
 
 
-def script_call(node: Node, shell: str, items: Sequence[Item]) -> tuple[list[Path], dict[str, str]]:
+def script_call(node: Node, shell: str, items: Sequence[CollectorItem]) -> tuple[list[Path], dict[str, str]]:
     """Write the script for a mock node, and return the arguments and variables that start it."""
     folder = node.root.parent
     tools, script = tools_of(shell, folder), folder / "collect.sh"
@@ -48,14 +48,14 @@ def script_call(node: Node, shell: str, items: Sequence[Item]) -> tuple[list[Pat
     return [tools / "sh", script], variables
 
 
-def run_script(node: Node, shell: str, *options: object, items: Sequence[Item] = ITEMS) -> subprocess.CompletedProcess[str]:
+def run_script(node: Node, shell: str, *options: object, items: Sequence[CollectorItem] = ITEMS) -> subprocess.CompletedProcess[str]:
     """Run the script on a mock node, in the folder that holds its root."""
     start, variables = script_call(node, shell, items)
     words = [*start, *map(str, options)]
     return subprocess.run(words, cwd=node.root.parent, env=variables, input="", capture_output=True, text=True, timeout=300, check=False)
 
 
-def collect_by_script(node: Node, shell: str, *options: str, items: Sequence[Item] = ITEMS) -> Collection:
+def collect_by_script(node: Node, shell: str, *options: str, items: Sequence[CollectorItem] = ITEMS) -> Collection:
     place = node.root.parent / f"{node.root.name}-{shell}{''.join(options)}.tar.gz"
     ran = run_script(node, shell, "-o", place, *options, items=items)
     assert ran.returncode in (0, 3, 10) and not ran.stderr, ran

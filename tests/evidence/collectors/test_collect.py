@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from supportable.cli import main
 from supportable.errors import EvidenceError
 from supportable.evidence.collectors.collect import collect
-from supportable.evidence.collectors.items import Copy, Item, Run
+from supportable.evidence.collectors.items import CollectorItem, Copy, RunCommand
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.file_text import text_of
 from supportable.evidence.layouts.manifest import SCHEMA, CollectedItem, Manifest, parse_manifest, write_manifest
@@ -36,13 +36,13 @@ COROSYNC = "totem {\n  cluster_name: c\n  token: 5000\n}\nnodelist {\n  node {\n
 SYSINFO = "#####Cluster info:\n#####Cluster related packages:\npacemaker 2.0.1-1 - SUSE Linux Enterprise 15 x86_64\nArchitecture: x86_64\n"
 
 
-def items(*more: Item) -> tuple[Item, ...]:
-    cluster = Item("configuration", ("cluster.service",), (Run("cib.xml", ("sh", "-c", f"echo '{CIB}'")),), cluster=True)
-    machine = Item("packages", (), (Run("sysinfo.txt", ("printf", "%s", SYSINFO)),))
-    return (cluster, Item("corosync", (), (Copy("/etc/corosync/corosync.conf"),)), machine, *more)
+def items(*more: CollectorItem) -> tuple[CollectorItem, ...]:
+    cluster = CollectorItem("configuration", ("cluster.service",), (RunCommand("cib.xml", ("sh", "-c", f"echo '{CIB}'")),), cluster=True)
+    machine = CollectorItem("packages", (), (RunCommand("sysinfo.txt", ("printf", "%s", SYSINFO)),))
+    return (cluster, CollectorItem("corosync", (), (Copy("/etc/corosync/corosync.conf"),)), machine, *more)
 
 
-def bundle(place: Path, host: str, root: Path, *more: Item) -> str:
+def bundle(place: Path, host: str, root: Path, *more: CollectorItem) -> str:
     """Create a bundle for one node of a small cluster with the real collector."""
     corosync = root / "etc" / "corosync" / "corosync.conf"
     corosync.parent.mkdir(parents=True, exist_ok=True)
@@ -137,8 +137,10 @@ def test_a_damaged_manifest_is_reported_and_the_rest_is_read(tmp_path):
 
 def test_facts_show_what_was_not_collected(tmp_path, capsys):
     """Each failed item is listed with its reason, and those that are not on the machine share one line."""
-    failing = Item("x", (), (Run("pcs_status.txt", ("sh", "-c", "echo broken >&2; exit 3")),))
-    place = bundle(f"{tmp_path}/a.tar.gz", "n1", tmp_path / "n1", failing, Item("y", (), (Run("v.txt", ("no-such-command",)),)))
+    failing = CollectorItem("x", (), (RunCommand("pcs_status.txt", ("sh", "-c", "echo broken >&2; exit 3")),))
+    place = bundle(
+        f"{tmp_path}/a.tar.gz", "n1", tmp_path / "n1", failing, CollectorItem("y", (), (RunCommand("v.txt", ("no-such-command",)),))
+    )
 
     assert main(["facts", place]) == 0
     report = " ".join(capsys.readouterr().out.split())

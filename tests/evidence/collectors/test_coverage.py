@@ -8,7 +8,7 @@ import pytest
 
 from command_runs import json_answer
 from mock_nodes import CLUSTERS, mock_cluster
-from supportable.evidence.collectors.items import Copy, Run, Settings
+from supportable.evidence.collectors.items import Copy, CopySettings, RunCommand
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.script import windows_script
 from supportable.evidence.pasted.sessions import outputs
@@ -18,9 +18,9 @@ from supportable.evidence.readers.formats import FORMATS
 from supportable.evidence.readers.reader import Evidence
 
 WAYS = [way for item in ITEMS for way in item.ways]
-SAVED_OUTPUTS = {way.file for way in WAYS if isinstance(way, Run)}
+SAVED_OUTPUTS = {way.file for way in WAYS if isinstance(way, RunCommand)}
 SAVED_FILES = {way.path for way in WAYS if isinstance(way, Copy)} | {
-    path for way in WAYS if isinstance(way, Settings) for path in way.paths
+    path for way in WAYS if isinstance(way, CopySettings) for path in way.paths
 }
 COMMANDS = [command for form in FORMATS for command in form.commands]
 FILES = [path for form in FORMATS for path in form.files]

@@ -14,16 +14,16 @@ import pytest
 
 from collecting import Node
 from shell_collecting import SHELLS, collect_by_script, script_call
-from supportable.evidence.collectors.items import Item, Run
+from supportable.evidence.collectors.items import CollectorItem, RunCommand
 
-ITEMS = [Item("packages", (), (Run("rpm.txt", ("rpm",)),), limit_s=200)]
+ITEMS = [CollectorItem("packages", (), (RunCommand("rpm.txt", ("rpm",)),), limit_s=200)]
 # Its clean-up takes a moment, and writes more than a pipe holds.
 CAREFUL = "trap 'sleep 0.3; printf %200000s . && rm lock; exit 1' TERM\nsleep 300 &\necho $$ > lock\nwait"
 STUBBORN = "trap '' TERM\necho $$ > lock\nexec sleep 300"
 IN_PYTHON = """
 import contextlib, os, pathlib, sys
 from supportable.evidence.collectors.fetching import collection_context, fetch
-from supportable.evidence.collectors.items import Item, Run
+from supportable.evidence.collectors.items import CollectorItem, RunCommand
 with contextlib.suppress(KeyboardInterrupt):
     list(fetch({items}, collection_context(os.environ, root=pathlib.Path(sys.argv[1])), str))
 """

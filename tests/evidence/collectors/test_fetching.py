@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from supportable.evidence.collectors.fetched import Fetched
+from supportable.evidence.collectors.fetched import FetchResult
 from supportable.evidence.collectors.fetching import collection_context, fetch
-from supportable.evidence.collectors.items import Copy, Item, Run
+from supportable.evidence.collectors.items import CollectorItem, Copy, RunCommand
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.readers.linux.machine_value import FIRMWARE
 from supportable.evidence.readers.naming.hypervisors import AZURE_CHASSIS
@@ -60,32 +60,32 @@ REVIEWED = {
 SECRET_FILES = ("authkey", "shadow", "id_rsa", "/etc/pki", "/var/lib/pcsd", "keytab", "/etc/pacemaker")
 
 
-def asked(items: list[Item], root: Path = Path("/"), limit_s: float | None = None, path: str = "") -> list[Fetched]:
+def asked(items: list[CollectorItem], root: Path = Path("/"), limit_s: float | None = None, path: str = "") -> list[FetchResult]:
     """What these items bring here."""
     where = collection_context({"PATH": path or os.environ["PATH"]}, limit_s, root)
     return list(fetch(items, where, lambda _: None))
 
 
-def item(*ways: Run | Copy, limit_s: int = 20) -> Item:
-    return Item("a test", (), ways, limit_s)
+def item(*ways: RunCommand | Copy, limit_s: int = 20) -> CollectorItem:
+    return CollectorItem("a test", (), ways, limit_s)
 
 
-def sh(script: str, file: str = "a.txt", answers: tuple[int, ...] = (0,)) -> Run:
-    return Run(file, ("sh", "-c", script), answers)
+def sh(script: str, file: str = "a.txt", answers: tuple[int, ...] = (0,)) -> RunCommand:
+    return RunCommand(file, ("sh", "-c", script), answers)
 
 
 def test_all_items_are_read_only():
     """Every command was reviewed, no file contains keys, every field is in the catalogue, and every name is unique."""
     ways = [way for entry in ITEMS for way in entry.ways]
     files = [way.path for way in ways if isinstance(way, Copy)]
-    queries = [way.given or way.command[-1] for entry in ITEMS if entry.login for way in entry.ways]
+    queries = [way.stdin or way.command[-1] for entry in ITEMS if entry.login for way in entry.ways]
 
-    assert {way.how for entry in ITEMS if not entry.login for way in entry.ways if isinstance(way, Run)} == set(REVIEWED)
+    assert {way.how for entry in ITEMS if not entry.login for way in entry.ways if isinstance(way, RunCommand)} == set(REVIEWED)
     assert {statement.split()[0].upper() for query in queries for statement in query.rstrip(";").split(";")} == {"SELECT", "SHOW"}
     assert not [entry.needs for at, entry in enumerate(ITEMS) if entry.needs not in ("", *(earlier.name for earlier in ITEMS[:at]))]
     assert not [path for path in files for secret in SECRET_FILES if secret in path]
     assert all(re.fullmatch(r"(/[\w.*-]+)+", path) for path in files)
-    assert not [field for entry in ITEMS for field in entry.serves if field not in FIELDS]
+    assert not [field for entry in ITEMS for field in entry.field_names if field not in FIELDS]
     assert all(entry.why and entry.ways and 0 < entry.limit_s <= 60 for entry in ITEMS)
     names = [sorted({way.name for way in entry.ways}) for entry in ITEMS]
     assert len({name for group in names for name in group}) == sum(len(group) for group in names)
@@ -110,7 +110,7 @@ def test_an_asset_tag_is_taken_only_where_it_names_a_cloud(tag: str, taken: bool
 
 def test_the_first_successful_alternative_is_used():
     """If a command is missing, fails or prints nothing, the next is tried; after a success, no further command runs."""
-    (found,) = asked([item(Run("a.txt", ("no-such-command",)), sh("echo no >&2; exit 3"), sh(""), sh("echo yes"), sh("echo never"))])
+    (found,) = asked([item(RunCommand("a.txt", ("no-such-command",)), sh("echo no >&2; exit 3"), sh(""), sh("echo yes"), sh("echo never"))])
 
     assert found.data == b"yes\n" and found.entry.outcome == "collected" and found.entry.name == "commands/a.txt"
     assert found.entry.exit_code == 0 and found.entry.size == 4
@@ -122,7 +122,7 @@ def test_each_failure_has_a_reason():
         result.entry
         for result in asked(
             [
-                item(Run("a.txt", ("no-such-command",)), Copy("/no/such/file")),
+                item(RunCommand("a.txt", ("no-such-command",)), Copy("/no/such/file")),
                 item(sh("echo 'login failed, password=geheim' >&2; echo partial; exit 7")),
                 item(sh("echo 'Permission denied' >&2; exit 4")),
                 item(sh("true")),
@@ -169,7 +169,7 @@ def test_a_hanging_command_is_killed_with_its_children_and_collection_continues(
 def test_a_file_replaces_a_failed_command_and_both_are_reported(tmp_path):
     """The file on disk is collected, and the manifest names the command that it replaces."""
     (tmp_path / "cib.xml").write_text("<cib/>")
-    found = asked([item(Run("cib.xml", ("sh", "-c", "exit 102")), Copy("/cib.xml"))], root=tmp_path)
+    found = asked([item(RunCommand("cib.xml", ("sh", "-c", "exit 102")), Copy("/cib.xml"))], root=tmp_path)
 
     assert [(result.entry.name, result.entry.outcome) for result in found] == [
         ("files/cib.xml", "collected"),

@@ -17,18 +17,18 @@ import prerequisites
 from collecting import Node, everything_in
 from mock_nodes import CLUSTERS, PASSWORD, mock_cluster, program
 from shell_collecting import SHELLS, assert_same_bundle, collect_by_script, facts_of, run_script, tools_of
-from supportable.evidence.collectors.items import Copy, Item, Run
+from supportable.evidence.collectors.items import CollectorItem, Copy, RunCommand
 from supportable.evidence.collectors.linux import ITEMS
 
 pytestmark = pytest.mark.system("needs three shells and awks")
 
 
-def item(*ways: Run | Copy, **options) -> Item:
-    return Item("a test", (), ways, **options)
+def item(*ways: RunCommand | Copy, **options) -> CollectorItem:
+    return CollectorItem("a test", (), ways, **options)
 
 
-def sh(script: str, file: str) -> Run:
-    return Run(file, ("sh", "-c", script))
+def sh(script: str, file: str) -> RunCommand:
+    return RunCommand(file, ("sh", "-c", script))
 
 
 @pytest.fixture
@@ -72,9 +72,13 @@ def test_failures_are_recorded_alike(shell, node):
     node.write("/tag", "INVENTORY-4711\n")
     items = [
         item(
-            Run("a.txt", ("no-such-command",)), sh("echo no >&2; exit 3", "a.txt"), sh("", "a.txt"), sh("echo yes", "a.txt"), Copy("/tag")
+            RunCommand("a.txt", ("no-such-command",)),
+            sh("echo no >&2; exit 3", "a.txt"),
+            sh("", "a.txt"),
+            sh("echo yes", "a.txt"),
+            Copy("/tag"),
         ),
-        item(Run("b.txt", ("no-such-command",)), Copy("/no/such/file")),
+        item(RunCommand("b.txt", ("no-such-command",)), Copy("/no/such/file")),
         item(sh("printf '\\n  \"no\" \\\\ \\033, password=geheim \\nmore' >&2; echo partial; exit 7", "c.txt")),
         item(sh("echo 'Permission denied' >&2; exit 4", "d.txt")),
         item(sh("head -c 17000000 /dev/zero", "e.txt")),
@@ -135,7 +139,7 @@ def test_a_command_sees_only_its_own_variables(node):
     """Neither the token, nor the user's settings, nor another client's password."""
     node.variables |= {"SUPPORTABLE_TOKEN": "sup_x", "CIB_file": "/other.xml", "SQLCMDPASSWORD": PASSWORD, "PGHOST": "db", "LANG": "de_DE"}
     program(node, "psql", "", first="env")
-    text = everything_in(collect_by_script(node, "bash", "--login", items=[item(Run("a.txt", ("psql",)), login=True)]))
+    text = everything_in(collect_by_script(node, "bash", "--login", items=[item(RunCommand("a.txt", ("psql",)), login=True)]))
 
     assert set(re.findall(r"(?m)^(\w+)=", text)) - {"PWD", "OLDPWD", "SHLVL", "_"} == {"PATH", "HOME", "LC_ALL", "COLUMNS", "PGHOST"}
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from supportable.evidence.collectors.bundle_writing import check_bundle_path, save_bundle
 from supportable.evidence.collectors.fetching import collection_context, fetch
-from supportable.evidence.collectors.items import Item
+from supportable.evidence.collectors.items import CollectorItem
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.node_name import node_name
 from supportable.evidence.collectors.script import windows_script as windows_script
@@ -37,7 +37,7 @@ def collect(
     environment: Mapping[str, str],
     limit_s: float | None = None,
     on_progress: Callable[[str], None] = lambda _: None,
-    items: Sequence[Item] = ITEMS,
+    items: Sequence[CollectorItem] = ITEMS,
     root: Path = Path("/"),
     *,
     login: bool = False,

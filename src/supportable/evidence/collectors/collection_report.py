@@ -9,7 +9,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.collectors.items import PATHS, Copy, Item, Run, Settings
+from supportable.evidence.collectors.items import PATHS, CollectorItem, Copy, CopySettings, RunCommand
 from supportable.evidence.layouts.manifest import CollectedItem, Manifest, manifest_as_dict
 from supportable.pages.words import counted, printable, wrap_lines
 
@@ -79,7 +79,7 @@ def render_json(manifest: Manifest, place: str) -> str:
     return json.dumps({**manifest_data, "schema": "supportable/collection/1", "bundle": place}, indent=2, ensure_ascii=False) + "\n"
 
 
-def render_table(items: Sequence[Item], width: int) -> str:
+def render_table(items: Sequence[CollectorItem], width: int) -> str:
     """Return the list of items to collect as text."""
     introduction = (
         "Each item lists its commands or files, which are tried in order until one succeeds, with their purpose and time limit. All"
@@ -93,7 +93,7 @@ def render_table(items: Sequence[Item], width: int) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _item_details(item: Item) -> Iterator[str]:
+def _item_details(item: CollectorItem) -> Iterator[str]:
     for number, way in enumerate(map(_describe_way, item.ways)):
         yield way if number == 0 else f"otherwise: {way}"
     limit = f" (time limit: {item.limit_s} s)" if item.name.startswith("commands/") else ""
@@ -105,28 +105,28 @@ def _item_details(item: Item) -> Iterator[str]:
         conditions.append(f"if {item.needs} was found")
     if conditions:
         yield f"only {' and '.join(conditions)}"
-    if item.serves:
-        yield f"fields: {', '.join(item.serves)}"
+    if item.field_names:
+        yield f"fields: {', '.join(item.field_names)}"
 
 
-def _describe_way(way: Run | Copy | Settings) -> str:
+def _describe_way(way: RunCommand | Copy | CopySettings) -> str:
     """Return a command or path, and say where the parts that depend on the machine come from."""
-    if isinstance(way, Run) and way.paths:
+    if isinstance(way, RunCommand) and way.paths:
         places = [f"those named in {home.named_in}" if home.named_in else home.folder for home in way.paths]
         return f"{way.how} (in place of {PATHS}: {' and '.join(dict.fromkeys(places))})"
-    if isinstance(way, Run) and way.home:
+    if isinstance(way, RunCommand) and way.home:
         return f"{way.how} (in {way.home.how})"
     return way.how
 
 
-def render_table_json(items: Sequence[Item]) -> str:
+def render_table_json(items: Sequence[CollectorItem]) -> str:
     """Return the list of items to collect as JSON."""
     rows = [
         {
             "name": item.name,
             "ways": list(map(_describe_way, item.ways)),
             "why": item.why,
-            "serves": item.serves,
+            "serves": item.field_names,
             "limit_s": item.limit_s,
             "needs": item.needs,
             "login": item.login,

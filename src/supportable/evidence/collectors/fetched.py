@@ -11,7 +11,7 @@ import hashlib
 import re
 from typing import NamedTuple
 
-from supportable.evidence.collectors.items import Item
+from supportable.evidence.collectors.items import CollectorItem
 from supportable.evidence.collectors.redacted_files import redact_bytes
 from supportable.evidence.layouts.manifest import CollectedItem
 
@@ -19,7 +19,7 @@ BYTES_MAX = 16 * 1024 * 1024
 """The size limit for one output or file."""
 
 
-class Fetched(NamedTuple):
+class FetchResult(NamedTuple):
     """A manifest entry, its redacted bytes (`None` unless collected), and whether it indicates a cluster.
 
     `item` is the name of the item that produced it.
@@ -31,7 +31,7 @@ class Fetched(NamedTuple):
     item: str = ""
 
 
-def record_data(entry: CollectedItem, data: bytes, item: Item) -> Fetched:
+def record_data(entry: CollectedItem, data: bytes, item: CollectorItem) -> FetchResult:
     """Return the result for bytes that were read: only what `item.keep` allows, and without secrets."""
     if item.keep:
         data = _keep_line_starts(data, item.keep)
@@ -39,12 +39,12 @@ def record_data(entry: CollectedItem, data: bytes, item: Item) -> Fetched:
             return nothing_to_read(entry)
     clean, count = redact_bytes(data, accounts=True)
     digest = hashlib.sha256(clean).hexdigest()
-    return Fetched(entry._replace(outcome="collected", size=len(clean), sha256=digest, redacted=count), clean, item.cluster)
+    return FetchResult(entry._replace(outcome="collected", size=len(clean), sha256=digest, redacted=count), clean, item.cluster)
 
 
-def nothing_to_read(entry: CollectedItem) -> Fetched:
+def nothing_to_read(entry: CollectedItem) -> FetchResult:
     """Return the result for an output that is empty without being a failure."""
-    return Fetched(CollectedItem(entry.name, entry.how, "not-here", "there is nothing to read"))
+    return FetchResult(CollectedItem(entry.name, entry.how, "not-here", "there is nothing to read"))
 
 
 def _keep_line_starts(data: bytes, pattern: str) -> bytes:

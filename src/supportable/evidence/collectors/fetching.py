@@ -17,9 +17,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.evidence.collectors.copying import copy_files, copy_settings
-from supportable.evidence.collectors.fetched import BYTES_MAX, Fetched, nothing_to_read, record_data
-from supportable.evidence.collectors.items import FILE, PATHS, Copy, Home, Item, Run
-from supportable.evidence.collectors.locations import command_as_owner, existing_paths, has_line, programs
+from supportable.evidence.collectors.fetched import BYTES_MAX, FetchResult, nothing_to_read, record_data
+from supportable.evidence.collectors.items import FILE, PATHS, CollectorItem, Copy, ProgramLocation, RunCommand
+from supportable.evidence.collectors.locations import command_as_owner, existing_paths, find_programs, has_line
 from supportable.evidence.collectors.products import CREDENTIALS
 from supportable.evidence.collectors.redacted_files import redact_bytes
 from supportable.evidence.layouts.manifest import CollectedItem
@@ -68,7 +68,7 @@ def collection_context(
     return CollectionContext(root, {**inherited, "PATH": path, "LC_ALL": "C", "COLUMNS": "400"}, limit_s, login, environment)
 
 
-def fetch(items: Sequence[Item], context: CollectionContext, on_progress: Callable[[str], None]) -> Iterator[Fetched]:
+def fetch(items: Sequence[CollectorItem], context: CollectionContext, on_progress: Callable[[str], None]) -> Iterator[FetchResult]:
     """Yield the results of each item in order. `on_progress` is called with each command or file before it is tried."""
     # What later items may depend on, by the name of the item.
     available: dict[str, CollectedItem] = {}
@@ -89,14 +89,14 @@ def fetch(items: Sequence[Item], context: CollectionContext, on_progress: Callab
             yield result._replace(item=item.name)
 
 
-def _try_ways(item: Item, needed_file: str, context: CollectionContext, on_progress: Callable[[str], None]) -> list[Fetched]:
+def _try_ways(item: CollectorItem, needed_file: str, context: CollectionContext, on_progress: Callable[[str], None]) -> list[FetchResult]:
     """Try the ways of an item until one succeeds completely, and return the results of all that were tried."""
-    attempts: list[Fetched] = []
+    attempts: list[FetchResult] = []
     for way in item.ways:
-        if isinstance(way, Run) and any(_rules_out_commands(result.entry, item) for result in attempts):
+        if isinstance(way, RunCommand) and any(_rules_out_commands(result.entry, item) for result in attempts):
             continue
         on_progress(way.how)
-        if isinstance(way, Run):
+        if isinstance(way, RunCommand):
             results = list(_run_everywhere(way, item, context, needed_file))
         elif isinstance(way, Copy):
             results = list(copy_files(way, item, context.root))
@@ -108,18 +108,18 @@ def _try_ways(item: Item, needed_file: str, context: CollectionContext, on_progr
     return attempts
 
 
-def _rules_out_commands(entry: CollectedItem, item: Item) -> bool:
+def _rules_out_commands(entry: CollectedItem, item: CollectorItem) -> bool:
     # If one command timed out, its alternative would too. A failed login is not retried.
     return entry.outcome == "timed-out" or (item.login and entry.outcome != "not-here")
 
 
-def _with_missing_client_as_failure(result: Fetched) -> Fetched:
+def _with_missing_client_as_failure(result: FetchResult) -> FetchResult:
     if result.entry.outcome != "not-here":
         return result
-    return Fetched(result.entry._replace(outcome="failed", reason=f"{result.entry.reason}: {ADD_TO_PATH}"))
+    return FetchResult(result.entry._replace(outcome="failed", reason=f"{result.entry.reason}: {ADD_TO_PATH}"))
 
 
-def _results_to_record(attempts: Sequence[Fetched], item: Item) -> list[Fetched]:
+def _results_to_record(attempts: Sequence[FetchResult], item: CollectorItem) -> list[FetchResult]:
     """Select the results to record: those collected, plus any failed command that a file replaced.
 
     If nothing was collected, return the last failure, or a single "not found" entry.
@@ -141,18 +141,18 @@ def _results_to_record(attempts: Sequence[Fetched], item: Item) -> list[Fetched]
     return [result for result in relevant_results if result.data is not None or result.entry.how.startswith("/")]
 
 
-def _run_everywhere(way: Run, item: Item, context: CollectionContext, needed_file: str) -> Iterator[Fetched]:
+def _run_everywhere(way: RunCommand, item: CollectorItem, context: CollectionContext, needed_file: str) -> Iterator[FetchResult]:
     """Run a command in each installation that its `home` finds, or else from PATH. `needed_file` takes the place of `FILE`."""
     paths = existing_paths([_fill_in_file(home, needed_file) for home in way.paths], context.root)
     placeholders = {FILE: [str(context.root / needed_file.lstrip("/"))], PATHS: paths}
     program, *arguments = (value for word in way.command for value in placeholders.get(word, [word]))
-    executables = programs(program, _fill_in_file(way.home, needed_file), context.root) if way.home else []
+    executables = find_programs(program, _fill_in_file(way.home, needed_file), context.root) if way.home else []
     if not executables and shutil.which(program, path=context.variables["PATH"]) is None:
-        yield Fetched(CollectedItem(way.name, f"`{program}`", "not-here", f"command `{program}` not found"))
+        yield FetchResult(CollectedItem(way.name, f"`{program}`", "not-here", f"command `{program}` not found"))
     elif way.paths and not paths:
-        yield Fetched(CollectedItem(way.name, way.file, "not-here", "none of its paths exists"))
+        yield FetchResult(CollectedItem(way.name, way.file, "not-here", "none of its paths exists"))
     elif item.login and not context.login:
-        yield Fetched(CollectedItem(way.name, way.how, "not-asked", f"`--login` would add {item.why}"))
+        yield FetchResult(CollectedItem(way.name, way.how, "not-asked", f"`--login` would add {item.why}"))
     elif not executables:
         prefixes = CREDENTIALS.get(program, ())
         credentials = {name: value for name, value in context.users_variables.items() if name.startswith(prefixes)}
@@ -167,19 +167,19 @@ def _run_everywhere(way: Run, item: Item, context: CollectionContext, needed_fil
         yield _run(from_home, line, item, context)
 
 
-def _fill_in_file(home: Home, needed_file: str) -> Home:
+def _fill_in_file(home: ProgramLocation, needed_file: str) -> ProgramLocation:
     return home._replace(named_in=needed_file) if home.named_in == FILE else home
 
 
-def _run(way: Run, line: str, item: Item, context: CollectionContext) -> Fetched:
+def _run(way: RunCommand, line: str, item: CollectorItem, context: CollectionContext) -> FetchResult:
     """Run the shell command `line`, and record the result as that of `way`."""
     limit_s = min(item.limit_s, context.limit_s or item.limit_s)
     stdout, stderr = _Output(BYTES_MAX), _Output(64 * 1024)
     process = run_process(guarded_command(line), context.root, context.variables, (stdout, stderr), limit_s, is_cancelled=lambda: False)
     entry = CollectedItem(way.name, way.how, "not-here", exit_code=process.exit_code, seconds=process.seconds)
     if process.timed_out:
-        return Fetched(entry._replace(outcome="timed-out", reason=f"`{way.how}` {process.why}"))
-    if process.exit_code not in way.answers:
+        return FetchResult(entry._replace(outcome="timed-out", reason=f"`{way.how}` {process.why}"))
+    if process.exit_code not in way.exit_codes:
         error_text = stderr.text
         if not error_text and item.login:
             # Some database clients write errors to standard output.
@@ -187,13 +187,13 @@ def _run(way: Run, line: str, item: Item, context: CollectionContext) -> Fetched
         is_denied = "permission denied" in error_text.lower() or "insufficient privileges" in error_text.lower()
         outcome = "not-permitted" if is_denied else "failed"
         why = process.why or f"failed with exit code {process.exit_code}"
-        return Fetched(entry._replace(outcome=outcome, reason=f"`{way.how}` {why}{_error_suffix(error_text)}"))
+        return FetchResult(entry._replace(outcome=outcome, reason=f"`{way.how}` {why}{_error_suffix(error_text)}"))
     if stdout.is_too_large:
-        return Fetched(entry._replace(outcome="too-large", reason=f"`{way.how}` produced more than {BYTES_MAX >> 20} MiB"))
+        return FetchResult(entry._replace(outcome="too-large", reason=f"`{way.how}` produced more than {BYTES_MAX >> 20} MiB"))
     if item.may_be_empty and not (stdout.data + stderr.data).strip():
         return nothing_to_read(entry)
     if not stdout.data.strip():
-        return Fetched(entry._replace(outcome="failed", reason=f"`{way.how}` produced no output{_error_suffix(stderr.text)}"))
+        return FetchResult(entry._replace(outcome="failed", reason=f"`{way.how}` produced no output{_error_suffix(stderr.text)}"))
     return record_data(entry, bytes(stdout.data), item)
 
 

@@ -3,7 +3,7 @@
 A `CollectorItem` is one thing to collect, with alternative *ways*: a `RunCommand`, a `Copy` of a whole file, or a `CopySettings`.
 Each way has a `name`, its path in the *bundle* (the archive that the collector writes), and a `how`, which is shown to the user:
 
->>> [(way.name, way.how) for way in (*outputs("cib.xml"), Copy("/etc/os-release"))]
+>>> [(way.name, way.how) for way in (*commands_for("cib.xml"), Copy("/etc/os-release"))]
 [('commands/cib.xml', 'cibadmin --query'), ('files/etc/os-release', '/etc/os-release')]
 
 A *reader* is the code that later parses such a file. It declares its commands and paths in `FORMATS`.
@@ -23,7 +23,7 @@ PATHS = "PATHS"
 """A placeholder in a command for those of its `paths` that exist."""
 
 
-class Home(NamedTuple):
+class ProgramLocation(NamedTuple):
     """The folders that hold a product's programs, if they are not on PATH.
 
     `ProgramLocation("/usr/sap/*/HDB[0-9][0-9]")` matches folders directly. With the folder `{}/bin`, the `{}` is taken from a line of
@@ -35,9 +35,9 @@ class Home(NamedTuple):
     """The file that names the folders."""
     pattern: str = ""
     """Searched in each line of that file. Its first group takes the place of `{}` in `folder`."""
-    inside: Home | None = None
+    inside: ProgramLocation | None = None
     """The folders in which to look for that file, if its place varies too."""
-    otherwise: Home | None = None
+    otherwise: ProgramLocation | None = None
     """Tried if no folder has the program."""
     unless: str = ""
     """A match of `pattern` is ignored if this pattern occurs in it."""
@@ -48,7 +48,7 @@ class Home(NamedTuple):
         return self.folder.format("HOME") + (f", with HOME from {files}" if self.named_in else "")
 
 
-class Run(NamedTuple):
+class RunCommand(NamedTuple):
     """A command whose output is saved as `commands/<file>`. It succeeds if it prints something and has an accepted exit code.
 
     With a `home`, it runs once per folder that contains the program, falling back to PATH. `given` is its standard input.
@@ -57,10 +57,10 @@ class Run(NamedTuple):
 
     file: str
     command: tuple[str, ...]
-    answers: tuple[int, ...] = (0,)
-    home: Home | None = None
-    given: str = ""
-    paths: tuple[Home, ...] = ()
+    exit_codes: tuple[int, ...] = (0,)
+    home: ProgramLocation | None = None
+    stdin: str = ""
+    paths: tuple[ProgramLocation, ...] = ()
 
     @property
     def name(self) -> str:
@@ -70,13 +70,15 @@ class Run(NamedTuple):
     def how(self) -> str:
         """The command as a shell command line."""
         line = " ".join(map(quoted, self.command))
-        return f"echo {quoted(self.given)} | {line}" if self.given else line
+        return f"echo {quoted(self.stdin)} | {line}" if self.stdin else line
 
 
-def outputs(file: str, *, answers: tuple[int, ...] = (0,), home: Home | None = None, paths: tuple[Home, ...] = ()) -> tuple[Run, ...]:
+def commands_for(
+    file: str, *, answers: tuple[int, ...] = (0,), home: ProgramLocation | None = None, paths: tuple[ProgramLocation, ...] = ()
+) -> tuple[RunCommand, ...]:
     """Return the commands that a reader declares for this file of a bundle."""
     declared = [command for form in FORMATS for command in form.commands if command.file == file]
-    return tuple(Run(file, tuple(shlex.split(command.line)), answers, home, command.given, paths) for command in declared)
+    return tuple(RunCommand(file, tuple(shlex.split(command.line)), answers, home, command.given, paths) for command in declared)
 
 
 def quoted(word: str) -> str:
@@ -112,7 +114,7 @@ def copies(reader: str) -> tuple[Copy, ...]:
     return tuple(map(Copy, files_of(reader)))
 
 
-class Settings(NamedTuple):
+class CopySettings(NamedTuple):
     """Configuration files that can contain passwords. From each file in `paths`, only the result of `keep` is collected."""
 
     paths: tuple[str, ...]
@@ -129,14 +131,14 @@ class Settings(NamedTuple):
         return ", ".join(self.paths)
 
 
-class Item(NamedTuple):
+class CollectorItem(NamedTuple):
     """One thing to collect. Its `ways` are tried in order, each for at most `limit_s` seconds."""
 
     why: str
     """The purpose, as shown to the user."""
-    serves: tuple[str, ...]
+    field_names: tuple[str, ...]
     """The properties of the system that are read from it, such as `cluster.name`."""
-    ways: tuple[Run | Copy | Settings, ...]
+    ways: tuple[RunCommand | Copy | CopySettings, ...]
     limit_s: int = 20
     cluster: bool = False
     """Whether success indicates a cluster service."""
@@ -144,7 +146,7 @@ class Item(NamedTuple):
     """The name of an earlier item without which this one is skipped."""
     login: bool = False
     """Whether it logs in to a database."""
-    by_hand: tuple[str, ...] = ()
+    manual_scripts: tuple[str, ...] = ()
     """The manual scripts (`script.py`) that include its first way, which must then print no secrets."""
     only_if: str = ""
     """A pattern that a line of the file that it `needs` must match. Python, grep and awk must read this and `keep` alike."""

@@ -11,7 +11,7 @@ import re
 from collections.abc import Sequence
 from pathlib import Path
 
-from supportable.evidence.collectors.items import Home
+from supportable.evidence.collectors.items import ProgramLocation
 from supportable.files.decoding import decode
 
 HOMES_MAX = 8
@@ -33,17 +33,17 @@ def glob_under(root: Path, pattern: str) -> list[Path]:
         return []
 
 
-def programs(name: str, home: Home, root: Path) -> list[Path]:
+def find_programs(name: str, home: ProgramLocation, root: Path) -> list[Path]:
     """Return the distinct paths of a program in the folders of a home."""
     candidates = [folder / name for folder in _folders(home, root)]
     executables = [path for path in candidates if os.access(path, os.X_OK) and path.is_file()]
     if not executables and home.otherwise is not None:
-        return programs(name, home.otherwise, root)
+        return find_programs(name, home.otherwise, root)
     by_real_path = {os.path.realpath(path): path for path in executables}
     return list(by_real_path.values())[:HOMES_MAX]
 
 
-def existing_paths(homes: Sequence[Home], root: Path) -> list[str]:
+def existing_paths(homes: Sequence[ProgramLocation], root: Path) -> list[str]:
     """Return the distinct paths that these homes name and that exist."""
     by_real_path: dict[str, str] = {}
     for home in homes:
@@ -58,7 +58,7 @@ def has_line(file: Path, pattern: str) -> bool:
     return any(re.search(pattern, line) for line in _read_text(file).splitlines())
 
 
-def _folders(home: Home, root: Path) -> list[Path]:
+def _folders(home: ProgramLocation, root: Path) -> list[Path]:
     if not home.named_in:
         return glob_under(root, home.folder)
     parents = [root] if home.inside is None else _folders(home.inside, root)[:HOMES_MAX]
@@ -66,7 +66,7 @@ def _folders(home: Home, root: Path) -> list[Path]:
     return [root / home.folder.format(path).lstrip("/") for path in _paths_named_in(text, home) if path.startswith("/")]
 
 
-def _paths_named_in(text: str, home: Home) -> list[str]:
+def _paths_named_in(text: str, home: ProgramLocation) -> list[str]:
     """Return the paths that the home's pattern finds in a text. One value may hold several, as in `SBD_DEVICE=/dev/sdb;/dev/sdc`."""
     paths: list[str] = []
     for line in text.splitlines():

@@ -9,7 +9,7 @@ Items with `login` run only on request, as the current user, with the client's o
 
 from __future__ import annotations
 
-from supportable.evidence.collectors.items import FILE, Copy, Home, Item, Settings, copies, files_of, outputs
+from supportable.evidence.collectors.items import FILE, CollectorItem, Copy, CopySettings, ProgramLocation, commands_for, copies, files_of
 from supportable.evidence.collectors.settings import galera_settings, patroni_settings, server_options
 
 CREDENTIALS = {
@@ -25,171 +25,173 @@ CREDENTIALS = {
 _RELEASE = ("workload.product", "workload.release")
 
 _PROXMOX = (
-    Item("the Proxmox VE release", ("nodes.hypervisor",), outputs("pveversion.txt"), by_hand=("proxmox-ve",)),
-    Item(
+    CollectorItem("the Proxmox VE release", ("nodes.hypervisor",), commands_for("pveversion.txt"), manual_scripts=("proxmox-ve",)),
+    CollectorItem(
         # It ends by running `corosync-quorumtool`, whose exit code 2 means "no quorum".
         "the Proxmox VE cluster: name, transport, votes",
         ("cluster.name", "cluster.transport", "cluster.expected_votes", "cluster.have_quorum"),
-        outputs("pvecm_status.txt", answers=(0, 1, 2)),
+        commands_for("pvecm_status.txt", answers=(0, 1, 2)),
         cluster=True,
         needs="commands/pveversion.txt",
-        by_hand=("proxmox-ve",),
+        manual_scripts=("proxmox-ve",),
     ),
 )
 
-PATRONI = Settings(files_of("patroni_yml"), patroni_settings)
+PATRONI = CopySettings(files_of("patroni_yml"), patroni_settings)
 _PATRONI = (
-    Item(
+    CollectorItem(
         "Patroni cluster name, member name, directories, watchdog mode and Citus; no other settings",
         ("cluster.service", "cluster.name"),
         (PATRONI,),
         cluster=True,
     ),
-    Item(
+    CollectorItem(
         "the Patroni version",
         ("cluster.version",),
-        outputs("patronictl_version.txt"),
+        commands_for("patronictl_version.txt"),
         needs=PATRONI.name,
-        by_hand=("patroni",),
+        manual_scripts=("patroni",),
     ),
-    Item(
+    CollectorItem(
         "Patroni members, from the configuration store",
         ("cluster.service", "cluster.name", "workload.product"),
-        outputs("patronictl_list.txt"),
+        commands_for("patronictl_list.txt"),
         cluster=True,
         needs=PATRONI.name,
-        by_hand=("patroni",),
+        manual_scripts=("patroni",),
     ),
-    Item(
+    CollectorItem(
         "the PostgreSQL release that Patroni starts",
         _RELEASE,
-        outputs("postgres_version.txt", home=Home("{}", FILE, r"""^ +bin_dir: ["']?(/[^"']+)""")),
+        commands_for("postgres_version.txt", home=ProgramLocation("{}", FILE, r"""^ +bin_dir: ["']?(/[^"']+)""")),
         needs=PATRONI.name,
     ),
-    Item(
+    CollectorItem(
         "the release of the running PostgreSQL server",
         _RELEASE,
-        outputs("psql_version.txt"),
+        commands_for("psql_version.txt"),
         login=True,
-        by_hand=("patroni", "postgresql"),
+        manual_scripts=("patroni", "postgresql"),
     ),
 )
 
-GALERA = Settings(files_of("galera"), galera_settings, keep_further=server_options)
+GALERA = CopySettings(files_of("galera"), galera_settings, keep_further=server_options)
 _GALERA = (
-    Item(
+    CollectorItem(
         "Galera cluster name, members and the options that a rule limits; no other settings",
         ("workload.topology", "cluster.name"),
         (GALERA,),
         cluster=True,
     ),
-    Item(
+    CollectorItem(
         "the MariaDB release",
         _RELEASE,
-        outputs("mariadbd_version.txt"),
+        commands_for("mariadbd_version.txt"),
         needs=GALERA.name,
     ),
-    Item(
+    CollectorItem(
         "this machine's addresses, to identify it among the Galera members",
         (),
-        outputs("hostname_addresses.txt"),
+        commands_for("hostname_addresses.txt"),
         needs=GALERA.name,
     ),
-    Item(
+    CollectorItem(
         "the release of the running MariaDB server and the current Galera members",
         (*_RELEASE, "workload.topology"),
-        outputs("wsrep_status.txt"),
+        commands_for("wsrep_status.txt"),
         needs=GALERA.name,
         login=True,
-        by_hand=("galera",),
+        manual_scripts=("galera",),
     ),
 )
 
-_GRID = Home("{}/bin", "/etc/oracle/olr.loc", r"^crs_home=(/\S+)")
+_GRID = ProgramLocation("{}/bin", "/etc/oracle/olr.loc", r"^crs_home=(/\S+)")
 # A RAC node may have no entry in `oratab`. The central inventory also lists the Grid home and removed homes.
-_INVENTORY = Home("{}", "/etc/oraInst.loc", r"^inventory_loc=(/\S+)")
-_INSTALLED = Home(
+_INVENTORY = ProgramLocation("{}", "/etc/oraInst.loc", r"^inventory_loc=(/\S+)")
+_INSTALLED = ProgramLocation(
     "{}/OPatch", "ContentsXML/inventory.xml", r'<HOME [^<>]*\bLOC="(/[^"<>]+)"[^<>]*', inside=_INVENTORY, unless=' CRS="true"| REMOVED='
 )
 # A line of `oratab` is `SID:/path/of/home:Y`.
-_DATABASES = Home("{}/OPatch", "/etc/oratab", r"^[A-Za-z][A-Za-z0-9_$#]*:(/[^:]+):", otherwise=_INSTALLED)
+_DATABASES = ProgramLocation("{}/OPatch", "/etc/oratab", r"^[A-Za-z][A-Za-z0-9_$#]*:(/[^:]+):", otherwise=_INSTALLED)
 _ORACLE = (
-    Item(
+    CollectorItem(
         "the Oracle Clusterware version",
         ("cluster.service", "cluster.version"),
-        outputs("crsctl_activeversion.txt", home=_GRID),
+        commands_for("crsctl_activeversion.txt", home=_GRID),
         cluster=True,
-        by_hand=("oracle-rac",),
+        manual_scripts=("oracle-rac",),
     ),
-    Item("the Oracle Clusterware nodes", (), outputs("olsnodes.txt", home=_GRID), by_hand=("oracle-rac",)),
-    Item(
+    CollectorItem("the Oracle Clusterware nodes", (), commands_for("olsnodes.txt", home=_GRID), manual_scripts=("oracle-rac",)),
+    CollectorItem(
         "the Oracle Clusterware resources, which show a RAC database",
         ("workload.product", "workload.topology"),
-        outputs("crsctl_resources.txt", home=_GRID),
+        commands_for("crsctl_resources.txt", home=_GRID),
         needs="commands/crsctl_activeversion.txt",
-        by_hand=("oracle-rac",),
+        manual_scripts=("oracle-rac",),
     ),
-    Item(
+    CollectorItem(
         "the release update of each Oracle home; opatch writes its own log there",
         (*_RELEASE, "workload.version"),
-        outputs("opatch_lspatches.txt", home=_DATABASES),
+        commands_for("opatch_lspatches.txt", home=_DATABASES),
         limit_s=60,
     ),
-    Item(
+    CollectorItem(
         "release and edition of the Oracle database in ORACLE_SID",
         (*_RELEASE, "workload.edition", "workload.version"),
-        outputs("sqlplus_version.txt"),
+        commands_for("sqlplus_version.txt"),
         expected_with="commands/opatch_lspatches.txt",
         login=True,
-        by_hand=("oracle-rac",),
+        manual_scripts=("oracle-rac",),
     ),
-    Item(
+    CollectorItem(
         "whether that database is a RAC database",
         ("workload.topology",),
-        outputs("sqlplus_cluster_database.txt"),
+        commands_for("sqlplus_cluster_database.txt"),
         needs="commands/sqlplus_version.txt",
         login=True,
-        by_hand=("oracle-rac",),
+        manual_scripts=("oracle-rac",),
     ),
 )
 
 _HANA = (
-    Item(
+    CollectorItem(
         "release and support package stack of SAP HANA",
         (*_RELEASE, "workload.service_pack"),
-        outputs("HDB_version.txt", home=Home("/usr/sap/*/HDB[0-9][0-9]")),
-        by_hand=("sap-hana",),
+        commands_for("HDB_version.txt", home=ProgramLocation("/usr/sap/*/HDB[0-9][0-9]")),
+        manual_scripts=("sap-hana",),
     ),
-    Item("the number of installed SAP HANA systems", ("nodes.hana_systems",), (Copy("/usr/sap/sapservices"),), by_hand=("sap-hana",)),
-    Item(
+    CollectorItem(
+        "the number of installed SAP HANA systems", ("nodes.hana_systems",), (Copy("/usr/sap/sapservices"),), manual_scripts=("sap-hana",)
+    ),
+    CollectorItem(
         "SAP HANA system replication status in the cluster",
         (*_RELEASE, "workload.service_pack"),
-        outputs("SAPHanaSR-showAttr.txt"),
-        by_hand=("sap-hana",),
+        commands_for("SAPHanaSR-showAttr.txt"),
+        manual_scripts=("sap-hana",),
     ),
 )
 
 _DATABASE_FOLDERS = (
-    Home("/var/opt/mssql/data"),
-    Home("{}", "/var/opt/mssql/mssql.conf", "^defaultdatadir *= *(/.+)"),
-    Home("{}", "/var/opt/mssql/mssql.conf", "^defaultlogdir *= *(/.+)"),
+    ProgramLocation("/var/opt/mssql/data"),
+    ProgramLocation("{}", "/var/opt/mssql/mssql.conf", "^defaultdatadir *= *(/.+)"),
+    ProgramLocation("{}", "/var/opt/mssql/mssql.conf", "^defaultlogdir *= *(/.+)"),
 )
 _SQL_SERVER = (
-    Item(
+    CollectorItem(
         "the file system of each database file in the default folders of SQL Server; no names",
         ("workload.file_system",),
-        outputs("database_file_systems.txt", paths=_DATABASE_FOLDERS),
+        commands_for("database_file_systems.txt", paths=_DATABASE_FOLDERS),
         may_be_empty=True,
     ),
-    Item(
+    CollectorItem(
         "release, update and edition of SQL Server",
         (*_RELEASE, "workload.cumulative_update", "workload.edition"),
-        outputs("sqlcmd_version.txt"),
+        commands_for("sqlcmd_version.txt"),
         expected_with="commands/database_file_systems.txt",
         login=True,
-        by_hand=("sql-server",),
+        manual_scripts=("sql-server",),
     ),
-    Item(
+    CollectorItem(
         "SQL Server availability groups and their replicas",
         (
             "workload.topology",
@@ -198,22 +200,22 @@ _SQL_SERVER = (
             "workload.distributed_availability_group",
             "workload.contained_availability_group",
         ),
-        outputs("sqlcmd_replicas.txt"),
+        commands_for("sqlcmd_replicas.txt"),
         needs="commands/sqlcmd_version.txt",
         login=True,
-        by_hand=("sql-server",),
+        manual_scripts=("sql-server",),
     ),
 )
 
 _EXPRESSCLUSTER = (
-    Item(
+    CollectorItem(
         "EXPRESSCLUSTER status",
         ("cluster.service", "cluster.name"),
-        outputs("clpstat.txt"),
+        commands_for("clpstat.txt"),
         cluster=True,
-        by_hand=("expresscluster",),
+        manual_scripts=("expresscluster",),
     ),
-    Item("EXPRESSCLUSTER configuration", ("cluster.service", "cluster.name"), copies("expresscluster_clp_conf"), cluster=True),
+    CollectorItem("EXPRESSCLUSTER configuration", ("cluster.service", "cluster.name"), copies("expresscluster_clp_conf"), cluster=True),
 )
 
-PRODUCTS: tuple[Item, ...] = (*_PROXMOX, *_PATRONI, *_GALERA, *_ORACLE, *_HANA, *_SQL_SERVER, *_EXPRESSCLUSTER)
+PRODUCTS: tuple[CollectorItem, ...] = (*_PROXMOX, *_PATRONI, *_GALERA, *_ORACLE, *_HANA, *_SQL_SERVER, *_EXPRESSCLUSTER)

@@ -12,13 +12,13 @@ from importlib.resources import files
 from typing import NamedTuple
 
 from supportable.errors import UsageError
-from supportable.evidence.collectors.items import FILE, Run
+from supportable.evidence.collectors.items import FILE, RunCommand
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.pages.words import wrap_lines
 
 
 class Script(NamedTuple):
-    """A product's commands. On Linux, `parts` are labels in `Item.by_hand`; on Windows, they are names of items in `windows.ps1`."""
+    """A product's commands. On Linux, `parts` are labels in `Item.manual_scripts`; on Windows, they are names of items in `windows.ps1`."""
 
     title: str
     parts: tuple[str, ...]
@@ -117,10 +117,10 @@ def script(product: str, *, windows: bool, width: int) -> str:
 
 def _linux_commands(parts: tuple[str, ...]) -> Iterator[str]:
     for item in ITEMS:
-        if set(parts).isdisjoint(item.by_hand):
+        if set(parts).isdisjoint(item.manual_scripts):
             continue
         way = item.ways[0]
-        if isinstance(way, Run):
+        if isinstance(way, RunCommand):
             command = tuple(_USUAL_PATRONI_FILE if word == FILE else word for word in way.command)
             yield way._replace(command=command).how
         else:

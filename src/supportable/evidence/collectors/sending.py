@@ -26,7 +26,7 @@ _PROXY_HINT = "check the address; a proxy in front of the server must pass /api/
 TIMEOUT_S = 120
 PAUSES_S = (2, 10, 30, 60)
 """The longest pauses between attempts. The same bundle twice counts once, so every attempt is safe."""
-PASSING = (408, 429, 502, 503, 504)
+TEMPORARY_STATUSES = (408, 429, 502, 503, 504)
 """The HTTP statuses of temporary failures, after which the bundle is sent again."""
 RESULTS = {
     "changed": "its facts were updated",
@@ -85,7 +85,7 @@ def _send_once(request: Request, server: str) -> dict[str, str]:
         with error:
             problem = _parse_reply(error.read(1 << 16))
         why = problem.get("detail") or f"HTTP status {error.code}"
-        if error.code in PASSING:
+        if error.code in TEMPORARY_STATUSES:
             raise _Unavailable(why) from None
         raise SupportableError(f"{server} refused the bundle: {why}", hint=problem.get("hint") or _PROXY_HINT) from None
     except (OSError, HTTPException) as error:

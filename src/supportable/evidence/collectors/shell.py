@@ -3,7 +3,7 @@ r"""Generates the POSIX shell script that collects evidence on Linux without Pyt
 The folder `posix` has the shell and awk code, with placeholders such as `@BYTES_MAX@`. They are filled from the Python collector, so that
 both collect and redact the same. Each item (one thing to collect) becomes calls of the functions in `posix/fetching.sh`:
 
->>> print(*_item_lines(Item("the operating system", (), (Copy("/etc/os-release"),))), sep="\n")
+>>> print(*_item_lines(CollectorItem("the operating system", (), (Copy("/etc/os-release"),))), sep="\n")
 # the operating system
 if item files/etc/os-release; then
     copy /etc/os-release
@@ -21,7 +21,7 @@ from importlib.metadata import version
 from importlib.resources import files
 
 from supportable.evidence.collectors import copying, fetched, fetching, locations, node_name, sending, settings, token_files
-from supportable.evidence.collectors.items import FILE, PATHS, Copy, Home, Item, Run, Settings, quoted
+from supportable.evidence.collectors.items import FILE, PATHS, CollectorItem, Copy, CopySettings, ProgramLocation, RunCommand, quoted
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.products import CREDENTIALS, GALERA, PATRONI
 from supportable.evidence.layouts import manifest
@@ -42,7 +42,7 @@ _WIDTH = 120
 _INDENT = "    "
 
 
-def shell_script(items: Sequence[Item] = ITEMS) -> str:
+def shell_script(items: Sequence[CollectorItem] = ITEMS) -> str:
     """Return the script, which is ASCII text."""
     programs = "".join(f"cat > \"$work/{name}\" <<'AWK'\n{_read_posix_file(name)}AWK\n" for name in _AWK_PROGRAMS)
     redaction = f"# ---- Redaction, and the node's name ----\n\nwrite_programs() {{\n{programs}}}\n"
@@ -89,7 +89,7 @@ def _fill_placeholders(text: str, **extra_values: str) -> str:
         "REPORTS": sending.PATH,
         "TIMEOUT_S": sending.TIMEOUT_S,
         "PAUSES_S": " ".join(map(str, sending.PAUSES_S)),
-        "PASSING": " | ".join(f"0:{status}" for status in sending.PASSING),
+        "PASSING": " | ".join(f"0:{status}" for status in sending.TEMPORARY_STATUSES),
         "RESULTS": "\n".join(results),
         **extra_values,
     }
@@ -122,9 +122,9 @@ def _awk_string(pattern: str) -> str:
     return f'"{text}"'
 
 
-def _item_lines(item: Item) -> Iterator[str]:
+def _item_lines(item: CollectorItem) -> Iterator[str]:
     options: list[str] = []
-    if any(isinstance(way, Run) for way in item.ways):
+    if any(isinstance(way, RunCommand) for way in item.ways):
         options += ["--limit", str(item.limit_s)]
     flags = {"--cluster": item.cluster, "--login": item.login, "--may-be-empty": item.may_be_empty}
     options += [flag for flag, is_set in flags.items() if is_set]
@@ -140,19 +140,19 @@ def _item_lines(item: Item) -> Iterator[str]:
     yield "fi"
 
 
-def _way_lines(way: Run | Copy | Settings, item: Item) -> Iterator[str]:
+def _way_lines(way: RunCommand | Copy | CopySettings, item: CollectorItem) -> Iterator[str]:
     """Yield the code for one of the alternative ways to collect an item."""
     if isinstance(way, Copy):
         required_content = [way.only] if way.only else []
         yield shlex.join(["copy", way.path, *required_content])
-    elif isinstance(way, Settings):
+    elif isinstance(way, CopySettings):
         further = ["--further", _AWK_FILTER_NAMES[way.keep_further]] if way.keep_further else []
         yield shlex.join(["settings", *further, _AWK_FILTER_NAMES[way.keep], *way.paths])
     else:
         yield from _run_lines(way, item)
 
 
-def _run_lines(way: Run, item: Item) -> Iterator[str]:
+def _run_lines(way: RunCommand, item: CollectorItem) -> Iterator[str]:
     program, home = way.command[0], way.home
     while home is not None:
         yield f"look_in {quoted(program)} {_shell_word_for_folders(home)}"
@@ -160,8 +160,8 @@ def _run_lines(way: Run, item: Item) -> Iterator[str]:
     if way.paths:
         yield f"use_paths {' '.join(map(_shell_word_for_folders, way.paths))}"
     options = {
-        "--exit-codes": " ".join(map(str, way.answers)) if way.answers != (0,) else "",
-        "--input": way.given,
+        "--exit-codes": " ".join(map(str, way.exit_codes)) if way.exit_codes != (0,) else "",
+        "--input": way.stdin,
         "--variables": " ".join(CREDENTIALS.get(program, ())),
         "--adds": item.why if item.login else "",
     }
@@ -175,7 +175,7 @@ def _run_lines(way: Run, item: Item) -> Iterator[str]:
         yield f"run{option_text} {arguments}"
 
 
-def _shell_word_for_folders(home: Home) -> str:
+def _shell_word_for_folders(home: ProgramLocation) -> str:
     """Return a shell word that expands to the folders in which a product is installed, one a line."""
     if not home.named_in:
         return f'"$(matching {quoted(home.folder)})"'
