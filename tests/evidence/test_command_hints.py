@@ -107,7 +107,7 @@ def test_the_output_of_a_suggested_command_is_read(command: str):
     text = f"{prompt}{command}{end}\n".encode() + (output if isinstance(output, bytes) else output.encode())
     seen = read_file(Evidence("terminal.txt", text_of(text)))
 
-    assert fact in {entry.listing if isinstance(entry, NameList) else getattr(entry, "field", "") for entry in seen.found}, seen.reason
+    assert fact in {entry.listing if isinstance(entry, NameList) else getattr(entry, "field", "") for entry in seen.records}, seen.reason
 
 
 def test_a_suggested_command_that_is_not_read_is_reported_with_its_field():

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from supportable.evidence.read import gather
+from supportable.evidence.read import read_unmerged
 from supportable.evidence.readers import READERS, open_reader
 
 ROOT = Path(__file__).parents[2]
@@ -41,7 +41,7 @@ def test_a_reader_without_a_real_sample_documents_that():
 def test_the_page_lists_exactly_the_unread_real_evidence(evidence_folder):
     """Every unread file matches the list, and no file that matches it is read."""
     folder = evidence_folder
-    found = gather([folder])
+    found = read_unmerged([folder])
     unread = {skipped.file.partition("/")[2] for skipped in found.unread}
     read = {file.partition("/")[2] for file, _ in found.read}
 

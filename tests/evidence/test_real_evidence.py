@@ -7,7 +7,7 @@ import time
 import pytest
 
 from prerequisites import EVIDENCE, needs_evidence
-from supportable.evidence.read import gather, read_evidence
+from supportable.evidence.read import read_evidence, read_unmerged
 
 FILES = sorted(path for path in EVIDENCE.rglob("*") if path.is_file()) if EVIDENCE.is_dir() else []
 KNOWN_FORMATS = {
@@ -41,7 +41,7 @@ def test_every_file_is_read_or_listed_with_a_reason(file):
 @pytest.mark.parametrize(("folder", "count"), KNOWN_FORMATS.items())
 def test_supported_formats_are_read(folder, count, evidence_folder):
     """Each folder in a supported format has at least the expected number of files read."""
-    reading = gather([evidence_folder / folder])
+    reading = read_unmerged([evidence_folder / folder])
 
     assert len(reading.read) >= count, reading.unread
 

@@ -8,7 +8,7 @@ import yaml
 from prerequisites import INPUTS
 from supportable import Advisor, deployment_from, read_evidence, read_files
 from supportable.evidence.exported_values import values_from
-from supportable.evidence.merging import merged
+from supportable.evidence.merging import merge_deployments
 from supportable.evidence.plain_values import with_answers
 from supportable.facts import snapshot
 from supportable.facts.updating import update_deployment
@@ -85,7 +85,7 @@ def test_they_stay_apart_when_facts_are_stored_exported_merged_or_updated():
     exported = deployment_from(yaml.safe_load(yaml.safe_dump(values_from(both))))
     virtual = with_answers(stored, {"nodes.virtual": True})
 
-    assert list_systems(exported) == list_systems(merged([stored, both])) == {NORTH: "rhel-8", SOUTH: "rhel-9"}
+    assert list_systems(exported) == list_systems(merge_deployments([stored, both])) == {NORTH: "rhel-8", SOUTH: "rhel-9"}
     assert list_systems(update_deployment(stored, one)) == {NORTH: "rhel-8", SOUTH: "rhel-10"}
     assert [node.values["nodes.virtual"] for node in virtual.nodes] == [True, True]
 

@@ -6,7 +6,7 @@ from prerequisites import EVIDENCE
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.read import gather
+from supportable.evidence.read import read_unmerged
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, GroupName
 from supportable.facts.fact import NameList, UnclearInput
@@ -34,4 +34,4 @@ def table(found) -> dict[str, object]:
 
 def read_real(*names: str) -> dict[str, object]:
     """Return the facts of a real evidence file, using the reader that recognises it."""
-    return table(gather([EVIDENCE.joinpath(*names)]).observations)
+    return table(read_unmerged([EVIDENCE.joinpath(*names)]).observations)

@@ -84,7 +84,9 @@ def texts(*, documents: bool = False) -> list[tuple[str, str, str]]:
 def facts(name: str, data: bytes, without_line: int = 0) -> set[tuple[object, ...]]:
     """Return all reported facts, including the names in a complete list, except those that cite `without_line`."""
     result, _ = read_file(as_evidence(name, data)).split_names()
-    found = [entry for entry in with_last_validation(with_option_facts(EvidenceRecords(result.found))) if entry.source.line != without_line]
+    found = [
+        entry for entry in with_last_validation(with_option_facts(EvidenceRecords(result.records))) if entry.source.line != without_line
+    ]
     reported = {
         (observation.field, observation.value)
         for observation in found

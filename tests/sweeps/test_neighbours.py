@@ -66,7 +66,7 @@ def list_samples() -> Iterator[Sample]:
 
 def read_facts(text: bytes) -> set[str]:
     result = read_file(as_evidence("ticket.txt", text))
-    return {repr(entry._replace(source=None)) for entry in result.found}
+    return {repr(entry._replace(source=None)) for entry in result.records}
 
 
 read_alone = cache(read_facts)

@@ -12,7 +12,7 @@ from shipped import shipped_packs
 from strategies import deployments, packs
 from supportable.authoring.testing.mutants import mutants
 from supportable.errors import PackError
-from supportable.evidence.waiver import Waiver, ending
+from supportable.evidence.waiver import Waiver, parse_ending
 from supportable.facts.fact import Source
 from supportable.policy.engine.compile import compile_pack
 from supportable.policy.engine.digests import digest_of
@@ -31,7 +31,7 @@ UNTIL = "2026-12-31+01:00"
 def waiver(clause, issuer="microsoft", **changes) -> Waiver:
     """Return a waiver that is valid from 1 January 2026 until `UNTIL`, with the given fields replaced."""
     given_ = Waiver(
-        clause, issuer, "R-1", "A. Person", "because", "2026-01-01", UNTIL, ending(UNTIL), "", (), "", Source("waivers.yaml", 1)
+        clause, issuer, "R-1", "A. Person", "because", "2026-01-01", UNTIL, parse_ending(UNTIL), "", (), "", Source("waivers.yaml", 1)
     )
     return given_._replace(**changes)
 
@@ -100,7 +100,7 @@ def test_each_reason_for_an_invalid_waiver_is_reported(pack):
         "does not affect the support level": good._replace(clause=duty.id),
         "it was granted for mail-2": good._replace(deployments=("mail-2",)),
         "granted on 2026-07-01": good._replace(granted="2026-07-01"),
-        "it expired": good._replace(until="2026-06-29Z", ending=ending("2026-06-29Z")),
+        "it expired": good._replace(until="2026-06-29Z", ending=parse_ending("2026-06-29Z")),
         "is not a support tier of": good._replace(leaves="made-up"),
         "the rule has changed": good._replace(clause_digest="123456789abc"),
     }
@@ -136,8 +136,8 @@ def test_an_expiry_covers_only_complete_days(moment, offset):
     sign, minutes = "-" if offset < 0 else "+", abs(offset)
     zone = f"{sign}{minutes // 60:02}:{minutes % 60:02}"
 
-    day = ending(f"{moment.date()}{zone}")
-    exact = ending(f"{moment.isoformat()}{zone}")
+    day = parse_ending(f"{moment.date()}{zone}")
+    exact = parse_ending(f"{moment.isoformat()}{zone}")
 
     over = datetime.fromisoformat(day.over_at)
     assert (over + timedelta(minutes=offset)).strftime("%Y-%m-%dT%H:%M") == f"{moment.date() + timedelta(days=1)}T00:00"
@@ -151,7 +151,7 @@ def test_an_expiry_covers_only_complete_days(moment, offset):
 def test_an_end_time_without_a_zone_is_refused(text):
     """A date or time that is invalid or has no UTC offset raises `ValueError`."""
     with pytest.raises(ValueError, match="time zone"):
-        ending(text)
+        parse_ending(text)
 
 
 def test_every_mutation_of_a_clause_changes_its_digest(pack):

@@ -6,7 +6,7 @@ import pytest
 
 from supportable.advisor import Advisor
 from supportable.evidence.read import read_evidence
-from supportable.evidence.waiver import Waiver, ending
+from supportable.evidence.waiver import Waiver, parse_ending
 from supportable.facts.fact import Source
 
 ROOT = Path(__file__).parents[2]
@@ -17,7 +17,7 @@ def before_and_after(advisor, path):
     """Return the answers for some evidence without waivers, and with a waiver of every requirement that it fails."""
     reading = read_evidence([path])._replace(waivers=())
     advice = advisor.check(reading, as_of=DAY)
-    common = {"reference": "R-1", "approver": "", "reason": "", "granted": "2026-01-01", "until": UNTIL, "ending": ending(UNTIL)}
+    common = {"reference": "R-1", "approver": "", "reason": "", "granted": "2026-01-01", "until": UNTIL, "ending": parse_ending(UNTIL)}
     common |= {"deployments": (), "leaves": "", "source": Source("waivers.yaml")}
     failed = [finding for verdict in advice.judgement.verdicts for finding in verdict.failed]
     waivers = [Waiver(clause=found.clause.id, issuer=found.pack.issuer, clause_digest=found.clause.digest, **common) for found in failed]

@@ -99,7 +99,7 @@ def _has_reader(file: Path) -> bool:
         for member in open_bundle(file):
             if "/" in member.name:
                 return True  # It is an archive.
-            if isinstance(member, LoadedFile) and read_file(as_evidence(member.name, member.data)).known:
+            if isinstance(member, LoadedFile) and read_file(as_evidence(member.name, member.data)).reader_names:
                 return True
     except SupportableError:
         return True  # It is a deployment file with a mistake.

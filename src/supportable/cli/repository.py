@@ -75,10 +75,10 @@ def systems_in(path: str) -> dict[str, list[str]]:
             if not file.is_file() or file.stat().st_size > _DISCOVERY_BYTES_MAX:
                 return {path: [path]}
             result = read_file(as_evidence(file.as_posix(), file.read_bytes()))
-            if result.known not in ((), ("trento-discovery",)):
+            if result.reader_names not in ((), ("trento-discovery",)):
                 return {path: [path]}
-            reader_outputs += result.found
-            if result.reason and not result.found:
+            reader_outputs += result.records
+            if result.reason and not result.records:
                 unread.append(file.as_posix())
     except (OSError, SupportableError):
         # Checking the path reports what is wrong with it.

@@ -26,7 +26,7 @@ from typing import TYPE_CHECKING
 from supportable.errors import WrittenEvidenceError
 from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, is_document, is_only_document, lines_of_log, unwrapped, without_times
 from supportable.evidence.reader_calls import (
-    NEVER_QUOTED,
+    WHOLE_FILE_READERS,
     FileResult,
     find_paragraph_reader,
     find_reader,
@@ -43,7 +43,7 @@ if TYPE_CHECKING:
 
 
 # These formats are never split: hand-written files can quote a command in a comment, and generated documents contain no other output.
-_NEVER_SPLIT = (*NEVER_QUOTED, "powershell-clixml", "exchange-setup-log")
+_NEVER_SPLIT = (*WHOLE_FILE_READERS, "powershell-clixml", "exchange-setup-log")
 _MAY_BE_PROMPT = re.compile(
     # `[root@db1 ~]#`, or `root@db1:~$`
     r"^(?:[ \t]{0,12}(?:\[[^\]\n]{3,400}\] ?[#$%>]|[\w.-]{1,60}(?:@[\w.-]{1,255}:|:[~/])[^\n#$>]{0,120}[#$>]"
@@ -73,7 +73,7 @@ def read_file(evidence: Evidence) -> FileResult:
 
 def _read_with_retries(evidence: Evidence) -> FileResult:
     result = _read_once(evidence)
-    if len(evidence.text) > PASTED_CHARS_MAX or not set(result.known).isdisjoint(_NEVER_SPLIT):
+    if len(evidence.text) > PASTED_CHARS_MAX or not set(result.reader_names).isdisjoint(_NEVER_SPLIT):
         return result
     if not evidence.text.isascii():
         from supportable.evidence.pasted.typography import ascii_punctuation
@@ -88,7 +88,7 @@ def _read_with_retries(evidence: Evidence) -> FileResult:
     may_be_double_spaced = 3 * empty_lines > evidence.text.count("\n")
     if may_be_double_spaced:
         result = _retry_single_spaced(evidence, result)
-    if result.known:
+    if result.reader_names:
         return result
     return _read_later_output(evidence) or result
 
@@ -99,7 +99,7 @@ def read_generated(evidence: Evidence, file: str, lines_before: int) -> FileResu
         reader_names, records, reason = read_file(evidence)
     except WrittenEvidenceError:
         return FileResult((), [], None)
-    if not set(reader_names).isdisjoint(NEVER_QUOTED):
+    if not set(reader_names).isdisjoint(WHOLE_FILE_READERS):
         return FileResult((), [], None)
     reason = reason and _CITED_LINE.sub(lambda cited: f"line {int(cited[1]) + lines_before}: ", reason)
     return FileResult(reader_names, [move_source(entry, file, lines_before) for entry in records], reason)
@@ -115,7 +115,7 @@ def read_oversized(beginning: Evidence, reason: str) -> FileResult:
     return FileResult((reader.name,), records, f"only the beginning, which contains the facts, was read: {reason} in full")
 
 
-def is_written(evidence: Evidence) -> bool:
+def is_written_by_user(evidence: Evidence) -> bool:
     """Whether a file is a deployment file or a waiver file."""
     return any(open_reader(module).READER.recognises(evidence) for module in ("deployment_file", "waiver_file"))
 
@@ -135,7 +135,7 @@ def _read_once(evidence: Evidence) -> FileResult:
         return _read_text(evidence)
     # A reader for a log format needs the timestamps.
     without_timestamps, with_timestamps = _read_once(unwrapped(stripped)), _read_text(evidence)
-    return with_timestamps if len(with_timestamps.found) > len(without_timestamps.found) else without_timestamps
+    return with_timestamps if len(with_timestamps.records) > len(without_timestamps.records) else without_timestamps
 
 
 def _read_sections(file: str, sections: Sequence[Part]) -> FileResult:
@@ -198,7 +198,7 @@ def _read_pasted(evidence: Evidence, *, is_recognised: bool) -> FileResult | Non
         from supportable.evidence.several_outputs import read_outputs
 
         result = read_outputs(evidence.name, [Output(evidence.name, evidence.text, 0)])
-        return result if result.known else None
+        return result if result.reader_names else None
     return None
 
 
@@ -253,13 +253,13 @@ def _explain_unknown_format(evidence: Evidence) -> str:
 
 
 def _is_better(retry: FileResult, first: FileResult) -> bool:
-    """Whether a retry finds more, or as much without a problem. It is never accepted if it finds one of the `NEVER_QUOTED` formats."""
+    """Whether a retry finds more, or as much without a problem. It is never accepted if it finds one of the `WHOLE_FILE_READERS` formats."""
 
     def score(result: FileResult) -> tuple[int, bool]:
-        count = sum(len(entry.names) + 1 if type(entry) is NameList else 1 for entry in result.found)
+        count = sum(len(entry.names) + 1 if type(entry) is NameList else 1 for entry in result.records)
         return count, result.reason is None
 
-    return bool(retry.known) and set(retry.known).isdisjoint(NEVER_QUOTED) and score(retry) > score(first)
+    return bool(retry.reader_names) and set(retry.reader_names).isdisjoint(WHOLE_FILE_READERS) and score(retry) > score(first)
 
 
 def _retry_single_spaced(evidence: Evidence, first: FileResult) -> FileResult:
@@ -278,11 +278,11 @@ def _retry_single_spaced(evidence: Evidence, first: FileResult) -> FileResult:
         return original_numbers[min(line, len(original_numbers)) - 1]
 
     records = []
-    for entry in retry.found:
+    for entry in retry.records:
         line = entry.source.line
         records.append(move_source(entry, evidence.name, original(line) - line) if line else entry)
     reason = retry.reason and _CITED_LINE.sub(lambda cited: f"line {original(int(cited[1]))}: ", retry.reason)
-    return FileResult(retry.known, records, reason)
+    return FileResult(retry.reader_names, records, reason)
 
 
 def _read_later_output(evidence: Evidence) -> FileResult | None:
@@ -298,7 +298,7 @@ def _read_later_output(evidence: Evidence) -> FileResult | None:
             continue  # The text was already tried from its first line.
         rest = unwrapped(Evidence(evidence.name, text.split("\n", skipped_lines)[-1]))
         reader = find_reader(rest)
-        if reader is None or reader.name in NEVER_QUOTED:
+        if reader is None or reader.name in WHOLE_FILE_READERS:
             continue
         # Any other start is an arbitrary line, perhaps in the middle of an output.
         is_end_of_log = skipped_lines == log_lines

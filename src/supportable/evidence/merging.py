@@ -25,7 +25,7 @@ from supportable.facts.reported_versions import list_reporting_nodes
 from supportable.facts.updating import stated_facts, update_deployment
 
 
-def merged(parts: Sequence[Deployment]) -> Deployment:
+def merge_deployments(parts: Sequence[Deployment]) -> Deployment:
     """Return one deployment with the facts of all. Where they contradict each other, the fact is unknown and cites each of them."""
     if len(parts) == 1:
         return parts[0]

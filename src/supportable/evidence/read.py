@@ -7,7 +7,7 @@
 The steps are:
 
 1. Each file goes to its readers, whose *records* (values with their file and line) are kept in a `FileRecords`.
-2. `combine_findings` decides what needs several files, which gives a `Gathered`.
+2. `combine_findings` decides what needs several files, which gives a `CombinedEvidence`.
 3. That is assembled into a `Deployment`, which has one fact for each field.
 
 Evidence of several clusters gives no facts, but one reading for each in `systems`. A *written* file is one that a person wrote for this
@@ -21,14 +21,14 @@ from functools import partial
 from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
-from supportable.evidence.concluding.combining import Gathered, combine_findings, has_output, list_written
+from supportable.evidence.concluding.combining import CombinedEvidence, combine_findings, has_output, list_written
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.own_names import with_other_names
 from supportable.evidence.names.side_applications import find_side_applications, set_aside
 from supportable.evidence.opening.file_findings import FileRecords
 from supportable.evidence.opening.walking import is_yaml_file, list_bundle, list_files, name_files, name_paths, open_bundle, open_files
-from supportable.evidence.separating.deployment_names import also_for, name_in_evidence
-from supportable.evidence.separating.several_clusters import refuse_clusters, several_clusters
+from supportable.evidence.separating.deployment_names import extend_waiver_to, name_in_evidence
+from supportable.evidence.separating.several_clusters import detect_several_clusters, refuse_clusters
 from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_EXTRAS, EvidenceExtras
 from supportable.facts.assembly import assemble
@@ -199,16 +199,16 @@ def _read_each_system(files: FileRecords, deployment_files: Sequence[set[str]]) 
     return tuple(systems)
 
 
-def _refuse_as_several_clusters(gathered: Gathered, refusal: UnreadFile) -> Reading:
+def _refuse_as_several_clusters(gathered: CombinedEvidence, refusal: UnreadFile) -> Reading:
     """Return a reading without facts, whose first unread file says why."""
     read = tuple((file, readers) for file, readers in gathered.read if file != refusal.file)
     unread = (refusal, *(entry for entry in gathered.unread if entry.file != refusal.file))
     return Reading(assemble(gathered.name, ()), read, unread, waivers=gathered.waivers, silent=gathered.silent, has_several_clusters=True)
 
 
-def _assemble_reading(gathered: Gathered) -> Reading:
+def _assemble_reading(gathered: CombinedEvidence) -> Reading:
     written_files = list_written(gathered.read)
-    if refusal := several_clusters(EvidenceRecords(gathered.observations), written_files=written_files):
+    if refusal := detect_several_clusters(EvidenceRecords(gathered.observations), written_files=written_files):
         return _refuse_as_several_clusters(gathered, refusal)
     observations = gathered.observations
     has_outputs = any(entry.source.file not in written_files for entry in observations)
@@ -228,14 +228,14 @@ def _assemble_reading(gathered: Gathered) -> Reading:
         deployment=with_other_names(deployment._replace(collected=(*deployment.collected, *gathered.unplaced)), gathered.names),
         read=gathered.read,
         unread=gathered.unread,
-        waivers=tuple(also_for(waiver, deployment.name, path_name=gathered.name) for waiver in gathered.waivers),
+        waivers=tuple(extend_waiver_to(waiver, deployment.name, path_name=gathered.name) for waiver in gathered.waivers),
         silent=gathered.silent,
         unrecognised=gathered.unrecognised,
         asides=gathered.asides,
     )
 
 
-def gather(paths: Paths) -> Gathered:
+def read_unmerged(paths: Paths) -> CombinedEvidence:
     """Like `read_evidence`, but stop before the observations are merged into facts."""
     path_list = [Path(path) for path in _require_paths(paths)]
     return combine_findings(_read_paths(path_list), _name_of(path_list))

@@ -16,7 +16,7 @@ from supportable.errors import EvidenceError, WrittenEvidenceError
 from supportable.evidence.readers import READERS, likely_readers, open_reader
 from supportable.evidence.readers.reader import Evidence, Found, GroupName, Reader
 
-NEVER_QUOTED = ("deployment-file", "waiver-file", "collected-manifest")
+WHOLE_FILE_READERS = ("deployment-file", "waiver-file", "collected-manifest")
 """The readers whose format counts only as a whole file, never as a part of pasted text."""
 OPTION_LINES = "pacemaker-option-lines"
 """The reader of single lines with Pacemaker's options."""
@@ -25,15 +25,15 @@ OPTION_LINES = "pacemaker-option-lines"
 class FileResult(NamedTuple):
     """The result for one file: the names of the readers that recognised it, their records, and why it was not read completely, if so."""
 
-    known: tuple[str, ...]
-    found: list[Found]
+    reader_names: tuple[str, ...]
+    records: list[Found]
     reason: str | None
 
     def split_names(self) -> tuple[FileResult, list[str]]:
         """Return the result without the names of availability groups, and those names."""
-        names = [entry.name for entry in self.found if isinstance(entry, GroupName)]
-        other_records: list[Found] = [entry for entry in self.found if not isinstance(entry, GroupName)]
-        return self._replace(found=other_records), names
+        names = [entry.name for entry in self.records if isinstance(entry, GroupName)]
+        other_records: list[Found] = [entry for entry in self.records if not isinstance(entry, GroupName)]
+        return self._replace(records=other_records), names
 
 
 def find_reader(evidence: Evidence) -> Reader | None:
@@ -52,7 +52,7 @@ def find_paragraph_reader(paragraph: Evidence) -> Reader | None:
         keywords = READERS[module]
         if has_file_name or all(keywords):
             reader: Reader = open_reader(module).READER
-            if reader.name not in NEVER_QUOTED and reader.recognises(paragraph):
+            if reader.name not in WHOLE_FILE_READERS and reader.recognises(paragraph):
                 return reader
     return None
 

@@ -17,8 +17,8 @@ from supportable.evidence.pasted.sessions import Output, cut_spans, split_output
 from supportable.evidence.pasted.unwrapping import unwrapped
 from supportable.evidence.pasted.wrapped_outputs import in_context, why_unread, without_wrapping
 from supportable.evidence.reader_calls import (
-    NEVER_QUOTED,
     OPTION_LINES,
+    WHOLE_FILE_READERS,
     FileResult,
     find_paragraph_reader,
     find_reader,
@@ -52,7 +52,7 @@ def read_outputs(file: str, outputs: Sequence[Output]) -> FileResult:
         if not printed or _MISSING_FILE.fullmatch(printed):
             continue
 
-        if reader is not None and reader.name not in NEVER_QUOTED:
+        if reader is not None and reader.name not in WHOLE_FILE_READERS:
             reader_names.append(reader.name)
             output_records, failure = run_reader(reader, text, output.lines_before)
             output_records, limits = in_context(output, output_records, failure)
@@ -128,7 +128,7 @@ def _split_at_paragraphs(output: Output) -> list[Output]:
 
 def _name_reader(output: Output) -> str | None:
     reader = find_reader(_clean_text(output))
-    return None if reader is None or reader.name in NEVER_QUOTED else reader.name
+    return None if reader is None or reader.name in WHOLE_FILE_READERS else reader.name
 
 
 def _clean_text(output: Output) -> Evidence:

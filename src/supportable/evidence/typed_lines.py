@@ -15,7 +15,7 @@ from typing import NamedTuple
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.opening.stray_inventories import is_inventory
 from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, is_document, unwrapped
-from supportable.evidence.reader_calls import NEVER_QUOTED
+from supportable.evidence.reader_calls import WHOLE_FILE_READERS
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import PASTED_TEXT
 
@@ -47,12 +47,12 @@ def split_text(text: str) -> BoxText:
     if len(evidence.text) > PASTED_CHARS_MAX or is_document(evidence.text) or is_inventory(evidence.name, evidence.head):
         return BoxText(text, "")
     result = read_file(evidence)
-    if not set(result.known).isdisjoint(NEVER_QUOTED):
+    if not set(result.reader_names).isdisjoint(WHOLE_FILE_READERS):
         return BoxText(text, "")
     lines = {number: line.rstrip() for number, line in enumerate(text.split("\n"), 1) if line.strip()}
-    if not result.known:
+    if not result.reader_names:
         return _without_known_output(text, [line.strip().removeprefix("- ") for line in lines.values()])
-    lines_with_records = {entry.source.line for entry in result.found}
+    lines_with_records = {entry.source.line for entry in result.records}
     typed = [line for number, line in lines.items() if _is_typed(number, lines, has_record=number in lines_with_records)]
     return BoxText(text, _as_sentences(typed))
 

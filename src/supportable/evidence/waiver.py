@@ -37,12 +37,12 @@ _LAST_MINUTE = (23, 59)
 _DATE_LENGTH = len("2026-12-31")
 
 
-def ending(text: str) -> Ending:
+def parse_ending(text: str) -> Ending:
     """Parse a date or time with a UTC offset (XML Schema, RFC 3339). Raise `ValueError` if it is invalid or has no offset.
 
-    >>> ending("2026-12-31+01:00")
+    >>> parse_ending("2026-12-31+01:00")
     Ending(last_day='2026-12-31', over_at='2026-12-31T23:00:00Z')
-    >>> ending("2026-12-31T17:00:00-05:00")
+    >>> parse_ending("2026-12-31T17:00:00-05:00")
     Ending(last_day='2026-12-30', over_at='2026-12-31T22:00:00Z')
     """
     from datetime import UTC, date, datetime, timedelta

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator
 from supportable.answer.judgement import Judgement, not_judged
 from supportable.answer.problems.findings import describe_failure
 from supportable.evidence.names import issuer_name
-from supportable.evidence.output.formatting import collect, describe_fact_ref, shown
+from supportable.evidence.output.formatting import describe_fact_ref, format_fact, how_to_collect
 from supportable.facts.attestations import AttestationAge, attestation_ages
 from supportable.facts.fact import Known, Source, Unknown
 from supportable.facts.fields import LISTINGS
@@ -370,7 +370,7 @@ def fact_lines(reads: Iterable[FactUsed]) -> tuple[FactLine, ...]:
         name = named(read) if read.field in LISTINGS else read.field
         sources = [_describe_source(source, read.field) for source in read.fact.sources]
         place = FactSource(printable(read.item or ""), tuple(dict.fromkeys(sources)))
-        by_fact.setdefault((name, shown(read.fact)), []).append(place)
+        by_fact.setdefault((name, format_fact(read.fact)), []).append(place)
     return tuple(FactLine(name, value, tuple(places)) for (name, value), places in by_fact.items())
 
 
@@ -393,5 +393,6 @@ def gaps(reads: Iterable[FactUsed]) -> tuple[Gap, ...]:
             reasons[field].append(printable(fact.reason))
         assert not isinstance(fact, Known)
     return tuple(
-        Gap(describe_fact_ref(field, None), tuple(items[field]), collect(field), tuple(dict.fromkeys(reasons[field]))) for field in items
+        Gap(describe_fact_ref(field, None), tuple(items[field]), how_to_collect(field), tuple(dict.fromkeys(reasons[field])))
+        for field in items
     )

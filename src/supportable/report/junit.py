@@ -21,7 +21,7 @@ from supportable.answer.gate import GateResult
 from supportable.answer.judgement import Judgement, not_judged
 from supportable.answer.output.stack_words import describe_stack
 from supportable.errors import SupportableError
-from supportable.evidence.output.formatting import collect, shown
+from supportable.evidence.output.formatting import format_fact, how_to_collect
 from supportable.evidence.waiver import Waiver
 from supportable.facts.fact import Source
 from supportable.pages.words import printable
@@ -232,11 +232,11 @@ def _explain_finding(finding: Finding) -> list[str]:
     quote, place = cited(finding.clause, finding.pack)
     lines = [f'"{quote}"' if quote else finding.clause.says, place, *rows_beside(finding)]
     for read in finding.facts:
-        lines.append(f"{named(read)} = {shown(read.fact)}")
+        lines.append(f"{named(read)} = {format_fact(read.fact)}")
         lines += [f"  {source}" for source in read.fact.sources]
     for read in finding.missing:
         lines.append(f"missing: {named(read)}")
-        lines.append(f"  to find out: {collect(read.field)}")
+        lines.append(f"  to find out: {how_to_collect(read.field)}")
     return lines
 
 

@@ -26,7 +26,7 @@ from supportable.answer.gate import GateResult
 from supportable.answer.judgement import Judgement, not_judged
 from supportable.answer.output.json import plain_stack
 from supportable.errors import SupportableError
-from supportable.evidence.output.formatting import collect, shown
+from supportable.evidence.output.formatting import format_fact, how_to_collect
 from supportable.pages.words import printable
 from supportable.policy.engine.clauses import Clause, Level, Pack
 from supportable.report.alerts import (
@@ -315,9 +315,9 @@ def _describe_finding(finding: Finding) -> str:
         sentences.append(f"The rule could not be evaluated: {finding.error}.")
     rows = rows_beside(finding) if clause.kind == "requirement" else ()
     sentences += [f"{row[0].upper()}{row[1:]}." for row in rows]
-    facts = [f"{named(read)} = {shown(read.fact)}" for read in finding.facts]
+    facts = [f"{named(read)} = {format_fact(read.fact)}" for read in finding.facts]
     missing = [named(read) for read in finding.missing]
-    hints = list(dict.fromkeys(collect(read.field) for read in finding.missing))
+    hints = list(dict.fromkeys(how_to_collect(read.field) for read in finding.missing))
     for title, entries in (("Facts", facts), ("Missing", missing), ("How to get it", hints)):
         if entries:
             sentences.append(f"{title}: {'; '.join(entries)}.")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.evidence.output.formatting import shown
+from supportable.evidence.output.formatting import format_fact
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.conditions import All, Any, Condition, Is, Some, walk
 from supportable.facts.fact import Known
@@ -89,7 +89,9 @@ def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, 
 def _describe_near_row(near_row: NearRow) -> str:
     """Describe the cell in which a nearly matching row differs."""
     (requirement,) = condition_lines(near_row.cell)
-    return f"closest match: row {near_row.row} of the table {near_row.matrix} requires that {requirement}; it is {shown(near_row.fact)}"
+    return (
+        f"closest match: row {near_row.row} of the table {near_row.matrix} requires that {requirement}; it is {format_fact(near_row.fact)}"
+    )
 
 
 class Duty(NamedTuple):

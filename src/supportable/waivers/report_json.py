@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from supportable.answer.judgement import Judgement
-from supportable.evidence.output.formatting import shown
+from supportable.evidence.output.formatting import format_fact
 from supportable.pages.words import printable
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.evaluate import FactUsed
@@ -95,6 +95,6 @@ def _fact_json(read: FactUsed) -> dict[str, Any]:
     return {
         "field": read.field,
         "item": None if read.item is None else printable(read.item),
-        "value": shown(read.fact),
+        "value": format_fact(read.fact),
         "sources": [printable(str(source)) for source in read.fact.sources],
     }

@@ -11,7 +11,7 @@ from supportable import Advisor, read_files
 from supportable.answer.coverage.other_systems import other_systems
 from supportable.answer.groups import Group
 from supportable.authoring.importing.life_cycle_products import PRODUCTS
-from supportable.evidence.merging import merged
+from supportable.evidence.merging import merge_deployments
 from supportable.evidence.names import name_of
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.linux import machine_value
@@ -442,6 +442,6 @@ def test_a_second_source_with_such_an_application_hides_no_end():
     """The console merges the sources of a system."""
     first, second = (read_files({f"{name}.yaml": f"application: {name}\nos: {SERVER}"}) for name in ("SQL Server 2012", "SharePoint 2019"))
 
-    answer = Advisor().check(first._replace(deployment=merged([first.deployment, second.deployment])), as_of=DAY).answer
+    answer = Advisor().check(first._replace(deployment=merge_deployments([first.deployment, second.deployment])), as_of=DAY).answer
 
     assert answer.group == ACT_NOW and "SQL Server 2012" in answer.headline

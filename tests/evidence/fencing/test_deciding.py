@@ -9,11 +9,11 @@ from supportable.evidence.fencing.records import (
     UNREAD_CONSTRAINT,
     Device,
     FencingDetail,
+    FencingObstacle,
+    FencingSetup,
     Level,
-    Obstacle,
-    Placement,
+    LocationScore,
     Sbd,
-    Setup,
     TargetKind,
 )
 from supportable.evidence.findings import EvidenceRecords
@@ -35,8 +35,8 @@ WATCHDOG = Device("watchdog", "fence_watchdog", host_list="a c")
 
 def decide(*devices, sbd=NO_SBD, members=MEMBERS, **setup):
     """Return True, the obstacle, or None for "not shown"."""
-    result = decide_fencing(Setup(devices, members, **setup), sbd, MEMBERS)["b"]
-    return result.obstacle or result.can
+    result = decide_fencing(FencingSetup(devices, members, **setup), sbd, MEMBERS)["b"]
+    return result.obstacle or result.can_fence
 
 
 @pytest.mark.parametrize(
@@ -49,15 +49,15 @@ def decide(*devices, sbd=NO_SBD, members=MEMBERS, **setup):
         ({"own_hosts": "a:vm1,b:vm2"}, True),
         ({"host_map": "A:1;B:2", "host_check": "Static-List"}, True),
         ({"host_list": "b:domain"}, True),
-        ({"host_list": ""}, Obstacle.NOT_LISTED),
-        ({"host_map": "a:1"}, Obstacle.NOT_LISTED),
-        ({"host_list": "a c"}, Obstacle.NOT_LISTED),
-        ({"host_check": "static-list"}, Obstacle.NOT_LISTED),
-        ({"own_hosts": "a"}, Obstacle.NOT_LISTED),
-        ({"own_hosts": "b", "host_list": "a"}, Obstacle.NOT_LISTED),
-        ({"host_list": "a b.example.org"}, Obstacle.MISNAMED),
-        ({"host_map": "a:1,b:2"}, Obstacle.MISNAMED),
-        ({"host_list": "b", "host_check": "static"}, Obstacle.INVALID_CHECK),
+        ({"host_list": ""}, FencingObstacle.NOT_LISTED),
+        ({"host_map": "a:1"}, FencingObstacle.NOT_LISTED),
+        ({"host_list": "a c"}, FencingObstacle.NOT_LISTED),
+        ({"host_check": "static-list"}, FencingObstacle.NOT_LISTED),
+        ({"own_hosts": "a"}, FencingObstacle.NOT_LISTED),
+        ({"own_hosts": "b", "host_list": "a"}, FencingObstacle.NOT_LISTED),
+        ({"host_list": "a b.example.org"}, FencingObstacle.MISNAMED),
+        ({"host_map": "a:1,b:2"}, FencingObstacle.MISNAMED),
+        ({"host_list": "b", "host_check": "static"}, FencingObstacle.INVALID_CHECK),
         ({}, None),
         ({"host_list": "a", "host_check": "status"}, None),
         ({"host_list": "b", "host_check": "dynamic-list"}, None),
@@ -74,7 +74,7 @@ def test_host_lists_and_maps(hosts, expected):
 
 
 def ban(*nodes, resource="power", score=-INFINITY, **more):
-    return tuple(Placement(resource, score, node, **more) for node in nodes)
+    return tuple(LocationScore(resource, score, node, **more) for node in nodes)
 
 
 @pytest.mark.parametrize(
@@ -86,13 +86,13 @@ def ban(*nodes, resource="power", score=-INFINITY, **more):
         (ban("a", "c", resource="other"), True),
         (ban("a", on_other_nodes=True), True),
         (ban("a", score=None), True),
-        (ban("A", "C"), Obstacle.BANNED),
-        (ban("a", "c"), Obstacle.BANNED),
-        (ban("a", "c", score=-1), Obstacle.BANNED),
-        (ban("a", "c") + ban("a", score=INFINITY), Obstacle.BANNED),
-        (ban("b", on_other_nodes=True), Obstacle.BANNED),
-        (ban("a", "c", resource="group"), Obstacle.BANNED),
-        (ban("a", "c", resource="^gr.*", is_pattern=True), Obstacle.BANNED),
+        (ban("A", "C"), FencingObstacle.BANNED),
+        (ban("a", "c"), FencingObstacle.BANNED),
+        (ban("a", "c", score=-1), FencingObstacle.BANNED),
+        (ban("a", "c") + ban("a", score=INFINITY), FencingObstacle.BANNED),
+        (ban("b", on_other_nodes=True), FencingObstacle.BANNED),
+        (ban("a", "c", resource="group"), FencingObstacle.BANNED),
+        (ban("a", "c", resource="^gr.*", is_pattern=True), FencingObstacle.BANNED),
         (ban("a", "c", resource="!^gr", is_pattern=True), True),
         (ban("a", "c", resource="(g+)+", is_pattern=True), None),
         (ban("a") + ban("c", score=None), None),
@@ -106,7 +106,7 @@ def test_another_member_must_be_allowed_to_execute_the_device(placements, expect
 
 
 def test_an_opt_in_cluster_needs_a_constraint():
-    assert decide(POWER, is_opt_in=True) is Obstacle.BANNED
+    assert decide(POWER, is_opt_in=True) is FencingObstacle.BANNED
     assert decide(POWER, is_opt_in=True, placements=ban("a", score=0)) is True
 
 
@@ -118,15 +118,15 @@ def test_an_opt_in_cluster_needs_a_constraint():
         ([Level("a", ("kdump",))], True),
         ([Level(".*", ("kdump",), TargetKind.PATTERN), Level("b", ("power",))], True),
         ([Level("rack=1", ("kdump",), TargetKind.ATTRIBUTE)], True),
-        ([Level("rack=2", ("kdump",), TargetKind.ATTRIBUTE)], Obstacle.LEVELS),
-        ([Level("B", ("kdump",))], Obstacle.LEVELS),
-        ([Level("[a-c]", ("kdump",), TargetKind.PATTERN)], Obstacle.LEVELS),
-        ([Level("b", ("power", "gone"))], Obstacle.LEVELS),
-        ([Level("b", ("kdump",)), Level(".*", ("power",), TargetKind.PATTERN)], Obstacle.LEVELS),
-        ([Level("b", ("watchdog",))], Obstacle.LEVELS),
+        ([Level("rack=2", ("kdump",), TargetKind.ATTRIBUTE)], FencingObstacle.LEVELS),
+        ([Level("B", ("kdump",))], FencingObstacle.LEVELS),
+        ([Level("[a-c]", ("kdump",), TargetKind.PATTERN)], FencingObstacle.LEVELS),
+        ([Level("b", ("power", "gone"))], FencingObstacle.LEVELS),
+        ([Level("b", ("kdump",)), Level(".*", ("power",), TargetKind.PATTERN)], FencingObstacle.LEVELS),
+        ([Level("b", ("watchdog",))], FencingObstacle.LEVELS),
         ([Level("b", ("power", "***"))], None),
         ([Level("(b+)+", ("kdump",), TargetKind.PATTERN)], None),
-        ([Level("b", ("power", "off"))], Obstacle.DISABLED),
+        ([Level("b", ("power", "off"))], FencingObstacle.DISABLED),
         ([Level(".*", ("kdump",), TargetKind.PATTERN), Level("^b", ("power",), TargetKind.PATTERN)], None),
     ],
 )
@@ -139,31 +139,31 @@ def test_only_the_devices_in_its_levels_fence_a_member(levels, expected):
 @pytest.mark.parametrize(
     ("devices", "sbd", "expected"),
     [
-        ((), NO_SBD, Obstacle.NO_DEVICE),
-        ((KDUMP,), NO_SBD, Obstacle.ONLY_ASSISTS),
-        ((POWER._replace(agent="external/ssh"),), NO_SBD, Obstacle.FOR_TESTING),
-        ((POWER._replace(disabled=True), KDUMP), NO_SBD, Obstacle.DISABLED),
+        ((), NO_SBD, FencingObstacle.NO_DEVICE),
+        ((KDUMP,), NO_SBD, FencingObstacle.ONLY_ASSISTS),
+        ((POWER._replace(agent="external/ssh"),), NO_SBD, FencingObstacle.FOR_TESTING),
+        ((POWER._replace(disabled=True), KDUMP), NO_SBD, FencingObstacle.DISABLED),
         ((KDUMP, Device("hidden", "")), NO_SBD, None),
         ((Device("hidden", ""), POWER), NO_SBD, True),
-        ((POWER._replace(host_list="a", disabled=True),), NO_SBD, Obstacle.DISABLED),
-        ((POWER._replace(host_list="a"), PILL), NO_SBD, Obstacle.SBD_NOT_RUNNING),
-        ((KDUMP, POWER._replace(agent="fence_dummy")), NO_SBD, Obstacle.FOR_TESTING),
-        ((POWER._replace(agent="fence_heuristics_ping"),), NO_SBD, Obstacle.ONLY_ASSISTS),
-        ((PILL._replace(agent="external/sbd"),), NO_SBD, Obstacle.SBD_NOT_RUNNING),
+        ((POWER._replace(host_list="a", disabled=True),), NO_SBD, FencingObstacle.DISABLED),
+        ((POWER._replace(host_list="a"), PILL), NO_SBD, FencingObstacle.SBD_NOT_RUNNING),
+        ((KDUMP, POWER._replace(agent="fence_dummy")), NO_SBD, FencingObstacle.FOR_TESTING),
+        ((POWER._replace(agent="fence_heuristics_ping"),), NO_SBD, FencingObstacle.ONLY_ASSISTS),
+        ((PILL._replace(agent="external/sbd"),), NO_SBD, FencingObstacle.SBD_NOT_RUNNING),
         ((PILL,), Sbd(), True),
         ((PILL,), WITH_DISK, True),
-        ((PILL,), NO_SBD, Obstacle.SBD_NOT_RUNNING),
+        ((PILL,), NO_SBD, FencingObstacle.SBD_NOT_RUNNING),
         ((PILL, POWER), NO_SBD, True),
-        ((PILL,), WITH_DISK._replace(has_disk=False), Obstacle.SBD_WITHOUT_DISK),
-        ((), WITH_DISK, Obstacle.SBD_UNUSED),
+        ((PILL,), WITH_DISK._replace(has_disk=False), FencingObstacle.SBD_WITHOUT_DISK),
+        ((), WITH_DISK, FencingObstacle.SBD_UNUSED),
         ((), Sbd(runs=True), None),
         ((), DISKLESS, True),
-        ((WATCHDOG,), DISKLESS, Obstacle.NOT_LISTED),
+        ((WATCHDOG,), DISKLESS, FencingObstacle.NOT_LISTED),
         ((WATCHDOG._replace(disabled=True),), DISKLESS, True),
-        ((WATCHDOG._replace(host_list="b"),), NO_SBD, Obstacle.SBD_NOT_RUNNING),
+        ((WATCHDOG._replace(host_list="b"),), NO_SBD, FencingObstacle.SBD_NOT_RUNNING),
         ((WATCHDOG._replace(host_list=None),), Sbd(), None),
         ((WATCHDOG._replace(name="ignored"),), DISKLESS, True),
-        ((WATCHDOG._replace(host_list=None),), WITH_DISK, Obstacle.SBD_UNUSED),
+        ((WATCHDOG._replace(host_list=None),), WITH_DISK, FencingObstacle.SBD_UNUSED),
     ],
 )
 def test_agents_and_sbd(devices, sbd, expected):
@@ -173,13 +173,13 @@ def test_agents_and_sbd(devices, sbd, expected):
 def test_the_watchdog_must_be_in_a_members_levels():
     dump = Level("b", ("kdump",))
 
-    assert decide(KDUMP, sbd=DISKLESS, levels=(dump,)) is Obstacle.LEVELS
+    assert decide(KDUMP, sbd=DISKLESS, levels=(dump,)) is FencingObstacle.LEVELS
     assert decide(KDUMP, sbd=DISKLESS, levels=(dump, Level("b", ("watchdog",)))) is True
 
 
 def test_what_an_output_lacks_is_no_fault():
     assert decide(POWER._replace(host_list="b.example.org"), members=()) is None
-    assert decide(POWER._replace(host_list="a"), members=()) is Obstacle.NOT_LISTED
+    assert decide(POWER._replace(host_list="a"), members=()) is FencingObstacle.NOT_LISTED
     assert decide(KDUMP, detail=FencingDetail.EXCERPT) is None
     assert decide(KDUMP, POWER, levels=(Level("rack=1", ("kdump",), TargetKind.ATTRIBUTE),)) is None
     assert decide(POWER, sbd=Sbd(), levels=(Level("b", ("watchdog",)),)) is None
@@ -192,8 +192,8 @@ def test_a_watchdog_and_a_single_member_need_no_peer():
 
 
 def test_a_members_name_has_no_case_and_a_remote_node_is_no_misspelling():
-    assert decide_fencing(Setup((POWER,), ("A", "B")), NO_SBD)["B"].can
-    assert decide(POWER._replace(host_list="a r"), remote_nodes=("R",)) is Obstacle.NOT_LISTED
+    assert decide_fencing(FencingSetup((POWER,), ("A", "B")), NO_SBD)["B"].can_fence
+    assert decide(POWER._replace(host_list="a r"), remote_nodes=("R",)) is FencingObstacle.NOT_LISTED
 
 
 SOURCE = Source("cib.xml", 1)
@@ -201,7 +201,7 @@ RUNS, BY_WATCHDOG, COUNT = "cluster.sbd", "cluster.watchdog_fencing", "cluster.f
 
 
 def shown(*devices, detail=FencingDetail.CONFIGURATION):
-    return FencingShown(Setup(devices, MEMBERS, detail=detail), SOURCE, (0,) * len(devices))
+    return FencingShown(FencingSetup(devices, MEMBERS, detail=detail), SOURCE, (0,) * len(devices))
 
 
 def seen(field, value):

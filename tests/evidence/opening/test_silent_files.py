@@ -1,7 +1,7 @@
 """Recognised files without facts count as read, and reports mark them."""
 
 from supportable.cli import main
-from supportable.evidence.read import gather
+from supportable.evidence.read import read_unmerged
 
 
 def test_a_file_without_facts_is_reported(tmp_path, capsys):
@@ -9,7 +9,7 @@ def test_a_file_without_facts_is_reported(tmp_path, capsys):
     (tmp_path / "plan.xml").write_text("<Objs><Obj RefId='0'><TN RefId='0'><T>Win32_PowerPlan</T></TN></Obj></Objs>")
     (tmp_path / "core.xml").write_text("<Objs><S>Server Core</S></Objs>")
 
-    found = gather([tmp_path])
+    found = read_unmerged([tmp_path])
     main(["facts", str(tmp_path)])
     facts = capsys.readouterr().out
     main(["check", str(tmp_path), "--document", "KB810986", "--full", "--as-of", "2026-11-25", "-o", str(tmp_path / "page.html")])

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from supportable.evidence.output.origins import origins
+from supportable.evidence.output.origins import trace_origins
 from supportable.facts.assembly import assemble
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, NameList, Observation, Source, Unknown
 
@@ -32,7 +32,7 @@ OBSERVED = st.lists(
 def test_origins_match_the_deployment_and_lose_no_observation(found, name: str):
     """Each origin has the deployment's fact, and every observation of the field appears exactly once."""
     deployment = assemble("d", found)
-    result = origins(name, found)
+    result = trace_origins(name, found)
     shown = [observation for origin in result.origins for observation in origin.observations] + list(result.stray)
 
     assert sorted(map(repr, shown)) == sorted(
@@ -50,16 +50,16 @@ def test_missing_evidence_and_conflicting_sources_are_different_reasons():
     """`why_unknown` distinguishes a fact without evidence from one whose sources disagree."""
     first, other = Observation("cluster.name", "a", Source("x", 1)), Observation("cluster.name", "b", Source("y", 1))
 
-    assert [origin.why_unknown for origin in origins("cluster.name", []).origins] == ["nobody-looked"]
-    assert [origin.why_unknown for origin in origins("cluster.name", [first, other]).origins] == ["sources-disagree"]
-    assert [origin.fact for origin in origins("cluster.name", [first]).origins] == [Known("a", (Source("x", 1),))]
+    assert [origin.why_unknown for origin in trace_origins("cluster.name", []).origins] == ["nobody-looked"]
+    assert [origin.why_unknown for origin in trace_origins("cluster.name", [first, other]).origins] == ["sources-disagree"]
+    assert [origin.fact for origin in trace_origins("cluster.name", [first]).origins] == [Known("a", (Source("x", 1),))]
 
 
 def test_an_unassigned_observation_is_shown_as_such():
     """An observation that is equally close to two named machines is assigned to neither, and the reason is reported."""
     named = [Observation("nodes", name, Source(f"{name}/a", 1), name) for name in ("n1", "n2")]
     stray = Observation("nodes.virtual", True, Source("z", 1), THIS_MACHINE)
-    result = origins("nodes.virtual", [*named, stray])
+    result = trace_origins("nodes.virtual", [*named, stray])
 
     assert result.stray == (stray,)
     assert [origin.why_unknown for origin in result.origins] == ["machine-not-named", "machine-not-named"]
@@ -68,7 +68,7 @@ def test_an_unassigned_observation_is_shown_as_such():
 def test_a_name_that_is_neither_field_nor_listing_is_a_programming_error():
     """The caller validates the name first."""
     with pytest.raises(KeyError):
-        origins("cluster.nme", [])
+        trace_origins("cluster.nme", [])
 
 
 def test_a_fact_with_sources_is_never_reported_as_lacking_evidence():
@@ -77,7 +77,7 @@ def test_a_fact_with_sources_is_never_reported_as_lacking_evidence():
     for number, day in enumerate(("2019-01-15", "2019-02-01", "2019-03-20")):
         inputs.append(Observation("changes.made_on", day, Source("record", number + 1), f"change {number}"))
 
-    result = origins("changes.validated_by", inputs)
+    result = trace_origins("changes.validated_by", inputs)
 
     assert [origin.why_unknown for origin in result.origins] == [None, "other-facts", "other-facts"]
     for number, origin in enumerate(result.origins, 1):

@@ -36,4 +36,4 @@ def test_an_output_far_down_in_a_post_is_cited_by_its_line(above: int, output: s
     """Text above an output neither hides it nor shifts the line number that is cited."""
     text = "We have tried many things since Monday.\n" * above + output + "\n"
 
-    assert {entry.source.line for entry in read_file(Evidence("a", text)).found} == {text.count("\n")}
+    assert {entry.source.line for entry in read_file(Evidence("a", text)).records} == {text.count("\n")}

@@ -22,7 +22,7 @@ TERMINAL = (
 def facts(text: bytes) -> set[tuple[object, ...]]:
     return {
         (observation.field, observation.item, observation.value)
-        for observation in read_file(Evidence("a.txt", text_of(text))).found
+        for observation in read_file(Evidence("a.txt", text_of(text))).records
         if isinstance(observation, Observation)
     }
 
@@ -32,11 +32,11 @@ def test_each_output_goes_to_its_reader_and_machines_stay_separate():
     seen = read_file(Evidence("a.txt", text_of(TERMINAL)))
     packs = {
         observation.item: (observation.value, observation.source.line)
-        for observation in seen.found
+        for observation in seen.records
         if isinstance(observation, Observation) and "service_pack" in observation.field
     }
 
-    assert seen.known == ("pcs-status", "corosync-conf", "os-release")
+    assert seen.reader_names == ("pcs-status", "corosync-conf", "os-release")
     assert {item: TERMINAL.split(b"\n")[line - 1] for item, (_, line) in packs.items()} == {
         "n1": b'VERSION_ID="15.5"',
         "n2": b'VERSION_ID="15.6"',
@@ -56,7 +56,7 @@ def test_outputs_are_read_from_markdown_code_fences():
     """Tickets and notes mix prose with command output."""
     text = b"Our cluster:\n\n```\n" + PCS_CONFIG + b"```\n\nand its file:\n\n~~~ini\n" + COROSYNC + b"~~~\n"
 
-    assert read_file(Evidence("a.md", text_of(text))).known == ("pcs-config", "corosync-conf")
+    assert read_file(Evidence("a.md", text_of(text))).reader_names == ("pcs-config", "corosync-conf")
 
 
 def test_nothing_is_inferred_from_what_a_filtered_output_omits():
@@ -67,7 +67,7 @@ def test_nothing_is_inferred_from_what_a_filtered_output_omits():
     assert ("cluster.fencing_enabled", None, ABSENT) in whole - part
     assert (found, None, "freeze") in part
     assert not [
-        entry for entry in read_file(Evidence("a", text_of(b"$ pcs config | grep -v x\n" + text))).found if isinstance(entry, NameList)
+        entry for entry in read_file(Evidence("a", text_of(b"$ pcs config | grep -v x\n" + text))).records if isinstance(entry, NameList)
     ]
 
 
@@ -75,7 +75,7 @@ def test_a_comment_that_looks_like_a_command_does_not_split_a_deployment_file():
     """Users may note in a comment where a value came from."""
     text = b"deployment: d\ncluster:\n# pcs status\n  service: pacemaker\n"
 
-    assert read_file(Evidence("a.yaml", text_of(text))).known == ("deployment-file",)
+    assert read_file(Evidence("a.yaml", text_of(text))).reader_names == ("deployment-file",)
 
 
 def test_a_page_that_quotes_a_deployment_file_is_not_one():
@@ -83,7 +83,7 @@ def test_a_page_that_quotes_a_deployment_file_is_not_one():
     page = "# How to\n\nwaivers: see below.\n\n```yaml\ncluster: {service: x\n```\n"
     seen = read_file(Evidence("howto.md", page))
 
-    assert seen.found == []
+    assert seen.records == []
     assert seen.reason is not None
 
 

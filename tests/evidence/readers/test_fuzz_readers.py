@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from evidence_samples import SAMPLES
 from supportable.errors import UnreadableEvidence
 from supportable.evidence.file_text import text_of
-from supportable.evidence.read import gather
+from supportable.evidence.read import read_unmerged
 from supportable.evidence.readers import READERS, likely_readers, open_reader
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import ABSENT, NameList, Observation
@@ -118,7 +118,7 @@ def test_a_truncated_sample_is_read_or_has_a_reason(module: str, name: str, data
     file.parent.mkdir(parents=True, exist_ok=True)
     for part in range(1, 8):
         file.write_bytes(data[: len(data) * part // 8])
-        found = gather([tmp_path])
+        found = read_unmerged([tmp_path])
         assert len(found.read) + len(found.unread) == 1
         assert all(skipped.reason and "report this as a bug" not in skipped.reason for skipped in found.unread)
 

@@ -76,7 +76,7 @@ WITHOUT_END = (
 
 def facts(name: str, data: bytes) -> set[tuple[object, ...]]:
     """Return all reported facts, from any reader. A complete list also implies that each of its names is a node."""
-    found = with_last_validation(EvidenceRecords(read_file(as_evidence(name, data)).found))
+    found = with_last_validation(EvidenceRecords(read_file(as_evidence(name, data)).records))
     said = {(observation.field, observation.value) for observation in found if isinstance(observation, Observation)}
     said |= {(entry.listing, name) for entry in found if isinstance(entry, NameList) for name in entry.names}
     return said | {(entry.listing, tuple(sorted(entry.names))) for entry in found if isinstance(entry, NameList)}

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from supportable.evidence.file_text import text_of
-from supportable.evidence.read import gather
+from supportable.evidence.read import read_unmerged
 from supportable.evidence.readers.not_evidence import not_evidence
 from supportable.evidence.readers.reader import Evidence
 
@@ -22,7 +22,7 @@ def test_product_dates_are_reported_with_the_command_that_imports_them(text: str
     file = tmp_path / "x"
     file.write_text(text, newline="")
 
-    (unread,) = gather([file]).unread
+    (unread,) = read_unmerged([file]).unread
 
     assert "`supportable policy import-dates`" in unread.reason
 
@@ -41,7 +41,7 @@ def test_the_state_of_proxmox_ha_is_answered_with_what_to_provide(newline, tmp_p
     file = tmp_path / "x"
     file.write_text("\n".join(lines), newline=newline)
 
-    (unread,) = gather([file]).unread
+    (unread,) = read_unmerged([file]).unread
 
     assert "`pveversion -v`" in unread.reason and "`pvecm status`" in unread.reason
     assert not_evidence(Evidence("x", text_of(file.read_bytes() + b"We run Proxmox VE 7.4."))) is None
@@ -50,7 +50,7 @@ def test_the_state_of_proxmox_ha_is_answered_with_what_to_provide(newline, tmp_p
 def test_every_real_file_of_dates_is_identified(evidence_folder):
     """All product files of endoflife.date that are here are known for what they are, and none gives a fact."""
     files = sorted((evidence_folder / "endoflife.date" / "products").glob("*.md"))
-    found = gather(files)
+    found = read_unmerged(files)
 
     assert len(files) > 10
     assert (found.read, found.observations) == ((), ())

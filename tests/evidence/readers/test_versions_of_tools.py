@@ -157,7 +157,7 @@ Full list of resources:
 def said(name: str, text: str) -> dict[str, object]:
     seen = read_file(as_evidence(name, text.encode()))
     assert seen.reason is None
-    return table(seen.found)
+    return table(seen.records)
 
 
 @pytest.mark.parametrize("version", CONFIGS)

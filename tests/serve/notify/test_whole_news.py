@@ -8,7 +8,7 @@ import pytest
 
 from mail_server import MailServer, WebhookReceiver, eventually
 from shipped import shipped_packs
-from supportable.evidence.merging import merged
+from supportable.evidence.merging import merge_deployments
 from supportable.facts.assembly import assemble
 from supportable.facts.fact import NameList, Observation, Source
 from supportable.facts.fields import FIELDS
@@ -60,7 +60,7 @@ def test_a_removed_system_counts_its_problems():
 def sentences(**entries):
     """Return what is said of nodes that each report one entry; the first has the newest report."""
     reported = {node: assemble(node, [entry._replace(source=Source(node))]) for node, entry in entries.items()}
-    return [found.words for found in list_disagreements(merged(list(reported.values())), reported)]
+    return [found.words for found in list_disagreements(merge_deployments(list(reported.values())), reported)]
 
 
 def says(field, value, item=None):
@@ -78,7 +78,7 @@ def test_nodes_that_disagree_on_any_field_are_named_with_their_values():
         item = "x9" if field.listing else None
         values = next(combinations(field.values, 2), None) or pairs.get(field.kind, ("one", "two"))
         first, second = (says(name, value, item) for value in values)
-        if merged([assemble("", [first]), assemble("", [second])]).is_disputed(name):
+        if merge_deployments([assemble("", [first]), assemble("", [second])]).is_disputed(name):
             tried += 1
             found = [words for words in sentences(n1=first, n2=second) if fact_label(name) in words]
             assert found and re.fullmatch(r"n1 reports .+; n2 last reported .+\.", found[0]), (name, found)

@@ -13,7 +13,7 @@ from supportable.evidence.archives.contents import MachineFiles
 from supportable.evidence.archives.survey import SupportArchive
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.times import add_time
-from supportable.evidence.node_reports.members import find_member, identify
+from supportable.evidence.node_reports.members import find_member, identify_node
 from supportable.evidence.pasted.unwrapping import unwrapped
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.reader import Evidence
@@ -22,7 +22,7 @@ from supportable.facts.fact import NodeReport
 
 def add_provenance(report: NodeReport, archive: SupportArchive, contents: MachineFiles, records: EvidenceRecords) -> NodeReport:
     """Return the record with its node and time. File times are not used, because copying changes them."""
-    report = identify(add_time(report, _list_dated_lines(archive, contents)), records)
+    report = identify_node(add_time(report, _list_dated_lines(archive, contents)), records)
     host_in_name = machine_name(_in_folder_name(archive, "host").partition(".")[0])
     members = records.members()
     # A folder's name may include a label, so it never adds a node to a cluster.

@@ -16,7 +16,7 @@ from supportable.evidence.archives.contents import MachineFiles, contents_by_mac
 from supportable.evidence.archives.kept_files import KeptFile
 from supportable.evidence.archives.provenance import add_provenance
 from supportable.evidence.archives.survey import SupportArchive
-from supportable.evidence.dispatch import is_written, read_file, read_generated
+from supportable.evidence.dispatch import is_written_by_user, read_file, read_generated
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.expected_items import with_lost_item
 from supportable.evidence.layouts.layout import SECTION, ItemRole, LayoutItem
@@ -103,12 +103,12 @@ class ArchiveReading:
             if not results:
                 items_without_result.append(item)
             for file, result in results:
-                file_records = result.found
+                file_records = result.records
                 if item.role is ItemRole.HOST:
                     host = host or _find_host_name(file_records)
                     file_records = _with_host_name(file_records, host)
                 records += file_records
-                gaps += self._record_file(file, result._replace(found=file_records), item.role)
+                gaps += self._record_file(file, result._replace(records=file_records), item.role)
         if self._is_fragment:
             return
         roles_expected = _list_expected_roles(records)
@@ -130,17 +130,17 @@ class ArchiveReading:
         if file not in self._recorded_files:
             self._recorded_files.add(file)
             result, groups = result.split_names()
-            self.found += result.found
-            self.names.setdefault(file.name, []).extend(names_in_output(file.text, groups) if result.known else ())
+            self.found += result.records
+            self.names.setdefault(file.name, []).extend(names_in_output(file.text, groups) if result.reader_names else ())
             is_filtered = role is ItemRole.FILTERED
             self.items.append(describe_item(file.name, file.text, result, title=file.title, is_filtered=is_filtered))
-            self._readers.setdefault(file.name, {}).update(dict.fromkeys(result.known))
+            self._readers.setdefault(file.name, {}).update(dict.fromkeys(result.reader_names))
         if result.reason is None:
             return []
         reason = f"{file_name(file.title).rpartition('/')[2]}: {result.reason}" if file.title else result.reason
         gap = self._record_gap(file.name, file.problem or FileProblem.DAMAGED, reason)
         # A file that names a system without a policy is not damaged.
-        return [] if any(map(is_unknown_value, result.found)) else [gap]
+        return [] if any(map(is_unknown_value, result.records)) else [gap]
 
     def _record_missing(self, item: LayoutItem, contents: MachineFiles, folder: str) -> FileGap:
         """Record an expected item that gave nothing: as damaged if one of its files is there, and otherwise as missing."""
@@ -166,7 +166,7 @@ class ArchiveReading:
             if file.name.rpartition("/")[0] != self._archive.root or not file.name.endswith(OWN_FILES):
                 continue
             evidence = unwrapped(Evidence(file.name, file.text))
-            if not is_written(evidence):
+            if not is_written_by_user(evidence):
                 continue
             try:
                 read_file(evidence)
@@ -184,7 +184,7 @@ def _best_results(item: LayoutItem, contents: MachineFiles) -> _Results:
         for file in contents.at(path):
             result = _read_kept_file(file, item.role)
             # `known` names the readers that recognised the file.
-            if result.known or file.problem:
+            if result.reader_names or file.problem:
                 results.append((file, result))
         if _has_facts(results) and all(result.reason is None for _, result in results):
             return results
@@ -194,7 +194,7 @@ def _best_results(item: LayoutItem, contents: MachineFiles) -> _Results:
 
 
 def _has_facts(results: _Results) -> bool:
-    return any(result.found for _, result in results)
+    return any(result.records for _, result in results)
 
 
 def _read_kept_file(file: KeptFile, role: ItemRole) -> FileResult:
@@ -204,7 +204,7 @@ def _read_kept_file(file: KeptFile, role: ItemRole) -> FileResult:
     result = read_generated(unwrapped(Evidence(name, file.text)), file.name, file.lines_before)
     if role is ItemRole.FILTERED:
         # The archiving tool kept only some lines, so a missing setting shows nothing.
-        return FileResult(result.known, list(valid_for_partial_text(result.found)), None)
+        return FileResult(result.reader_names, list(valid_for_partial_text(result.records)), None)
     # A mixed file also has output that no reader knows, which is no damage.
     return result._replace(reason=None) if role is ItemRole.MIXED else result
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.concluding.machines import Machines
+from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.applications import DESIGN, OF_A_RELEASE, find_product, name_application, order_application
 from supportable.evidence.names.written import Facts
@@ -45,7 +45,7 @@ def with_one_application(records: EvidenceRecords, written_files: Collection[str
         return records
     servers = _list_servers(records, releases)
     main = _choose_main(servers, records, written_files)
-    machines = Machines(records, written_files)
+    machines = MachineLookup(records, written_files)
     from_outputs = [server for server in servers if server.release.source.file not in written_files]
     side_servers = [server for server in from_outputs if _runs_beside(server, main, machines)]
 
@@ -97,7 +97,7 @@ def _choose_main(servers: Sequence[_Server], records: EvidenceRecords, written_f
     return min(servers, key=order)
 
 
-def _runs_beside(server: _Server, main: _Server, machines: Machines) -> bool:
+def _runs_beside(server: _Server, main: _Server, machines: MachineLookup) -> bool:
     """Return whether a server is another product, or the same query on the same machine gave another release.
 
     Two members with different releases are a mixed cluster instead.

@@ -19,7 +19,7 @@ from typing import NamedTuple
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.own_names import Named
 from supportable.evidence.opening.file_findings import FileRecords
-from supportable.evidence.reader_calls import NEVER_QUOTED
+from supportable.evidence.reader_calls import WHOLE_FILE_READERS
 from supportable.evidence.readers.reader import INSTALLED_PROGRAM, Found, Hint, OptionFile
 from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_EXTRAS, EvidenceExtras, Remark
@@ -39,7 +39,7 @@ from supportable.facts.item_names import is_placeholder_name
 from supportable.facts.programs import Program
 
 
-class Gathered(NamedTuple):
+class CombinedEvidence(NamedTuple):
     """The raw results of the readers: a deployment name, observations, waivers, and the read and unread files.
 
     `silent` lists the files in `read` that contained no facts.
@@ -62,7 +62,7 @@ class Gathered(NamedTuple):
     unsettled: tuple[UnclearInput, ...] = ()
 
 
-def combine_findings(files: FileRecords, default_name: str) -> Gathered:
+def combine_findings(files: FileRecords, default_name: str) -> CombinedEvidence:
     """Resolve what only all files together decide. `default_name` is the name to use if no deployment file sets one."""
     all_records = files.findings
     records, files_set_aside = _select_among_reports(all_records, files)
@@ -90,7 +90,7 @@ def combine_findings(files: FileRecords, default_name: str) -> Gathered:
     files_with_facts = files_set_aside | EvidenceRecords((*observations, *waivers, *asides.non_member_servers)).files()
     silent = tuple(file for file, _ in read if file not in files_with_facts)
     names_in_files = [own_name for file in sorted(files.names) for own_name in files.names[file]]
-    return Gathered(
+    return CombinedEvidence(
         name=files.name or default_name,
         observations=observations,
         read=tuple(read),
@@ -160,12 +160,12 @@ def _list_unknown_values(records: EvidenceRecords) -> tuple[UnclearInput, ...]:
 
 def list_written(read: Iterable[tuple[str, str]]) -> set[str]:
     """Return the files that people wrote, given each file with its readers."""
-    return {file for file, readers in read if readers in NEVER_QUOTED}
+    return {file for file, readers in read if readers in WHOLE_FILE_READERS}
 
 
 def has_output(files: FileRecords) -> bool:
     """Return whether anything but written files says something. A file that gave nothing does not count."""
-    if any(readers not in NEVER_QUOTED for _, readers in files.read):
+    if any(readers not in WHOLE_FILE_READERS for _, readers in files.read):
         return True
     if any(remark.is_labelled for remark in files.remarks):
         return True

@@ -19,7 +19,7 @@ _NAME = "cluster.name"
 _EXTREMES = {"workload.database_copies": max, "workload.fewest_database_copies": min}
 
 
-class Group(NamedTuple):
+class ExchangeGroup(NamedTuple):
     """What all outputs show of one group. `members` are the keys of those that are known."""
 
     name: str
@@ -42,23 +42,23 @@ def list_nodes(records: EvidenceRecords) -> set[str]:
     return set(map(node_key, [*records.members(), *described_nodes]))
 
 
-def list_groups(records: EvidenceRecords) -> list[Group]:
+def list_groups(records: EvidenceRecords) -> list[ExchangeGroup]:
     """Return the groups by name. A server is in one group at most, so outputs that share a member show the same one."""
     by_output: dict[tuple[str, tuple[str, ...]], list[InGroup]] = {}
     for entry in records.of(InGroup):
         by_output.setdefault((entry.name, entry.members), []).append(entry)
-    groups: list[Group] = []
+    groups: list[ExchangeGroup] = []
     for (name, members), wrapped_records in by_output.items():
-        joined = Group(name, frozenset(map(node_key, members)), tuple(wrapped_records))
+        joined = ExchangeGroup(name, frozenset(map(node_key, members)), tuple(wrapped_records))
         for other in list(groups):
             if (name and name == other.name) or joined.members & other.members:
                 groups.remove(other)
-                joined = Group(other.name or joined.name, other.members | joined.members, other.findings + joined.findings)
+                joined = ExchangeGroup(other.name or joined.name, other.members | joined.members, other.findings + joined.findings)
         groups.append(joined)
     return sorted(groups, key=lambda group: group.name)
 
 
-def choose_groups(groups: Sequence[Group], records: EvidenceRecords) -> list[Group]:
+def choose_groups(groups: Sequence[ExchangeGroup], records: EvidenceRecords) -> list[ExchangeGroup]:
     """Return the group whose name is stated, or else those of the machines that the evidence is from."""
     names = {str(name).casefold() for name in records.values_of(_NAME)}
     nodes = list_nodes(records)
@@ -68,7 +68,7 @@ def choose_groups(groups: Sequence[Group], records: EvidenceRecords) -> list[Gro
     return [group for group in groups if group.members & nodes]
 
 
-def keep_groups(records: EvidenceRecords, chosen: Iterable[Group]) -> EvidenceRecords:
+def keep_groups(records: EvidenceRecords, chosen: Iterable[ExchangeGroup]) -> EvidenceRecords:
     """Return the records with those of the chosen groups as plain ones, and without those of any other."""
     kept = records.without(records.of(InGroup))
     for group in chosen:

@@ -15,7 +15,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.concluding.exchange_groups import Group, choose_groups, list_nodes
+from supportable.evidence.concluding.exchange_groups import ExchangeGroup, choose_groups, list_nodes
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.marks import OF_ONLY_SERVER, OF_SERVER
@@ -68,7 +68,7 @@ def find_meant_servers(records: EvidenceRecords, servers: Mapping[Source, str]) 
     return [servers[entry.source] for entry in server_releases if entry.value in stated_elsewhere]
 
 
-def find_meant_groups(groups: Sequence[Group], records: EvidenceRecords) -> list[Group] | None:
+def find_meant_groups(groups: Sequence[ExchangeGroup], records: EvidenceRecords) -> list[ExchangeGroup] | None:
     """Return the group whose name is stated, or else that of the server which the evidence is from.
 
     The list is empty if that server is in no DAG. `None` means that the evidence does not tell which is meant.

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.fencing.decide import WATCHDOG, decide_fencing, is_usable, shows_usable_device
-from supportable.evidence.fencing.records import Fenceable, FencingDetail, Obstacle, Sbd
+from supportable.evidence.fencing.records import FencingDetail, FencingObstacle, FencingResult, Sbd
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import DevicesFound, FencingShown, Found
@@ -116,29 +116,29 @@ def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> 
     """Yield what one output shows of each member. A result's `can` is whether the member can be fenced, or `None` if that is not shown."""
     shows_whole_configuration = output.setup.detail is FencingDetail.CONFIGURATION
     results = decide_fencing(output.setup, sbd, members)
-    has_unfenced_member = any(result.can is False for result in results.values())
+    has_unfenced_member = any(result.can_fence is False for result in results.values())
     if sbd.fences_by_watchdog and has_unfenced_member:
         # The options said that the watchdog fences every node.
         yield Observation(_BY_WATCHDOG, False, output.source._replace(place="a node that the watchdog does not fence"))
     for member, result in results.items():
         source = _cite(output, result)
-        if result.obstacle is Obstacle.NO_DEVICE:
+        if result.obstacle is FencingObstacle.NO_DEVICE:
             # The count of devices says it for all members, so the problem need not name them.
             if shows_whole_configuration:
                 yield Observation(FENCING_OBSTACLE, result.obstacle.value, source, member)
             continue
         # `cluster.watchdog_fencing` already says it if the watchdog fences and no member is left out.
         is_already_said = result.device == WATCHDOG and not has_unfenced_member
-        if result.can is not None and not is_already_said:
-            yield Observation(CAN_BE_FENCED, result.can, source, member)
+        if result.can_fence is not None and not is_already_said:
+            yield Observation(CAN_BE_FENCED, result.can_fence, source, member)
         if result.obstacle:
             yield Observation(FENCING_OBSTACLE, result.obstacle.value, source, member)
-        elif result.can or shows_whole_configuration:
+        elif result.can_fence or shows_whole_configuration:
             # This replaces an obstacle that was stored from earlier evidence.
             yield Observation(FENCING_OBSTACLE, ABSENT, source, member)
 
 
-def _cite(output: FencingShown, result: Fenceable) -> Source:
+def _cite(output: FencingShown, result: FencingResult) -> Source:
     """Return the line of the device that decided a member's result, or else the start of the output."""
     for device, offset in zip(output.setup.devices, output.offsets, strict=True):
         if device.name == result.device and output.source.line:

@@ -12,7 +12,7 @@ from supportable.evidence.concluding.finished_upgrades import with_finished_upgr
 from supportable.evidence.concluding.fitting_hints import with_fitting_hints
 from supportable.evidence.concluding.machine_conflicts import without_conflicts, without_only_installed, without_overruled
 from supportable.evidence.concluding.member_names import with_member_names
-from supportable.evidence.concluding.node_views import with_joined_parts
+from supportable.evidence.concluding.node_views import join_node_views
 from supportable.evidence.concluding.outsiders import without_outsiders
 from supportable.evidence.concluding.terminal_hosts import match_by_count, match_by_suffix, name_counted_nodes
 from supportable.evidence.concluding.trento_agents import join_by_agent
@@ -33,7 +33,7 @@ def resolve_hints(records: EvidenceRecords) -> EvidenceRecords:
         from supportable.evidence.concluding.server_options import with_option_facts
 
         records = with_option_facts(records)
-    records = with_joined_parts(records)
+    records = join_node_views(records)
     records = with_link_facts(records)
     records = with_last_validation(records)
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from supportable.evidence.concluding.machines import Machines
+from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names import name_of
 from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, Hint
@@ -37,5 +37,5 @@ def list_installed_programs(records: EvidenceRecords, resolved: EvidenceRecords,
     installed = [hint for hint in program_hints if hint.source not in application_sources]
     if not installed:
         return []
-    machines = Machines(records, written_files)
+    machines = MachineLookup(records, written_files)
     return [Program(str(hint.value), hint.source, Presence.INSTALLED, hint.written or "", machines.name(hint)) for hint in installed]

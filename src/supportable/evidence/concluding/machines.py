@@ -17,7 +17,7 @@ from supportable.facts.field_names import CLUSTER_FIELD_OF, NODES
 from supportable.facts.item_names import UNNAMED_MACHINE
 
 
-class Machines:
+class MachineLookup:
     """Looks up the machines behind some records. `written_files` are the deployment files, which are from no machine."""
 
     def __init__(self, records: EvidenceRecords, written_files: Collection[str]) -> None:

@@ -16,7 +16,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence, Set
 from typing import NamedTuple
 
-from supportable.evidence.concluding.machines import Machines
+from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.facts.assembly import merge_observations
@@ -41,7 +41,7 @@ def choose_server_versions(records: EvidenceRecords, written_files: Collection[s
     server_releases = [entry for entry in releases if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
     if len({entry.value for entry in releases}) < 2 or not server_releases:
         return records
-    by_machine = _group_by_machine(server_releases, Machines(records, written_files))
+    by_machine = _group_by_machine(server_releases, MachineLookup(records, written_files))
     package_sources = {package.source for package in _list_packages_that_count(by_machine)}
 
     version_hints = [hint for hint in records.of(Hint) if hint.field in NODE_VERSION_FIELDS]
@@ -62,7 +62,7 @@ class _MachineReleases(NamedTuple):
         return {entry.value for entry in self.programs or self.packages}
 
 
-def _group_by_machine(releases: Sequence[_Release], machines: Machines) -> list[_MachineReleases]:
+def _group_by_machine(releases: Sequence[_Release], machines: MachineLookup) -> list[_MachineReleases]:
     by_machine: dict[str, _MachineReleases] = {}
     for release in releases:
         if machine := machines.key_of(release):
@@ -100,7 +100,7 @@ def move_versions_to_nodes(records: EvidenceRecords, written_files: Collection[s
         return records
 
     # Whose version each one is.
-    machines = Machines(records, written_files)
+    machines = MachineLookup(records, written_files)
     members = machines.list_members(reported)
     doubtful_sources = _find_unsure(records, reported, machines)
     by_member, of_cluster, of_nobody = _sort_versions(reported, machines, members.keys(), doubtful_sources)
@@ -134,7 +134,7 @@ class _SortedVersions(NamedTuple):
 
 
 def _sort_versions(
-    reported: Sequence[Observation], machines: Machines, members: Set[str], doubtful_sources: Set[Source]
+    reported: Sequence[Observation], machines: MachineLookup, members: Set[str], doubtful_sources: Set[Source]
 ) -> _SortedVersions:
     versions = _SortedVersions({}, [], [])
     for entry in reported:
@@ -186,7 +186,7 @@ def _find_conflicts(observations: Sequence[Observation]) -> set[str]:
     return conflicts
 
 
-def _find_unsure(records: EvidenceRecords, reported: Sequence[Observation], machines: Machines) -> set[Source]:
+def _find_unsure(records: EvidenceRecords, reported: Sequence[Observation], machines: MachineLookup) -> set[Source]:
     """Return the sources of versions that may not be the server's: a client's, and those of Express beside a full edition."""
     editions = records.about(EDITION, Observation)
     with_express = set()

@@ -19,7 +19,7 @@ from supportable.facts.fact import THIS_MACHINE, Observation
 _SQL_SERVER = ("sql-server",)
 
 
-def with_joined_parts(records: EvidenceRecords) -> EvidenceRecords:
+def join_node_views(records: EvidenceRecords) -> EvidenceRecords:
     """Replace the parts among the records with the facts that they show together."""
     by_field: defaultdict[str, list[Part]] = defaultdict(list)
     for part in records.of(Part):

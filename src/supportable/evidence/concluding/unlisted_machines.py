@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from supportable.evidence.concluding.machines import Machines
+from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, Hint
@@ -30,7 +30,7 @@ def without_unlisted_machines(records: EvidenceRecords, written_files: Collectio
     # Most evidence is spared the work: with no more records than members, no further machine can have reported beside all of them.
     if len(records.showing(OS_RELEASE, WORKLOAD_RELEASE)) <= len(members):
         return records, []
-    machines = Machines(records, written_files)
+    machines = MachineLookup(records, written_files)
     reporting = _list_reporting(records, machines)
     if not members <= reporting.keys():
         return records, []
@@ -40,7 +40,7 @@ def without_unlisted_machines(records: EvidenceRecords, written_files: Collectio
     return _set_aside(unlisted, records, machines)
 
 
-def _list_reporting(records: EvidenceRecords, machines: Machines) -> dict[str, Observation | Hint]:
+def _list_reporting(records: EvidenceRecords, machines: MachineLookup) -> dict[str, Observation | Hint]:
     """Return the named machines that showed their operating system or the application's release, each with such a record."""
     reporting = {}
     for entry in records.showing(OS_RELEASE, WORKLOAD_RELEASE):
@@ -58,7 +58,7 @@ def _list_claimed(records: EvidenceRecords, written_files: Collection[str]) -> s
     return set(map(node_key, [*described, *collected]))
 
 
-def _list_possible_servers(records: EvidenceRecords, machines: Machines, members: frozenset[str]) -> set[str]:
+def _list_possible_servers(records: EvidenceRecords, machines: MachineLookup, members: frozenset[str]) -> set[str]:
     """Return the machines that showed the application's release, while a member has not.
 
     Such a server may be that member, under a virtual name or queried from elsewhere.
@@ -68,7 +68,7 @@ def _list_possible_servers(records: EvidenceRecords, machines: Machines, members
 
 
 def _set_aside(
-    unlisted: dict[str, Observation | Hint], records: EvidenceRecords, machines: Machines
+    unlisted: dict[str, Observation | Hint], records: EvidenceRecords, machines: MachineLookup
 ) -> tuple[EvidenceRecords, list[Observation]]:
     """Return the records without those about the unlisted machines, and these by the machine's name."""
     machine_records = filter(_is_of_a_machine, records.of(Observation, Hint))

@@ -44,10 +44,10 @@ HOST_PARAMETERS = {
 """The parameter that an agent prints when it is asked for its hosts (`gethosts` in lib/plugins/stonith/external of cluster-glue)."""
 
 
-def fences(agent: str | None) -> bool:
+def is_real_agent(agent: str | None) -> bool:
     """Return whether a device with this agent counts. It does if its agent is not known (`None`).
 
-    >>> fences("external/sbd"), fences("external/ssh"), fences("fence_kdump")
+    >>> is_real_agent("external/sbd"), is_real_agent("external/ssh"), is_real_agent("fence_kdump")
     (True, False, False)
     """
     return agent not in _NOT_FOR_PRODUCTION and agent not in _ONLY_ASSIST
@@ -58,10 +58,10 @@ def only_assists(agent: str) -> bool:
     return agent in _ONLY_ASSIST
 
 
-def counted(agents: Sequence[str | None], *, disabled: int = 0) -> tuple[int, str]:
+def count_real_devices(agents: Sequence[str | None], *, disabled: int = 0) -> tuple[int, str]:
     """Return the number of real devices, and a note on those excluded. `disabled` is the number of devices left out of `agents`.
 
-    >>> counted(["fence_xvm", "null", "null"], disabled=1)
+    >>> count_real_devices(["fence_xvm", "null", "null"], disabled=1)
     (1, ', excluding 2 for testing only and 1 disabled')
     """
     excluded = {
@@ -70,13 +70,13 @@ def counted(agents: Sequence[str | None], *, disabled: int = 0) -> tuple[int, st
         "disabled": disabled,
     }
     note = " and ".join(f"{number} {why}" for why, number in excluded.items() if number)
-    return sum(map(fences, agents)), f", excluding {note}" if note else ""
+    return sum(map(is_real_agent, agents)), f", excluding {note}" if note else ""
 
 
-def kind_of(agent: str) -> str | None:
+def agent_kind(agent: str) -> str | None:
     """Return the value of `cluster.fence_agent` that has the name of this agent, unless it is for testing.
 
-    >>> kind_of("fence_ilo5"), kind_of("fence_sbd")
+    >>> agent_kind("fence_ilo5"), agent_kind("fence_sbd")
     ('power', None)
     """
     for kind, names in table()["cluster.fence_agent"].items():

@@ -27,7 +27,7 @@ class Device(NamedTuple):
     parents: tuple[str, ...] = ()
 
 
-class Placement(NamedTuple):
+class LocationScore(NamedTuple):
     """The score that a location constraint gives a resource on a node. What could not be evaluated is `None`."""
 
     resource: str
@@ -39,7 +39,7 @@ class Placement(NamedTuple):
     """Whether the score is for all nodes except `node`."""
 
 
-UNREAD_CONSTRAINT = Placement("", score=None, node=None, is_pattern=True)
+UNREAD_CONSTRAINT = LocationScore("", score=None, node=None, is_pattern=True)
 """Stands for a constraint that could not be read, and so may ban any device from any node."""
 
 
@@ -71,13 +71,13 @@ class FencingDetail(IntEnum):
     CONFIGURATION = 3
 
 
-class Setup(NamedTuple):
+class FencingSetup(NamedTuple):
     """The fencing of a cluster as one output shows it. `members` is empty if that output does not name them."""
 
     devices: tuple[Device, ...]
     members: tuple[str, ...] = ()
     levels: tuple[Level, ...] = ()
-    placements: tuple[Placement, ...] = ()
+    placements: tuple[LocationScore, ...] = ()
     attributes: tuple[tuple[str, str], ...] = ()
     """The node attributes by which levels select, each as a node and `NAME=VALUE`."""
     is_opt_in: bool = False
@@ -85,7 +85,7 @@ class Setup(NamedTuple):
     remote_nodes: tuple[str, ...] = ()
     detail: FencingDetail = FencingDetail.CONFIGURATION
 
-    def as_excerpt(self) -> Setup:
+    def as_excerpt(self) -> FencingSetup:
         """Return what remains of it if the text may lack lines."""
         return self._replace(detail=FencingDetail.EXCERPT)
 
@@ -98,7 +98,7 @@ class Sbd(NamedTuple):
     fences_by_watchdog: bool | None = None
 
 
-class Obstacle(Enum):
+class FencingObstacle(Enum):
     """Why a member cannot be fenced. The value is that of `nodes.fencing_obstacle`."""
 
     NO_DEVICE = "no-device"
@@ -116,12 +116,12 @@ class Obstacle(Enum):
     SBD_UNUSED = "sbd-unused"
 
 
-class Fenceable(NamedTuple):
+class FencingResult(NamedTuple):
     """Whether a member can be fenced, or `None` if that is not shown. `device` is the one that fences it, or the one to correct."""
 
-    can: bool | None
+    can_fence: bool | None
     device: str = ""
-    obstacle: Obstacle | None = None
+    obstacle: FencingObstacle | None = None
 
 
-NOT_SHOWN = Fenceable(None)
+NOT_SHOWN = FencingResult(None)

@@ -2,7 +2,7 @@
 
 A location constraint (`LocationScore`) gives a device a score on a node, and a negative sum of scores bans it there:
 
->>> setup = Setup(devices=(), placements=(Placement("ipmi", -INFINITY, "n1"),))
+>>> setup = FencingSetup(devices=(), placements=(LocationScore("ipmi", -INFINITY, "n1"),))
 >>> find_executors(Device("ipmi", "fence_ipmilan"), ["n1", "n2"], setup)
 {'n1': False, 'n2': True}
 
@@ -16,7 +16,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from supportable.evidence.fencing.records import INFINITY, Device, Level, Placement, Setup, TargetKind
+from supportable.evidence.fencing.records import INFINITY, Device, FencingSetup, Level, LocationScore, TargetKind
 
 # What POSIX and Python read alike. A group is never repeated.
 _PLAIN_PATTERN = re.compile(r"(?:(?:[\w.-]|\\[.-]|\[\^?(?:[\w.]-?){1,20}\])[*+?]?|[()|^$]){0,80}")
@@ -24,7 +24,7 @@ _CHOICES_MAX = 4
 _NAME_MAX = 100
 
 
-def find_executors(device: Device, members: Sequence[str], setup: Setup) -> dict[str, bool | None]:
+def find_executors(device: Device, members: Sequence[str], setup: FencingSetup) -> dict[str, bool | None]:
     """Return for each member whether it may execute the device. Any negative score forbids that, and not only -INFINITY."""
     placements = []
     for placement in setup.placements:
@@ -37,7 +37,7 @@ def find_executors(device: Device, members: Sequence[str], setup: Setup) -> dict
     return {member: _may_execute(member, placements, is_opt_in=setup.is_opt_in) for member in members}
 
 
-def _applies(placement: Placement, device: Device) -> bool | None:
+def _applies(placement: LocationScore, device: Device) -> bool | None:
     names = (device.name, *device.parents)
     if not placement.is_pattern:
         return placement.resource in names
@@ -46,7 +46,7 @@ def _applies(placement: Placement, device: Device) -> bool | None:
     return None if is_found is None else is_found != placement.resource.startswith("!")
 
 
-def _may_execute(member: str, placements: Sequence[Placement], *, is_opt_in: bool) -> bool | None:
+def _may_execute(member: str, placements: Sequence[LocationScore], *, is_opt_in: bool) -> bool | None:
     """Add up a member's scores in the worst case and in the best. Return `None` if the two disagree."""
     certain_scores: list[int] = []
     possible_scores: list[int] = []
@@ -73,7 +73,7 @@ def _is_allowed(scores: Sequence[int], *, is_opt_in: bool) -> bool:
     return -INFINITY not in scores and sum(scores) >= 0
 
 
-def list_topologies(member: str, setup: Setup) -> list[list[Level]]:
+def list_topologies(member: str, setup: FencingSetup) -> list[list[Level]]:
     """Return each list of levels that Pacemaker may choose for a member. An empty one means that it may use any device.
 
     Levels with the member's exact name outrank all others. Which of several other matching targets counts is not defined.
@@ -93,7 +93,7 @@ def list_topologies(member: str, setup: Setup) -> list[list[Level]]:
     return topologies if is_selected else [*topologies, []]
 
 
-def _selects(level: Level, member: str, setup: Setup) -> bool | None:
+def _selects(level: Level, member: str, setup: FencingSetup) -> bool | None:
     if level.kind is TargetKind.PATTERN:
         return search_safely(level.target, member)
     if level.kind is TargetKind.ATTRIBUTE:

@@ -12,10 +12,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.evidence.node_reports.items import CIB, Scope
+from supportable.evidence.node_reports.items import CIB, ItemScope
 from supportable.evidence.node_reports.members import are_different, node_key
 from supportable.evidence.node_reports.precedence import is_newer
-from supportable.evidence.node_reports.replacing import Claim, View, make_claim, states_fact
+from supportable.evidence.node_reports.replacing import Claim, ReportIndex, make_claim, states_fact
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import FencingShown, Found, Hint
 from supportable.facts.fact import THIS_MACHINE, NameList, Observation, ReportUse
@@ -27,9 +27,9 @@ _QUORUM = "cluster.have_quorum"
 def keep_newest_settings(reports: Sequence[Report]) -> None:
     """Remove from each report the shared settings that have changed since. Those that agree stay cited."""
     running_reports = [report for report in reports if _is_running(report)]
-    for scope in (Scope.PACEMAKER, Scope.COROSYNC, Scope.OTHER_CLUSTER):
+    for scope in (ItemScope.PACEMAKER, ItemScope.COROSYNC, ItemScope.OTHER_CLUSTER):
         for newest in _choose_newest(running_reports, scope):
-            newest_view = View(newest)
+            newest_view = ReportIndex(newest)
             for report in reports:
                 if _are_peers(report, newest) and _is_behind(report, newest, scope):
                     _remove_outdated(report, newest, newest_view, scope)
@@ -42,7 +42,7 @@ def _is_running(report: Report) -> bool:
     return any(report.item_at[entry.source].is_live for entry in report.findings)
 
 
-def _choose_newest(reports: Sequence[Report], scope: Scope) -> list[Report]:
+def _choose_newest(reports: Sequence[Report], scope: ItemScope) -> list[Report]:
     """Return the newest report for each subject (kind of item), because the newest of all may lack some."""
     in_order = sorted(reports, key=lambda report: (report.record.time or report.record.date, report.record.folder))
     by_subject = {}
@@ -66,11 +66,11 @@ def _are_peers(one: Report, other: Report) -> bool:
     return nodes <= members | other_members
 
 
-def _is_behind(report: Report, newest: Report, scope: Scope) -> bool:
+def _is_behind(report: Report, newest: Report, scope: ItemScope) -> bool:
     """Return whether a report shows an earlier state of a scope's settings than `newest` does."""
-    if scope is Scope.COROSYNC:
+    if scope is ItemScope.COROSYNC:
         return _is_from_later_day(newest, report)
-    if scope is Scope.PACEMAKER and _get_epoch(newest):
+    if scope is ItemScope.PACEMAKER and _get_epoch(newest):
         if _get_epoch(report) > _get_epoch(newest) and not _is_from_later_day(newest, report):
             # On one day, db1 has epoch 12 at 09:00, and db2 has 10 at 10:00. The count of changes contradicts the clocks, so db1 stays.
             return False
@@ -89,7 +89,7 @@ def _get_epoch(report: Report) -> tuple[int, ...]:
     return max((item.epoch for item in report.items), default=())
 
 
-def _remove_outdated(report: Report, newest: Report, newest_view: View, scope: Scope) -> None:
+def _remove_outdated(report: Report, newest: Report, newest_view: ReportIndex, scope: ItemScope) -> None:
     """Remove from `report` the settings of one scope that `newest` shows differently or no longer has."""
     members = set(map(node_key, newest.findings.members()))
     # The claims that `newest` does not repeat, by their index in `report.found`.
@@ -103,7 +103,7 @@ def _remove_outdated(report: Report, newest: Report, newest_view: View, scope: S
             unconfirmed[index] = claim
 
     unconfirmed_subjects = {report.item_at[report.found[index].source].subject for index in unconfirmed}
-    both_have_cib = scope is Scope.PACEMAKER and bool(_get_epoch(report)) and CIB in newest_view.subjects
+    both_have_cib = scope is ItemScope.PACEMAKER and bool(_get_epoch(report)) and CIB in newest_view.subjects
     have_same_cib = both_have_cib and CIB not in unconfirmed_subjects
     for index, claim in unconfirmed.items():
         entry = report.found[index]
@@ -113,7 +113,7 @@ def _remove_outdated(report: Report, newest: Report, newest_view: View, scope: S
             continue
         has_other_value = newest_view.settles(entry, claim.point)
         # `newest` has the whole of the same output, without this finding. But outside Pacemaker, it may only omit a member that is down.
-        may_be_omitted = scope is not Scope.PACEMAKER and claim.point.item in members
+        may_be_omitted = scope is not ItemScope.PACEMAKER and claim.point.item in members
         is_gone = newest_view.covers(item) and not may_be_omitted
         if has_other_value or is_gone:
             report.remove([index])
@@ -128,7 +128,7 @@ def _names_a_member(claim: Claim, members: set[str]) -> bool:
     return not members or claim.point.item in members
 
 
-def _list_settings(report: Report, scope: Scope) -> dict[int, Claim]:
+def _list_settings(report: Report, scope: ItemScope) -> dict[int, Claim]:
     """Return what the items of a scope show, except about their own machine, by the index in `report.found`."""
     settings = {}
     for index, entry in report.found.items():

@@ -2,7 +2,7 @@
 
 Each is an *item*. Its `subject` says what it shows, so that a newer report's item can replace the older one with the same subject:
 
->>> item = describe_item("db1/etc/corosync.conf", "", FileResult(known=("corosync-conf",), found=[], reason=None))
+>>> item = describe_item("db1/etc/corosync.conf", "", FileResult(reader_names=("corosync-conf",), records=[], reason=None))
 >>> item.subject, item.scope.name, item.is_live
 ('corosync-conf', 'COROSYNC', False)
 
@@ -30,7 +30,7 @@ _CLUSTER_CMDLETS = ("Get-Cluster", "Get-DatabaseAvailabilityGroup")
 _EPOCHS = (r'\sadmin_epoch="([0-9]{1,12})"', r'\sepoch="([0-9]{1,12})"')
 
 
-class Scope(Enum):
+class ItemScope(Enum):
     """What an item describes: its own machine, or settings that all nodes share."""
 
     MACHINE = auto()
@@ -47,7 +47,7 @@ class ReportItem(NamedTuple):
     """Items with one subject show the same thing. What only the older has is gone, if the newer `is_whole`."""
     is_whole: bool
     sources: frozenset[Source]
-    scope: Scope
+    scope: ItemScope
     is_live: bool
     """Whether it is the reply of a running cluster."""
     epoch: tuple[int, ...] = ()
@@ -56,7 +56,7 @@ class ReportItem(NamedTuple):
 
 def describe_item(file: str, text: str, result: FileResult, *, title: str = "", is_filtered: bool = False) -> ReportItem:
     """Return the description of a file, or of its section with a `title`."""
-    readers = set(result.known)
+    readers = set(result.reader_names)
     name = (title or file).rpartition("/")[2]
     subject = " ".join(sorted(readers))
     if is_filtered or subject not in _SINGLE_INSTANCE_FORMATS:
@@ -64,12 +64,12 @@ def describe_item(file: str, text: str, result: FileResult, *, title: str = "", 
 
     scope = _choose_scope(readers, name)
     is_query = bool(readers & (_PACEMAKER_QUERIES | _COROSYNC_QUERIES))
-    is_live = scope is Scope.OTHER_CLUSTER or (is_query and scope is not Scope.MACHINE)
+    is_live = scope is ItemScope.OTHER_CLUSTER or (is_query and scope is not ItemScope.MACHINE)
     item = ReportItem(
         file=file,
         subject=subject,
         is_whole=result.reason is None,
-        sources=frozenset(entry.source for entry in result.found),
+        sources=frozenset(entry.source for entry in result.records),
         scope=scope,
         is_live=is_live,
     )
@@ -82,12 +82,12 @@ def describe_item(file: str, text: str, result: FileResult, *, title: str = "", 
     return item._replace(is_live=not is_from_disk, epoch=epoch)
 
 
-def _choose_scope(readers: set[str], name: str) -> Scope:
+def _choose_scope(readers: set[str], name: str) -> ItemScope:
     # `sysinfo.txt` shares its reader with `crm_mon.txt`.
     if readers & _PACEMAKER and name != "sysinfo.txt":
-        return Scope.PACEMAKER
+        return ItemScope.PACEMAKER
     if readers & _COROSYNC:
-        return Scope.COROSYNC
+        return ItemScope.COROSYNC
     if readers & _OTHER_QUERIES or name.startswith(_CLUSTER_CMDLETS):
-        return Scope.OTHER_CLUSTER
-    return Scope.MACHINE
+        return ItemScope.OTHER_CLUSTER
+    return ItemScope.MACHINE

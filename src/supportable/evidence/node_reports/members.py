@@ -49,7 +49,7 @@ def find_unlisted(machines: Collection[str], members: Iterable[str]) -> set[str]
     return set() if unlisted.issuperset(machines) else unlisted
 
 
-def identify(record: NodeReport, own_evidence: EvidenceRecords, other_evidence: EvidenceRecords | None = None) -> NodeReport:
+def identify_node(record: NodeReport, own_evidence: EvidenceRecords, other_evidence: EvidenceRecords | None = None) -> NodeReport:
     """Return a report's record with its node. `other_evidence` helps if its own evidence names no nodes."""
     other_evidence = other_evidence or EvidenceRecords()
     own_entries = _list_entries(own_evidence)

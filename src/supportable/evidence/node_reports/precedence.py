@@ -1,6 +1,6 @@
 """Decides which of two sources counts, for `check` and for the console.
 
-A *report* (`NodeReport`) is the bundle or archive of one machine, with the time of collection. A *statement* (`Entered`) is a person's.
+A *report* (`NodeReport`) is the bundle or archive of one machine, with the time of collection. A *statement* (`EntryTime`) is a person's.
 
 | one | other | counts |
 | --- | --- | --- |
@@ -21,7 +21,7 @@ _FROM_UTC_MAX = timedelta(hours=14)
 _BETWEEN_ZONES_MAX = timedelta(hours=26)
 
 
-class Entered(NamedTuple):
+class EntryTime(NamedTuple):
     """When somebody entered a fact. An answer or correction `is_dated` by that; a file or description may be much older."""
 
     date: str
@@ -30,9 +30,9 @@ class Entered(NamedTuple):
     zone: str = UTC_ZONE
 
 
-def is_newer(one: NodeReport | Entered, other: NodeReport | Entered) -> bool:
+def is_newer(one: NodeReport | EntryTime, other: NodeReport | EntryTime) -> bool:
     """Return whether a source certainly shows a later state than another."""
-    if isinstance(one, Entered) and not one.is_dated:
+    if isinstance(one, EntryTime) and not one.is_dated:
         return False
     if not (one.time and other.time):
         return bool(other.date) and one.date > other.date

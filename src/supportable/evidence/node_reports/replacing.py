@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.evidence.node_reports.items import CIB, ReportItem, Scope
+from supportable.evidence.node_reports.items import CIB, ItemScope, ReportItem
 from supportable.evidence.node_reports.members import is_same_machine, node_key
 from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.node_reports.report import Report
@@ -25,7 +25,7 @@ from supportable.facts.fields import LISTINGS
 from supportable.facts.updating import DEPENDENT_FIELDS
 
 
-class Point(NamedTuple):
+class ClaimSubject(NamedTuple):
     """What a finding is about. `variant` separates findings that hold side by side."""
 
     field: str
@@ -36,7 +36,7 @@ class Point(NamedTuple):
 class Claim(NamedTuple):
     """A finding without its source."""
 
-    point: Point
+    point: ClaimSubject
     value: object
 
 
@@ -44,21 +44,21 @@ def make_claim(entry: Found, machine: str) -> Claim:
     """Return what a finding in a report of `machine` says."""
     match entry:
         case Observation():
-            return Claim(Point(entry.field, _name_item(entry, machine)), entry.value)
+            return Claim(ClaimSubject(entry.field, _name_item(entry, machine)), entry.value)
         case Hint():
-            return Claim(Point(entry.field, _name_item(entry, machine), entry.applications), entry.value)
+            return Claim(ClaimSubject(entry.field, _name_item(entry, machine), entry.applications), entry.value)
         case UnclearInput(obstacle=UnclearReason.PARTLY_READ):
             # It gives way to a value, and replaces none.
-            return Claim(Point(entry.field, entry.item, (entry.obstacle.value,)), entry.reason)
+            return Claim(ClaimSubject(entry.field, entry.item, (entry.obstacle.value,)), entry.reason)
         case UnclearInput():
-            return Claim(Point(entry.field, _name_item(entry, machine)), entry.reason)
+            return Claim(ClaimSubject(entry.field, _name_item(entry, machine)), entry.reason)
         case NameList():
-            return Claim(Point(entry.listing), frozenset(map(node_key, entry.names)))
+            return Claim(ClaimSubject(entry.listing), frozenset(map(node_key, entry.names)))
         case FencingShown():
-            return Claim(Point(CAN_BE_FENCED, variant=(entry.setup.detail.name,)), entry.setup)
+            return Claim(ClaimSubject(CAN_BE_FENCED, variant=(entry.setup.detail.name,)), entry.setup)
         case Part():
-            return Claim(Point(entry.field, entry.name, (entry.group,)), entry.value)
-    return Claim(Point(type(entry).__name__), None)
+            return Claim(ClaimSubject(entry.field, entry.name, (entry.group,)), entry.value)
+    return Claim(ClaimSubject(type(entry).__name__), None)
 
 
 def _name_item(entry: Observation | Hint | UnclearInput, machine: str) -> str | None:
@@ -75,14 +75,14 @@ def states_fact(entry: Found) -> bool:
     return isinstance(entry, NameList | FencingShown | OptionFile)
 
 
-class View:
+class ReportIndex:
     """An index of what a report shows, in which the findings of another are looked up. `machine` is used if the report names none."""
 
     def __init__(self, report: Report, machine: str = THIS_MACHINE) -> None:
         self.subjects = {item.subject for item in report.items if item.is_whole}
         self.claims: set[Claim] = set()
-        self._points: set[Point] = set()
-        self._definite_points: set[Point] = set()
+        self._points: set[ClaimSubject] = set()
+        self._definite_points: set[ClaimSubject] = set()
         for entry in report.findings:
             claim = make_claim(entry, report.record.machine or machine)
             self.claims.add(claim)
@@ -92,9 +92,9 @@ class View:
 
     def covers(self, item: ReportItem) -> bool:
         """Return whether this report has all that another's item shows. Pacemaker's tools print parts of its configuration, the CIB."""
-        return item.subject in self.subjects or (item.scope is Scope.PACEMAKER and CIB in self.subjects)
+        return item.subject in self.subjects or (item.scope is ItemScope.PACEMAKER and CIB in self.subjects)
 
-    def settles(self, entry: Found, point: Point) -> bool:
+    def settles(self, entry: Found, point: ClaimSubject) -> bool:
         """Return whether it has a finding on the same point that is at least as certain."""
         points = self._points if _is_only_installed(entry) else self._definite_points
         # One application does not rule out another.
@@ -118,7 +118,7 @@ def replace_older(reports: Sequence[Report]) -> None:
 
 def _replace(older: Report, newer: Report) -> None:
     machine = older.record.machine or newer.record.machine
-    view = View(newer, machine)
+    view = ReportIndex(newer, machine)
     claims = {index: make_claim(entry, machine) for index, entry in older.found.items()}
     outdated = set()  # The indices of findings in `older.found`.
     dependents: set[tuple[str, str | None]] = set()
@@ -137,7 +137,7 @@ def _replace(older: Report, newer: Report) -> None:
     older.record = older.record._replace(use=use, remedies=())
 
 
-def _find_unlisted_instances(older: Report, view: View) -> set[int]:
+def _find_unlisted_instances(older: Report, view: ReportIndex) -> set[int]:
     """Return the indices of findings about several instances of SQL Server that the newer report does not list again.
 
     They stay, because the newer report may have only a log, which speaks for one instance.
@@ -151,7 +151,7 @@ def _find_unlisted_instances(older: Report, view: View) -> set[int]:
     return {index for index, entry in instance_observations.items() if not view.covers(older.item_at[entry.source])}
 
 
-def _list_dependents(changed: Point, machine: str) -> list[tuple[str, str | None]]:
+def _list_dependents(changed: ClaimSubject, machine: str) -> list[tuple[str, str | None]]:
     """Return the fields that mean nothing after a change, such as the kernel of the earlier release."""
     dependents = [(field, changed.item) for field in DEPENDENT_FIELDS.get(changed.field, ())]
     if changed.field in NODE_VERSION_FIELDS:

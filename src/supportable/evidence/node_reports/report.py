@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.node_reports.items import ReportItem, Scope
+from supportable.evidence.node_reports.items import ItemScope, ReportItem
 from supportable.evidence.node_reports.members import rename_nodes, rename_record
 from supportable.evidence.readers.reader import Found
 from supportable.facts.fact import CollectedBy, NodeReport, Source
@@ -84,7 +84,7 @@ def _assign_files(by_folder: Mapping[str, Report], items: Sequence[ReportItem]) 
             path = path.rpartition("/")[0]
         if path and by_folder[path].record.kind is not CollectedBy.COLLECT:
             by_file.setdefault(item.file, by_folder[path])
-        elif item.scope is not Scope.MACHINE and (first := above_nodes.get(posixpath.dirname(item.file))):
+        elif item.scope is not ItemScope.MACHINE and (first := above_nodes.get(posixpath.dirname(item.file))):
             # A crm report keeps what all nodes share above their folders.
             by_file[item.file] = first
     return by_file

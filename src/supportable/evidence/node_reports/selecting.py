@@ -12,7 +12,7 @@ from collections.abc import Collection, Sequence
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.cluster_settings import keep_newest_settings
 from supportable.evidence.node_reports.items import ReportItem
-from supportable.evidence.node_reports.members import has_stand_in_name, identify, list_names, match_stand_ins, node_key
+from supportable.evidence.node_reports.members import has_stand_in_name, identify_node, list_names, match_stand_ins, node_key
 from supportable.evidence.node_reports.non_members import find_belonging, set_non_members_aside
 from supportable.evidence.node_reports.replacing import replace_older
 from supportable.evidence.node_reports.report import Report, split_reports
@@ -62,7 +62,7 @@ def _name_nodes(reports: Sequence[Report], evidence: EvidenceRecords) -> None:
     node_lists = EvidenceRecords(dict.fromkeys(entry._replace(source=Source("")) for entry in evidence.of(NameList, NodeEntry)))
     nodes_of_host: dict[str, set[str]] = {}
     for report in reports:
-        report.record = identify(report.record, report.findings, node_lists)
+        report.record = identify_node(report.record, report.findings, node_lists)
         if _has_two_names(report):
             nodes_of_host.setdefault(node_key(report.record.host), set()).add(report.record.machine)
 

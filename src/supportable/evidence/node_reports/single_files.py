@@ -25,9 +25,9 @@ _INSTANCE = r"Server name is '([^'\n]{1,255})'"
 def describe_file(evidence: Evidence, result: FileResult) -> NodeReport | None:
     """Return the record of a file that is a report by itself."""
     record = NodeReport(THIS_MACHINE, Source(f"{evidence.name}/"))
-    if "pveversion" in result.known:
+    if "pveversion" in result.reader_names:
         return _describe_pvereport(record, evidence.text)
-    if result.known == ("sql-server-version",):
+    if result.reader_names == ("sql-server-version",):
         return _describe_log(record, evidence.text, result)
     return None
 
@@ -47,7 +47,7 @@ def _describe_log(record: NodeReport, text: str, result: FileResult) -> NodeRepo
     if len(starts) != 1:
         return None
     instance = re.search(_INSTANCE, text)
-    observations = (entry for entry in result.found if type(entry) is Observation)
+    observations = (entry for entry in result.records if type(entry) is Observation)
     machine = next((entry.item for entry in observations if entry.item), THIS_MACHINE)
     record = record._replace(machine=machine, host=instance[1] if instance else "", kind=CollectedBy.LOG)
     return add_time(record, starts)

@@ -19,7 +19,7 @@ from supportable.evidence.names.own_names import Named, names_in_output
 from supportable.evidence.opening.integrity import ManifestVerifier
 from supportable.evidence.opening.walking import LoadedFile
 from supportable.evidence.pasted.unwrapping import unwrapped
-from supportable.evidence.reader_calls import NEVER_QUOTED, FileResult
+from supportable.evidence.reader_calls import WHOLE_FILE_READERS, FileResult
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, Found, Unopened
 from supportable.facts.asides import KeyNotes, Remark
@@ -83,7 +83,7 @@ class FileRecords:
 
     def set_aside_copies(self) -> None:
         """Drop what was found in the backups and examples of files that were read whole. What a user wrote always counts."""
-        whole_files = [file for file, readers in self.read if readers not in NEVER_QUOTED]
+        whole_files = [file for file, readers in self.read if readers not in WHOLE_FILE_READERS]
         if not whole_files:
             return
         # Imported lazily for fast startup: a deployment file needs none of it.
@@ -134,7 +134,7 @@ class FileRecords:
                 self.unread.append(UnreadFile(member.name, result.reason or member.reason))
                 if member.damaged_archive:
                     losses[member.damaged_archive] = describe_lost_archive(member.damaged_archive)
-                elif not result.known:
+                elif not result.reader_names:
                     self._add_unopened(member, beginning.text)
         # Of what this call has added, take back what came from files that do not match the manifest of our collector.
         verified = verifier.drop_unverified(self.found[first_found:], self.read[first_read:], self.unread[first_unread:])
@@ -218,15 +218,15 @@ class FileRecords:
     def _add_records(self, evidence: Evidence, result: FileResult) -> None:
         """Keep a file's records. If it is a program's output, also keep its description and the names in it."""
         result, groups = result.split_names()
-        self.found += result.found
-        if not result.known or result.known[0] in NEVER_QUOTED:
+        self.found += result.records
+        if not result.reader_names or result.reader_names[0] in WHOLE_FILE_READERS:
             return
         # Imported lazily for fast startup: a deployment file needs none of it.
         from supportable.evidence.node_reports.items import describe_item
         from supportable.evidence.node_reports.single_files import describe_file
         from supportable.evidence.opening.other_applications import find_other_applications
 
-        self.found += find_other_applications(evidence, result.found)
+        self.found += find_other_applications(evidence, result.records)
         self.names[evidence.name] = names_in_output(evidence.text, groups)
         self.items.append(describe_item(evidence.name, evidence.text, result))
         if record := describe_file(evidence, result):
@@ -235,7 +235,7 @@ class FileRecords:
 
 def _list_remarks(evidence: Evidence, result: FileResult, count: int) -> Iterable[Remark]:
     """Return the file's prose lines, up to `REMARKS_MAX` over all files. Earlier files gave `count` of them."""
-    if result.known == ("deployment-file",):
+    if result.reader_names == ("deployment-file",):
         return ()
     # Imported lazily for fast startup: a deployment file needs none of it.
     from supportable.evidence.opening.lines_in_words import REMARKS_MAX, remarks_in

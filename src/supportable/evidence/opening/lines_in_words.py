@@ -17,7 +17,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.names.table import names_in
 from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, is_document
-from supportable.evidence.reader_calls import NEVER_QUOTED, FileResult
+from supportable.evidence.reader_calls import WHOLE_FILE_READERS, FileResult
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.asides import Remark
 from supportable.facts.fact import Source
@@ -47,8 +47,8 @@ def remarks_in(evidence: Evidence, result: FileResult) -> Iterator[Remark]:
     """Yield the remarks in a file, given what the readers made of it. Secrets in them are redacted."""
     if not _may_have_remarks(evidence, result):
         return
-    has_output = bool(result.known)
-    lines_with_facts = {entry.source.line for entry in result.found}
+    has_output = bool(result.reader_names)
+    lines_with_facts = {entry.source.line for entry in result.records}
     heading = ""  # Set from a heading up to the next line that is not empty.
     section = ""  # The latest heading or introduction.
     is_in_output = False
@@ -98,9 +98,9 @@ def _may_have_remarks(evidence: Evidence, result: FileResult) -> bool:
         return False
     if "\0" in evidence.head or is_document(evidence.text):
         return False
-    if result.known:
+    if result.reader_names:
         # Our own formats, such as a deployment file, have no remarks.
-        return set(result.known).isdisjoint(NEVER_QUOTED)
+        return set(result.reader_names).isdisjoint(WHOLE_FILE_READERS)
     # Imported lazily for fast startup: most files are known.
     from supportable.evidence.readers.not_evidence import not_evidence
 

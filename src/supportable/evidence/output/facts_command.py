@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
-from supportable.evidence.concluding.combining import Gathered
+from supportable.evidence.concluding.combining import CombinedEvidence
 from supportable.evidence.field_options import resolve_field
-from supportable.evidence.output.origins import origins
-from supportable.evidence.read import gather, read_evidence
+from supportable.evidence.output.origins import trace_origins
+from supportable.evidence.read import read_evidence, read_unmerged
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
 
 
@@ -21,8 +21,8 @@ def why(name: str, paths: Sequence[Path | str], output_format: str, width: int) 
     from supportable.evidence.output import origins_report as report
 
     name = resolve_field(name, [*FIELDS, *LISTINGS, *TOPICS])
-    inputs = gather(paths) if paths else Gathered(name="", observations=(), read=(), unread=())
-    result = origins(name, inputs.observations + inputs.unrecognised)
+    inputs = read_unmerged(paths) if paths else CombinedEvidence(name="", observations=(), read=(), unread=())
+    result = trace_origins(name, inputs.observations + inputs.unrecognised)
     if output_format == "text":
         return report.render(result, inputs.read, inputs.unread, width)
     return report.render_json(result, inputs.read, inputs.unread)

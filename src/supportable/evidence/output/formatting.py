@@ -1,6 +1,6 @@
 """Formats facts and lists of files for reports.
 
->>> shown(Known(True)), describe_fact_ref("nodes.os.release", "db1")
+>>> format_fact(Known(True)), describe_fact_ref("nodes.os.release", "db1")
 ('true', 'nodes.os.release of db1')
 >>> summarise_files_read((("a.txt", "os-release"), ("b.txt", "pcs-status")), silent=("b.txt",))
 'a.txt (os-release), b.txt (pcs-status, no facts)'
@@ -16,7 +16,7 @@ _NAMED_FILES_MAX = 4
 _SILENT_MAX = 3
 
 
-def shown(fact: Fact) -> str:
+def format_fact(fact: Fact) -> str:
     """Return the value of a fact as a deployment file writes it; for an unknown one the reason."""
     if isinstance(fact, Unknown):
         return f"unknown: {printable(fact.reason)}"
@@ -30,7 +30,7 @@ def describe_fact_ref(field: str, item: str | None) -> str:
     return field if item is None else f"{field} of {printable(item)}"
 
 
-def collect(field: str) -> str:
+def how_to_collect(field: str) -> str:
     """Return the advice on how to find a field's value, such as a command to run."""
     return collect_hint(field)
 

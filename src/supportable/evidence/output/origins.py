@@ -4,7 +4,7 @@ An *observation* is what one source says about a field, and a *fact* is the resu
 
 >>> from supportable.facts.fact import Source
 >>> two_names = [Observation("cluster.name", "web", Source("a")), Observation("cluster.name", "db", Source("b"))]
->>> origins("cluster.name", two_names).origins[0].why_unknown
+>>> trace_origins("cluster.name", two_names).origins[0].why_unknown
 'sources-disagree'
 
 A field of the whole system has one `Origin`. A field of a *listing*, such as the nodes, has one for each *item* in it. Observations that
@@ -64,7 +64,9 @@ class _Assigned(NamedTuple):
     item: str | None
 
 
-def origins(name: str, observations: Iterable[Observation | NameList | NodeReport | ParsedPhrase | Program | UnclearInput]) -> Origins:
+def trace_origins(
+    name: str, observations: Iterable[Observation | NameList | NodeReport | ParsedPhrase | Program | UnclearInput]
+) -> Origins:
     """Trace the value of a field, or the items of a listing."""
     records = list(observations)
     deployment = assemble("", records)

@@ -11,7 +11,7 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
-from supportable.evidence.output.formatting import collect, shown
+from supportable.evidence.output.formatting import format_fact, how_to_collect
 from supportable.evidence.output.origins import Origin, Origins
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, Observation, Source, Unknown, UnreadFile, spell_value
 from supportable.facts.fields import FIELDS, LISTINGS
@@ -44,7 +44,7 @@ def render(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unr
     may_lack_items = report.listing is not None and not report.listing.complete
     has_unknown = may_lack_items or any(origin.why_unknown for origin in report.origins)
     if has_unknown:
-        lines += ["", *wrap_lines(f"How to find it: {collect(report.field)}", width, 0, 2)]
+        lines += ["", *wrap_lines(f"How to find it: {how_to_collect(report.field)}", width, 0, 2)]
     if unread and has_unknown:
         lines += ["", f"Files that were not read and may contain it: {len(unread)}"]
         for file in unread[:_UNREAD_MAX]:
@@ -79,7 +79,7 @@ def _write_heading(origin: Origin) -> str:
         return f"{printable(origin.item or '')} is mentioned"
     subject = origin.field if origin.item is None else f"{origin.field} of {printable(origin.item)}"
     if origin.why_unknown is None:
-        return f"{subject} = {shown(origin.fact)}"
+        return f"{subject} = {format_fact(origin.fact)}"
     heading = f"{subject}: {_UNKNOWN_REASONS[origin.why_unknown]}"
     if origin.why_unknown == "other-facts" and isinstance(origin.fact, Unknown):
         return f"{heading}: {printable(origin.fact.reason)}"
@@ -122,7 +122,7 @@ def render_json(report: Origins, read: tuple[tuple[str, str], ...], unread: tupl
         "facts": [_origin_as_json(origin, readers) for origin in report.origins],
         "listing": _listing_as_json(report, readers),
         "stray": [_observation_as_json(observation, readers) for observation in report.stray],
-        "collect": collect(report.field),
+        "collect": how_to_collect(report.field),
         "unread": unread_files,
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"

@@ -26,7 +26,7 @@ from supportable.facts.fact import (
 from supportable.facts.programs import Program
 
 if TYPE_CHECKING:
-    from supportable.evidence.fencing.records import Setup
+    from supportable.evidence.fencing.records import FencingSetup
 
 RUNS, SECONDARY, INSTALLED = range(3)
 """Hint ranks: the cluster runs it; it runs but may only serve another application; it is only installed."""
@@ -127,7 +127,7 @@ class Part(NamedTuple):
 class FencingShown(NamedTuple):
     """What one output shows of fencing. `evidence/fencing/` decides with it which members can be fenced."""
 
-    setup: "Setup"
+    setup: "FencingSetup"
     source: Source
     offsets: tuple[int, ...]
     """How many lines below `source` each device is, which stays true where the output is part of a longer file."""

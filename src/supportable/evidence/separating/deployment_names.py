@@ -33,7 +33,7 @@ def name_in_evidence(deployment: Deployment) -> str:
     return "" if host.startswith("localhost.") else host
 
 
-def also_for(waiver: Waiver, name: str, *, path_name: str) -> Waiver:
+def extend_waiver_to(waiver: Waiver, name: str, *, path_name: str) -> Waiver:
     """Return a waiver (a vendor's written exception) that also counts for the deployment `name`, if it names `path_name`.
 
     `path_name` is what the deployment is called after its file or folder, when the evidence has no better name.

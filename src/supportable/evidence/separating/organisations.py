@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from supportable.evidence.concluding.exchange_groups import Group, keep_groups, list_groups
+from supportable.evidence.concluding.exchange_groups import ExchangeGroup, keep_groups, list_groups
 from supportable.evidence.concluding.exchange_servers import find_meant_groups, find_meant_servers, list_servers, mark_as_meant
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
@@ -28,7 +28,7 @@ def split_organisation(records: EvidenceRecords) -> dict[str, EvidenceRecords]:
     return parts if len(parts) > 1 else {}
 
 
-def _split_groups(records: EvidenceRecords, groups: Sequence[Group]) -> dict[str, EvidenceRecords]:
+def _split_groups(records: EvidenceRecords, groups: Sequence[ExchangeGroup]) -> dict[str, EvidenceRecords]:
     """Return for each named DAG the records without those about the members of other DAGs."""
     if find_meant_groups(groups, records) is not None:
         return {}

@@ -18,7 +18,7 @@ ADDRESS = re.compile(r"[0-9.]+|.*:.*")
 _NAMES_SHOWN_MAX = 3
 
 
-def several_clusters(records: EvidenceRecords, *, written_files: Container[str]) -> UnreadFile | None:
+def detect_several_clusters(records: EvidenceRecords, *, written_files: Container[str]) -> UnreadFile | None:
     """Return why the evidence cannot be used, if two complete lists of nodes are of different clusters.
 
     `written_files` are the files that a person wrote. Their names need not be the real ones.

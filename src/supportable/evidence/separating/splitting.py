@@ -3,7 +3,7 @@
 That is the case for several of Exchange's database availability groups (DAGs), for instances of an application that differ, and for
 two topologies: a SQL Server with both a failover cluster instance and an availability group.
 
-`EvidenceRecords` are what the readers reported, file by file. `Gathered` is the result of combining them for one system.
+`EvidenceRecords` are what the readers reported, file by file. `CombinedEvidence` is the result of combining them for one system.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from copy import copy
 
-from supportable.evidence.concluding.combining import Gathered, combine_findings, list_written
+from supportable.evidence.concluding.combining import CombinedEvidence, combine_findings, list_written
 from supportable.evidence.concluding.instances import split_instances
 from supportable.evidence.concluding.topologies import has_both_topologies, split_topologies, without_network_names
 from supportable.evidence.findings import EvidenceRecords
@@ -20,7 +20,7 @@ from supportable.evidence.separating.organisations import split_organisation
 from supportable.facts.fact import Observation, Source
 
 
-def split_system(files: FileRecords, whole: Gathered) -> dict[str, Gathered]:
+def split_system(files: FileRecords, whole: CombinedEvidence) -> dict[str, CombinedEvidence]:
     """Return each part by its name, or nothing if the evidence needs no splitting. `whole` is all of `files`, combined.
 
     It is split by DAG or else by instance, and a part that has two topologies is split again.
@@ -28,7 +28,7 @@ def split_system(files: FileRecords, whole: Gathered) -> dict[str, Gathered]:
     written_files = list_written(whole.read)
     records, current = files.findings, EvidenceRecords(whole.observations)
 
-    def combine(part_records: EvidenceRecords) -> Gathered:
+    def combine(part_records: EvidenceRecords) -> CombinedEvidence:
         part = copy(files)
         part.found = list(part_records)
         return combine_findings(part, whole.name)
@@ -51,7 +51,7 @@ def split_system(files: FileRecords, whole: Gathered) -> dict[str, Gathered]:
     return parts
 
 
-def list_outsiders(whole: Gathered, parts: Iterable[Gathered]) -> tuple[Observation, ...]:
+def list_outsiders(whole: CombinedEvidence, parts: Iterable[CombinedEvidence]) -> tuple[Observation, ...]:
     """Return the records about servers that are in no part."""
     outside = list(whole.asides.non_member_servers)
     used_sources: set[Source] = set()

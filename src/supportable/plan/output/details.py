@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.output.formatting import collect, shown
+from supportable.evidence.output.formatting import format_fact, how_to_collect
 from supportable.facts.fact import Fact, Known, Unknown
 from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
@@ -281,7 +281,7 @@ def _describe_step(step: Step, number: int) -> StepLines:
         title=_describe_title(step),
         now=tuple(_describe_current_values(step)) if shows_current_values else (),
         must=_describe_expectation(step),
-        how_to_find=collect(step.field) if is_question else "",
+        how_to_find=how_to_collect(step.field) if is_question else "",
         cost="included in the step above" if step.kind is StepKind.CHOOSE else _describe_price(step.price, step.cost),
         otherwise=otherwise,
         required_by=() if step.kind is StepKind.FIRST else tuple(map(requirement_lines_of, step.needed)),
@@ -308,7 +308,7 @@ def _describe_title(step: Step) -> str:
 def _describe_current_values(step: Step) -> Iterable[str]:
     grouped: dict[str, list[tuple[str | None, Fact]]] = {}
     for owner, fact in step.old:
-        grouped.setdefault(shown(fact), []).append((owner, fact))
+        grouped.setdefault(format_fact(fact), []).append((owner, fact))
     for value, facts in grouped.items():
         subject = step.field
         if len(grouped) > 1:
@@ -342,7 +342,7 @@ def _describe_blocking(blocked: Blocked, *, with_facts: bool) -> Obstruction:
 
 
 def _describe_obstacle(obstacle: Obstacle) -> str:
-    value = "unknown" if isinstance(obstacle.fact, Unknown) else shown(obstacle.fact)
+    value = "unknown" if isinstance(obstacle.fact, Unknown) else format_fact(obstacle.fact)
     reason = obstacle.why or f"it can be changed to {either(obstacle.could_be)}"
     text = f"{obstacle.field}{of(obstacle.items)} is {value}: {reason}"
     if obstacle.later:

@@ -13,7 +13,7 @@ import json
 from supportable.answer.answer import Answer
 from supportable.answer.output.json import plain_of
 from supportable.evidence.names.applications import OF_A_RELEASE
-from supportable.evidence.output.formatting import shown
+from supportable.evidence.output.formatting import format_fact
 from supportable.facts.dates import next_date
 from supportable.facts.fact import ABSENT, Absence, Fact, Value
 from supportable.pages.words import printable
@@ -188,14 +188,14 @@ def _step(step: Step) -> Json:
 
 
 def _current_fact(item: str | None, fact: Fact) -> Json:
-    return {"item": item and printable(item), "value": shown(fact), "sources": [str(source) for source in fact.sources]}
+    return {"item": item and printable(item), "value": format_fact(fact), "sources": [str(source) for source in fact.sources]}
 
 
 def _obstacle(obstacle: Obstacle) -> Json:
     return {
         "field": obstacle.field,
         "items": list(map(printable, obstacle.items)),
-        "value": shown(obstacle.fact),
+        "value": format_fact(obstacle.fact),
         "fixed": obstacle.why or None,
         "could_be": list(map(_value, obstacle.could_be)),
         "released_later": [{"value": _value(later), "day": day} for later, day in obstacle.later],

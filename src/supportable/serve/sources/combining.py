@@ -20,7 +20,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import partial, reduce
 from typing import NamedTuple
 
-from supportable.evidence.merging import merged
+from supportable.evidence.merging import merge_deployments
 from supportable.evidence.read import Reading
 from supportable.facts.asides import EvidenceExtras, KeyNotes
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
@@ -240,12 +240,12 @@ def _merge_live_sources(live: Live) -> Knowledge:
                 nodes[item_key("nodes", node.name)] = node
     rows = [_align_row_nodes(row, tuple(nodes.values())) for row in live.rows]
     if rows and live.reports:
-        reported = merged([report.reading.deployment for report in live.reports])
+        reported = merge_deployments([report.reading.deployment for report in live.reports])
         rows = [giving_way(row, reported) for row in rows]
         if reported.node_list.complete:
             rows = [only_nodes_of(row, reported) for row in rows]
     sources = [*reports, *rows]
-    return with_deployment(reduce(_with_files_of, sources), merged([source.reading.deployment for source in sources]))
+    return with_deployment(reduce(_with_files_of, sources), merge_deployments([source.reading.deployment for source in sources]))
 
 
 def _align_row_nodes(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:

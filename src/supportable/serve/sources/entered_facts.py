@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from supportable.evidence.node_reports.precedence import Entered, is_newer
+from supportable.evidence.node_reports.precedence import EntryTime, is_newer
 from supportable.facts.assembly import merge_observations
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, USER_INPUT, Fact, Known, NodeReport, Observation, Source, SourceKind, Unknown
@@ -24,7 +24,7 @@ from supportable.serve.storage.knowledge import Dispute, Knowledge, without_assu
 
 _FactKey = tuple[str, str, str]
 """A listing, the key of its item, and a field."""
-EntryTimes = Mapping[tuple[str, Fact], Entered]
+EntryTimes = Mapping[tuple[str, Fact], EntryTime]
 """When each fact was entered, by field and fact, because nodes can be renamed."""
 
 
@@ -36,9 +36,9 @@ class Weighed(NamedTuple):
     disputes: tuple[Dispute, ...] = ()
 
 
-def enter_at(moment: str, *, is_dated: bool) -> Entered:
+def enter_at(moment: str, *, is_dated: bool) -> EntryTime:
     """Return when something was entered. `is_dated` says that it was true at that moment, as an answer is, but a file need not be."""
-    return Entered(clock.day_of(moment), moment.removesuffix("Z"), is_dated)
+    return EntryTime(clock.day_of(moment), moment.removesuffix("Z"), is_dated)
 
 
 def list_entered(deployment: Deployment) -> set[tuple[str, Fact]]:
@@ -107,7 +107,7 @@ def give_way_to_report(evidence: Knowledge, reported: Deployment, times: EntryTi
     return giving_way(with_deployment(evidence, weighed.stored), with_chosen_facts(weighed.sent, without_entered_winners))
 
 
-def _choose_winner(field: str, entered: Fact, time: Entered, *, reported: Fact, within: Deployment) -> Fact | Dispute | None:
+def _choose_winner(field: str, entered: Fact, time: EntryTime, *, reported: Fact, within: Deployment) -> Fact | Dispute | None:
     """Return the fact that counts, or a dispute; `None` if no report is among the sources of `reported`.
 
     `time` is when `entered` was entered, and `within` is the deployment that has the records of the reports.

@@ -13,10 +13,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.evidence.node_reports.items import ReportItem, Scope, describe_item
+from supportable.evidence.node_reports.items import ItemScope, ReportItem, describe_item
 from supportable.evidence.node_reports.members import list_names, node_key
 from supportable.evidence.node_reports.precedence import is_newer
-from supportable.evidence.node_reports.replacing import View
+from supportable.evidence.node_reports.replacing import ReportIndex
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.reader_calls import FileResult
 from supportable.facts.deployment import Deployment, Listing
@@ -108,14 +108,14 @@ class _ReportComparison:
         self.has_newer_of_machine = any(map(self._is_of_machine, self.newer))
         items = _list_items(record, sent) if self.newer else []
         # The files about the whole cluster, such as Pacemaker's configuration. Any node's report can outdate them.
-        self._shared_files = {item.file for item in items if item.scope is not Scope.MACHINE}
+        self._shared_files = {item.file for item in items if item.scope is not ItemScope.MACHINE}
         self.covered_files: set[str] = set()
         for other in self.newer:
             view = _view_of(other, stored)
             for item in filter(view.covers, items):
                 # A newer report of the same machine outdates any file that it covers. That of another machine outdates only files about
                 # the cluster, and only from a later day: on the same day, a tool that only one node ran shows more, and nothing older.
-                if self._is_of_machine(other) or (item.scope is not Scope.MACHINE and other.date > record.date):
+                if self._is_of_machine(other) or (item.scope is not ItemScope.MACHINE and other.date > record.date):
                     self.covered_files.add(item.file)
 
     def holds(self, source: Source) -> bool:
@@ -139,11 +139,11 @@ def _list_items(record: NodeReport, evidence: Knowledge) -> list[ReportItem]:
     return items
 
 
-def _view_of(record: NodeReport, evidence: Knowledge) -> View:
-    """Return what a stored report shows, so that `View.covers` can tell whether it has all that an older file has."""
+def _view_of(record: NodeReport, evidence: Knowledge) -> ReportIndex:
+    """Return what a stored report shows, so that `ReportIndex.covers` can tell whether it has all that an older file has."""
     report = Report(record)
     report.items = _list_items(record, evidence)
-    return View(report)
+    return ReportIndex(report)
 
 
 def _drop_outdated(sent: Knowledge, stored: Deployment, overtaken: Sequence[_ReportComparison]) -> Knowledge:

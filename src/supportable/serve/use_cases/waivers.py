@@ -8,7 +8,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from supportable.errors import ErrorDetail, Place
-from supportable.evidence.waiver import Waiver, ending
+from supportable.evidence.waiver import Waiver, parse_ending
 from supportable.facts.fact import USER_INPUT, Source
 from supportable.serve.refusals import with_problems
 from supportable.serve.storage.knowledge import Knowledge
@@ -42,7 +42,7 @@ def with_waiver(call: Call, evidence: Knowledge) -> Knowledge:
         **{**{field.name: call[field.name] for field in FORM}, "until": until},
         clause=name,
         issuer=policies.packs[policies.pack_of[name]]["issuer"],
-        ending=ending(until),
+        ending=parse_ending(until),
         clause_digest=clause["digest"],
         deployments=(),
         leaves="",

@@ -5,7 +5,7 @@ import pytest
 from evidence_samples import DMIDECODE, HOSTNAMECTL, SYSTEMINFO
 from prerequisites import EVIDENCE, needs_evidence
 from reading import read_real, said, table
-from supportable.evidence.read import gather
+from supportable.evidence.read import read_unmerged
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import THIS_MACHINE
@@ -35,7 +35,7 @@ def test_os_release_gives_the_release_of_known_systems(identity: str, version: s
 def test_a_system_that_no_policy_names_is_named_as_such(identity: str, version: str, tmp_path):
     """`ID_LIKE="rhel"` makes no RHEL; the answer says what was read, and that no policy names it."""
     (tmp_path / "os-release").write_text(f'NAME="x"\nID="{identity}"\nID_LIKE="rhel fedora"\nVERSION_ID="{version}"\n')
-    found = gather([tmp_path])
+    found = read_unmerged([tmp_path])
 
     assert (found.observations, found.read) == ((), ())
     assert [skipped.reason for skipped in found.unread] == [
@@ -46,7 +46,7 @@ def test_a_system_that_no_policy_names_is_named_as_such(identity: str, version: 
 @needs_evidence
 def test_the_real_os_release_is_not_taken_for_a_similar_system():
     """openSUSE Leap is no SLES: nothing is guessed from `ID_LIKE`."""
-    found = gather([EVIDENCE / "trento-agent" / "gatherers" / "os-release.basic"])
+    found = read_unmerged([EVIDENCE / "trento-agent" / "gatherers" / "os-release.basic"])
 
     assert [(entry.field, entry.value) for entry in found.observations] == [("nodes.os.release", "opensuse-15.2")]
 
@@ -97,7 +97,7 @@ def test_real_dmi_tables_give_the_hypervisor(file: str, expected: dict[str, obje
 @needs_evidence
 def test_a_real_table_without_system_information_is_listed_with_the_reason():
     """`dmidecode` of other types says nothing of the machine, and the file says so."""
-    found = gather([EVIDENCE / "insights-core" / "dmidecode__DMIDECODE_ODDITIES.txt"])
+    found = read_unmerged([EVIDENCE / "insights-core" / "dmidecode__DMIDECODE_ODDITIES.txt"])
 
     assert found.observations == ()
     assert [skipped.reason for skipped in found.unread] == ["line 42: it has no System Information"]

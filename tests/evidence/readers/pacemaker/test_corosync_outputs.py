@@ -6,7 +6,7 @@ from evidence_samples import CFGTOOL, CMAP, PCS_QUORUM_CONFIG, QUORUM
 from prerequisites import EVIDENCE, needs_evidence
 from reading import read_real, said
 from supportable.errors import UnreadableEvidence
-from supportable.evidence.read import gather
+from supportable.evidence.read import read_unmerged
 from supportable.facts.fact import ABSENT
 
 
@@ -50,7 +50,7 @@ def test_the_configured_token_is_preferred_to_the_effective_one():
 @needs_evidence
 def test_a_real_quorum_status_with_a_damaged_heading_is_read_up_to_it():
     """Lines under an unknown heading are ignored, and the file is listed with that line."""
-    found = gather([EVIDENCE / "insights-core" / "pcs_quorum_status__PCS_QUORUM_STATUS_INVALID.txt"])
+    found = read_unmerged([EVIDENCE / "insights-core" / "pcs_quorum_status__PCS_QUORUM_STATUS_INVALID.txt"])
 
     assert [(observation.field, observation.value) for observation in found.observations] == [
         ("cluster.stack", "corosync"),

@@ -6,7 +6,7 @@ import pytest
 
 from prerequisites import EVIDENCE, needs_evidence
 from reading import said
-from supportable.evidence.read import gather
+from supportable.evidence.read import read_unmerged
 from supportable.facts.fact import Observation
 
 AGENTS = ("fence_ipmilan", "external/ssh", "null", "fence_dummy", "external/sbd")
@@ -58,7 +58,7 @@ def test_devices_for_tests_are_not_counted_in_any_form(reader: str):
 @needs_evidence
 def test_a_real_cluster_with_only_ssh_fencing_has_no_fencing_device():
     """The cluster of a real bug report with `external/ssh` alone has no device, and its source says why."""
-    found = gather([EVIDENCE / "pacemaker" / "cib-2.1.9" / "novell-252693.xml"]).observations
+    found = read_unmerged([EVIDENCE / "pacemaker" / "cib-2.1.9" / "novell-252693.xml"]).observations
     (observation,) = [
         observation for observation in found if isinstance(observation, Observation) and observation.field == "cluster.fencing_devices"
     ]

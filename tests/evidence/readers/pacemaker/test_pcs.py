@@ -7,7 +7,7 @@ from prerequisites import EVIDENCE, needs_evidence
 from reading import read_real, said, table
 from supportable.errors import UnreadableEvidence
 from supportable.evidence.dispatch import read_file
-from supportable.evidence.read import gather
+from supportable.evidence.read import read_unmerged
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import ABSENT
 
@@ -71,7 +71,7 @@ def test_a_truncated_resource_list_is_not_counted():
 @needs_evidence
 def test_a_real_config_shows_its_own_contradiction():
     """The heading and the property give different cluster names, so the fact is unknown and cites both."""
-    found = gather([EVIDENCE / "insights-core" / "pcs_config__PCS_CONFIG_ON_REMOTE.txt"]).observations
+    found = read_unmerged([EVIDENCE / "insights-core" / "pcs_config__PCS_CONFIG_ON_REMOTE.txt"]).observations
     values = {observation.field: observation.value for observation in found if observation.field != "cluster.name"}
 
     assert [observation.value for observation in found if observation.field == "cluster.name"] == ["test_cluster", "my_cluster"]
@@ -163,4 +163,4 @@ def test_one_option_is_enough_to_know_that_fencing_is_off(line: str):
     """People cut out what matters with `grep`; nothing else is concluded from it."""
     seen = read_file(Evidence("terminal.txt", f"[root@n1 ~]# pcs property config | grep stonith\n{line}\n"))
 
-    assert table(seen.found) == {"cluster.fencing_enabled": False}
+    assert table(seen.records) == {"cluster.fencing_enabled": False}

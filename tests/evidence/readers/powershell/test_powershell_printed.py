@@ -28,7 +28,7 @@ def test_an_unrecognised_row_leaves_the_list_incomplete():
     """One of the nodes may have stood there."""
     seen = read_file(Evidence("a", text_of(PRINTED_TABLE + b"hv03\n")))
 
-    assert table(seen.found) == {"cluster.service": "mscs", "nodes of hv01": "hv01", "nodes of hv02": "hv02"}
+    assert table(seen.records) == {"cluster.service": "mscs", "nodes of hv01": "hv01", "nodes of hv02": "hv02"}
     assert "line 7" in str(seen.reason)
 
 
@@ -37,7 +37,7 @@ def test_nothing_after_the_colon_is_nothing_and_dots_are_unknown(written: str, s
     """PowerShell prints an empty value as nothing and cuts a long one."""
     text = f"Name : a\nAutoDatabaseMountDial : Lossless\nDatabaseAvailabilityGroup : {written}\n"
 
-    assert table(read_file(Evidence("Get-MailboxServer", text)).found).get("workload.topology") == said_of_it
+    assert table(read_file(Evidence("Get-MailboxServer", text)).records).get("workload.topology") == said_of_it
 
 
 GROUP = """

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from supportable.evidence.concluding.finished_upgrades import with_finished_upgrade
-from supportable.evidence.concluding.node_views import with_joined_parts
+from supportable.evidence.concluding.node_views import join_node_views
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import text_of
 from supportable.evidence.findings import EvidenceRecords
@@ -56,7 +56,7 @@ def test_a_value_follows_only_from_enough_evidence(kind: str, nodes: list[str], 
     files = [Evidence(f"{number}/a.xml", text_of(export(kind, objects))) for number, objects in enumerate(nodes)]
     found = [entry for file in files for entry in read_file(file)[1]]
 
-    assert [entry.value for entry in with_joined_parts(EvidenceRecords(found))] == values
+    assert [entry.value for entry in join_node_views(EvidenceRecords(found))] == values
 
 
 @pytest.mark.parametrize(("level", "build", "is_shown"), [("2022", "1", True), ("2019", "1", False), ("2022", "2", False)])

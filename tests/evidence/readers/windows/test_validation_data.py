@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable import read_evidence
-from supportable.evidence.merging import merged
+from supportable.evidence.merging import merge_deployments
 from supportable.evidence.read import read_files
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
@@ -99,9 +99,9 @@ def test_the_newest_run_counts_unless_it_leaves_a_failure(history):
 
 def test_nodes_that_report_separately_give_the_newest_run_but_lose_no_failure():
     """A server keeps facts and not single tests, so a failure and another node's later pass disagree."""
-    assert outcome(merged([read(NO_REPORT), read(run(3, 1)), read(run(1, 9))])) == PASSED
-    assert outcome(merged([read(run(1, 1)), read(FAILED), read(NO_REPORT)])) == STILL_FAILED
-    assert merged([read(FAILED), read(run(3, 3, **MAIN_TESTS))]).fact("cluster.validation").disputed
+    assert outcome(merge_deployments([read(NO_REPORT), read(run(3, 1)), read(run(1, 9))])) == PASSED
+    assert outcome(merge_deployments([read(run(1, 1)), read(FAILED), read(NO_REPORT)])) == STILL_FAILED
+    assert merge_deployments([read(FAILED), read(run(3, 3, **MAIN_TESTS))]).fact("cluster.validation").disputed
 
 
 def test_printed_unselected_tests_matter_only_if_chosen_or_after_a_failure():

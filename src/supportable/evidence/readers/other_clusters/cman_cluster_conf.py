@@ -15,7 +15,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.fencing.agents import counted
+from supportable.evidence.fencing.agents import count_real_devices
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.xml import Element, read_beginning, root_tag
@@ -57,7 +57,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     elif rgmanager is not None and any(entry.tag in ("service", "vm") for entry in rgmanager.children):
         yield Observation("cluster.service", "red-hat-cluster-suite", source(rgmanager))
         if devices is not None and is_intact(devices):
-            count, note = counted(agents)
+            count, note = count_real_devices(agents)
             yield Observation("cluster.fencing_devices", count, Source(evidence.name, devices.line, f"fencedevices{note}"))
     if syntax_error is not None:
         raise syntax_error

@@ -20,7 +20,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.fencing.records import FencingDetail, Level, Placement
+from supportable.evidence.fencing.records import FencingDetail, Level, LocationScore
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.crm_definitions import Definition, read_definitions
 from supportable.evidence.readers.pacemaker.fencing_levels import cib_levels, crm_levels
@@ -197,8 +197,8 @@ def _read_levels(definitions: list[Definition]) -> Iterator[Level]:
             yield from cib_levels(definition.element)
 
 
-def _read_location_scores(definitions: list[Definition]) -> Iterator[Placement]:
-    placements: list[Placement] = []
+def _read_location_scores(definitions: list[Definition]) -> Iterator[LocationScore]:
+    placements: list[LocationScore] = []
     shared_names = set()
     for definition in definitions:
         if definition.text.startswith("location "):

@@ -12,7 +12,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence
 
-from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, Placement
+from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, LocationScore
 from supportable.evidence.readers.pacemaker.pacemaker_values import parse_score
 from supportable.evidence.readers.parsing.completeness import Line
 from supportable.evidence.readers.parsing.xml import Element
@@ -35,24 +35,24 @@ _PCS_RULE = re.compile(r"Rule:.{0,200}? score(?:=(\S{1,20})|-attribute=).*")
 _PCS_PART_OF_RULE = ("Expression:", "Rule:")
 
 
-def _place_by_rule(subject: Placement, score: str | None, expression: str) -> Placement:
+def _place_by_rule(subject: LocationScore, score: str | None, expression: str) -> LocationScore:
     placement = subject._replace(score=parse_score(score))
     if by_name := _BY_NAME.fullmatch(expression):
         return placement._replace(node=by_name[2], on_other_nodes=by_name[1] == "ne")
     return placement
 
 
-def _make_subject(resource: str, *, is_pattern: bool = False) -> Placement:
-    return Placement(resource, score=None, node=None, is_pattern=is_pattern)
+def _make_subject(resource: str, *, is_pattern: bool = False) -> LocationScore:
+    return LocationScore(resource, score=None, node=None, is_pattern=is_pattern)
 
 
-def widen_shared(placements: Iterable[Placement], shared_names: Container[str | None]) -> Iterator[Placement]:
+def widen_shared(placements: Iterable[LocationScore], shared_names: Container[str | None]) -> Iterator[LocationScore]:
     """Yield the placements. One that names a tag or a template (`shared_names`) may apply to any device, and keeps only its score."""
     for placement in placements:
         yield UNREAD_CONSTRAINT._replace(score=placement.score) if placement.resource in shared_names else placement
 
 
-def cib_placements(location: Element) -> Iterator[Placement]:
+def cib_placements(location: Element) -> Iterator[LocationScore]:
     """Yield the scores of an `rsc_location`."""
     rules = [child for child in location.children if child.tag == "rule"]
     subjects = [_make_subject(reference.get("id") or "") for reference in location.all("resource_ref")]
@@ -73,7 +73,7 @@ def cib_placements(location: Element) -> Iterator[Placement]:
             yield _place_by_rule(subject, rule.get("score"), " ".join(words))
 
 
-def crm_placements(definition: str) -> Iterator[Placement]:
+def crm_placements(definition: str) -> Iterator[LocationScore]:
     """Yield the scores of a `location`.
 
     >>> [placement[:3] for placement in crm_placements("location l f role=Started rule -5: #uname eq n1")]
@@ -102,7 +102,7 @@ def crm_placements(definition: str) -> Iterator[Placement]:
                 yield subject
 
 
-def pcs_placements(lines: Sequence[Line]) -> Iterator[Placement]:
+def pcs_placements(lines: Sequence[Line]) -> Iterator[LocationScore]:
     """Yield the scores in the stripped lines under `Location Constraints`."""
     subject = UNREAD_CONSTRAINT
     for index, (_, text) in enumerate(lines):

@@ -16,7 +16,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, FencingDetail, Level, Placement
+from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, FencingDetail, Level, LocationScore
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.cib_options import read_options
 from supportable.evidence.readers.pacemaker.fencing_levels import cib_levels
@@ -135,7 +135,7 @@ def _list_stray_text(section: Element) -> Iterator[Line]:
         pending += element.children
 
 
-def _read_location_scores(configuration: Element, *, whole: bool) -> Iterator[Placement]:
+def _read_location_scores(configuration: Element, *, whole: bool) -> Iterator[LocationScore]:
     """Yield the scores of the location constraints."""
     shared_names = {element.get("id") for tag in ("tag", "template") for element in configuration.all(tag)}
     if not whole:

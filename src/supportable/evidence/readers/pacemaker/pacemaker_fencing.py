@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from supportable.evidence.fencing.agents import HOST_PARAMETERS, counted
-from supportable.evidence.fencing.records import Device, FencingDetail, Level, Placement, Setup, TargetKind
+from supportable.evidence.fencing.agents import HOST_PARAMETERS, count_real_devices
+from supportable.evidence.fencing.records import Device, FencingDetail, FencingSetup, Level, LocationScore, TargetKind
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
@@ -26,7 +26,7 @@ def fencing_facts(
     *,
     members: Iterable[str] = (),
     levels: Iterable[Level] = (),
-    placements: Iterable[Placement] = (),
+    placements: Iterable[LocationScore] = (),
     attributes: Sequence[Attribute] = (),
 ) -> Iterator[Found]:
     """Yield the number of devices if all are shown, and the setup. `detail` says how much the output shows, such as only an excerpt."""
@@ -51,7 +51,7 @@ def fencing_facts(
     level_attribute_names = {level.target.partition("=")[0] for level in levels if level.kind is TargetKind.ATTRIBUTE}
     level_attributes = tuple((pair.node, f"{pair.name}={pair.value}") for pair in attributes if pair.name in level_attribute_names)
     is_opt_in = any(pair.name == "symmetric-cluster" and boolean(pair.value) is False for pair in attributes)
-    setup = Setup(
+    setup = FencingSetup(
         devices=tuple(map(_describe_device, devices)),
         members=tuple(filter(None, members)),
         levels=levels,
@@ -67,7 +67,7 @@ def fencing_facts(
 
 def _count_devices(devices: Sequence[Resource], source: Source) -> Observation:
     disabled = sum(device.disabled for device in devices)
-    count, note = counted([device.agent_type for device in devices if not device.disabled], disabled=disabled)
+    count, note = count_real_devices([device.agent_type for device in devices if not device.disabled], disabled=disabled)
     return Observation("cluster.fencing_devices", count, source._replace(place=f"{source.place}{note}"))
 
 

@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.fencing.agents import fences, kind_of
+from supportable.evidence.fencing.agents import agent_kind, is_real_agent
 from supportable.evidence.readers.naming.signs import Named, no_application, shown_by
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
 from supportable.evidence.readers.reader import Found
@@ -62,7 +62,7 @@ class Resource(NamedTuple):
     @property
     def can_fence(self) -> bool:
         """Whether this is a real device in use. Pacemaker ignores a disabled one (daemons/fenced/fenced_scheduler.c)."""
-        return self.is_fencing_device and not self.disabled and fences(self.agent_type)
+        return self.is_fencing_device and not self.disabled and is_real_agent(self.agent_type)
 
 
 def agent_name(text: str) -> str:
@@ -180,7 +180,7 @@ def _file_system_of(directory: str, file_systems: Mapping[str, str]) -> str:
 
 def _observe_fence_agent(resources: Sequence[Resource]) -> Iterator[Observation]:
     """Yield the kind of the fence agents, if they have only one: a second kind may serve guests, and says nothing about the members."""
-    kinds = {kind_of(device.agent_type): device for device in reversed(resources) if device.can_fence}
+    kinds = {agent_kind(device.agent_type): device for device in reversed(resources) if device.can_fence}
     kinds.pop(None, None)
     if len(kinds) != 1:
         return

@@ -21,7 +21,7 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, FencingDetail, Level, Placement
+from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, FencingDetail, Level, LocationScore
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.fencing_levels import PCS_LEVEL, PCS_TARGET, pcs_levels
 from supportable.evidence.readers.pacemaker.location_scores import pcs_placements, widen_shared
@@ -127,7 +127,9 @@ def _read_resources_and_fencing(
     devices = pcs_resources(output.indented_lines("Stonith Devices"), output.file)
     complete_device_list = _find_all_devices(output.sections, output.file, checker)
     levels = _read_levels(output)
-    placements: Iterable[Placement] = [UNREAD_CONSTRAINT] if levels is None else _read_location_scores(output.by_title, resources + devices)
+    placements: Iterable[LocationScore] = (
+        [UNREAD_CONSTRAINT] if levels is None else _read_location_scores(output.by_title, resources + devices)
+    )
     yield from fencing_facts(
         # A device in a group or clone is in both sections. The later entry wins, and only `Resources` shows the group or clone.
         devices + resources,
@@ -176,7 +178,7 @@ def _read_levels(output: _ParsedConfig) -> list[Level] | None:
     return list(pcs_levels(section.lines))
 
 
-def _read_location_scores(sections: dict[str, _Section], resources: list[Resource]) -> Iterator[Placement]:
+def _read_location_scores(sections: dict[str, _Section], resources: list[Resource]) -> Iterator[LocationScore]:
     if section := sections.get("Location Constraints"):
         placements = list(pcs_placements(section.lines))
         names = {name for resource in resources for name in (resource.name, *resource.parents)}

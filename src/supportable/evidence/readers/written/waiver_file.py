@@ -12,7 +12,7 @@ import re
 from supportable.errors import WaiverFileError
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.written.top_keys import top_key_test
-from supportable.evidence.waiver import Ending, Waiver, ending
+from supportable.evidence.waiver import Ending, Waiver, parse_ending
 from supportable.facts.fact import Source
 from supportable.facts.written_dates import iso_date
 from supportable.files.strict_yaml import parse_yaml_tree
@@ -85,7 +85,7 @@ def _read_waiver(table: YamlMapping, problems: Problems) -> Waiver:
         try:
             if with_zone := _DATE_AND_ZONE.fullmatch(texts["until"]):
                 texts["until"] = iso_date(with_zone[1]) + with_zone[2]
-            end = ending(texts["until"])
+            end = parse_ending(texts["until"])
         except ValueError as error:
             problems.add(str(error), until.place, _HINTS["until"])
     leaves = table.get("leaves")
