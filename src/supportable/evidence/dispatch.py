@@ -24,7 +24,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from supportable.errors import WrittenEvidenceError
-from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, is_document, is_only_document, lines_of_log, unwrapped, without_times
+from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, is_document, is_only_document, lines_of_log, unwrap_text, without_times
 from supportable.evidence.reader_calls import (
     WHOLE_FILE_READERS,
     FileResult,
@@ -63,7 +63,7 @@ _SIGNS_OF_JOINED_LINES = ("\\n", " Current DC: ", " Quorum provider: ", " Operat
 
 
 def read_file(evidence: Evidence) -> FileResult:
-    """Pass a file, or each of its parts, to the reader that recognises it. The caller has cleaned it with `unwrapped`."""
+    """Pass a file, or each of its parts, to the reader that recognises it. The caller has cleaned it with `unwrap_text`."""
     result = _read_with_retries(evidence)
     if result.reason is None and evidence.text.endswith(CUT):
         last_line = evidence.text.count("\n") + 1
@@ -134,7 +134,7 @@ def _read_once(evidence: Evidence) -> FileResult:
     if stripped is evidence:
         return _read_text(evidence)
     # A reader for a log format needs the timestamps.
-    without_timestamps, with_timestamps = _read_once(unwrapped(stripped)), _read_text(evidence)
+    without_timestamps, with_timestamps = _read_once(unwrap_text(stripped)), _read_text(evidence)
     return with_timestamps if len(with_timestamps.records) > len(without_timestamps.records) else without_timestamps
 
 
@@ -184,9 +184,9 @@ def _read_pasted(evidence: Evidence, *, is_recognised: bool) -> FileResult | Non
 
     text = evidence.text if len(evidence.text) <= PASTED_CHARS_MAX else evidence.head
     if _MAY_BE_PROMPT.search(text) is not None or any(tag in text for tag in _CODE_TAGS):
-        from supportable.evidence.pasted.sessions import outputs
+        from supportable.evidence.pasted.sessions import split_session
 
-        between_prompts = outputs(evidence, len(text))
+        between_prompts = split_session(evidence, len(text))
         if between_prompts is not None:
             from supportable.evidence.several_outputs import read_outputs
 
@@ -194,10 +194,10 @@ def _read_pasted(evidence: Evidence, *, is_recognised: bool) -> FileResult | Non
 
     starts = output_starts(evidence.text, known=is_recognised)
     if starts or _may_be_wrapped(evidence.text) or _has_other_paragraphs(evidence, is_recognised=is_recognised):
-        from supportable.evidence.pasted.sessions import Output
+        from supportable.evidence.pasted.sessions import CommandOutput
         from supportable.evidence.several_outputs import read_outputs
 
-        result = read_outputs(evidence.name, [Output(evidence.name, evidence.text, 0)])
+        result = read_outputs(evidence.name, [CommandOutput(evidence.name, evidence.text, 0)])
         return result if result.reader_names else None
     return None
 
@@ -239,13 +239,13 @@ def _is_deep_in_archive(evidence: Evidence) -> bool:
 def _explain_unknown_format(evidence: Evidence) -> str:
     if not evidence.text:
         return "the file is empty"
-    from supportable.evidence.pasted.sessions import Output
+    from supportable.evidence.pasted.sessions import CommandOutput
     from supportable.evidence.pasted.wrapped_outputs import why_unread
     from supportable.evidence.readers.not_evidence import not_evidence
 
     if reason := not_evidence(evidence):
         return reason
-    cause = why_unread(Output(evidence.name, evidence.head, 0))
+    cause = why_unread(CommandOutput(evidence.name, evidence.head, 0))
     return "the file format was not recognised" + (f"; {cause}" if cause else "")
 
 
@@ -296,7 +296,7 @@ def _read_later_output(evidence: Evidence) -> FileResult | None:
     for skipped_lines in lines_to_skip:
         if skipped_lines == 0:
             continue  # The text was already tried from its first line.
-        rest = unwrapped(Evidence(evidence.name, text.split("\n", skipped_lines)[-1]))
+        rest = unwrap_text(Evidence(evidence.name, text.split("\n", skipped_lines)[-1]))
         reader = find_reader(rest)
         if reader is None or reader.name in WHOLE_FILE_READERS:
             continue

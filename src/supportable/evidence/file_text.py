@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 
-from supportable.evidence.pasted.unwrapping import unwrapped
+from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.readers.reader import CUT, Evidence
 from supportable.files.decoding import decode_with_encoding
 
@@ -29,7 +29,7 @@ _CODECS = {
 
 def as_evidence(name: str, data: bytes) -> Evidence:
     """Return a whole file as text, without what pasting has added."""
-    return unwrapped(Evidence(name, text_of(data)))
+    return unwrap_text(Evidence(name, text_of(data)))
 
 
 def text_of(data: bytes) -> str:

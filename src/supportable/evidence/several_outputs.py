@@ -13,9 +13,9 @@ from itertools import chain
 from supportable.evidence.pasted.later_changes import after_change, changes_cluster
 from supportable.evidence.pasted.output_starts import output_starts
 from supportable.evidence.pasted.paragraphs import find_spans, is_words
-from supportable.evidence.pasted.sessions import Output, cut_spans, split_output
-from supportable.evidence.pasted.unwrapping import unwrapped
-from supportable.evidence.pasted.wrapped_outputs import in_context, why_unread, without_wrapping
+from supportable.evidence.pasted.sessions import CommandOutput, cut_spans, split_output
+from supportable.evidence.pasted.unwrapping import unwrap_text
+from supportable.evidence.pasted.wrapped_outputs import limit_to_proven, why_unread, without_wrapping
 from supportable.evidence.reader_calls import (
     OPTION_LINES,
     WHOLE_FILE_READERS,
@@ -37,12 +37,12 @@ _PROGRAMS_MAX = 5
 _PROGRAM_LENGTH_MAX = 60
 
 
-def read_outputs(file: str, outputs: Sequence[Output]) -> FileResult:
+def read_outputs(file: str, outputs: Sequence[CommandOutput]) -> FileResult:
     """Pass each output to its reader. Count the unrecognised lines and report the commands that printed them."""
     reader_names: list[str] = []
     records: list[Found] = []
     reasons: list[str] = []
-    unrecognised: list[Output] = []
+    unrecognised: list[CommandOutput] = []
     for output, text, reader in _pair_with_readers(outputs):
         printed = output.text.strip()
         if changes_cluster(output.command):
@@ -55,7 +55,7 @@ def read_outputs(file: str, outputs: Sequence[Output]) -> FileResult:
         if reader is not None and reader.name not in WHOLE_FILE_READERS:
             reader_names.append(reader.name)
             output_records, failure = run_reader(reader, text, output.lines_before)
-            output_records, limits = in_context(output, output_records, failure)
+            output_records, limits = limit_to_proven(output, output_records, failure)
             records.extend(move_source(entry, file, output.lines_before) for entry in output_records)
             reasons += limits
         elif output.command and (cause := why_unread(output)):
@@ -72,7 +72,7 @@ def read_outputs(file: str, outputs: Sequence[Output]) -> FileResult:
     return FileResult(tuple(dict.fromkeys(reader_names)), records, "; ".join(reasons) or None)
 
 
-def _explain_unrecognised(outputs: Sequence[Output], *, are_others_read: bool) -> list[str]:
+def _explain_unrecognised(outputs: Sequence[CommandOutput], *, are_others_read: bool) -> list[str]:
     """Return a reason for each of the first texts without a command, and one for all commands together."""
     without_command = [output for output in outputs if not output.command]
     leftovers = [output for output in without_command if output.is_leftover]
@@ -104,7 +104,7 @@ def _name_programs(commands: Collection[str]) -> str:
     return ", ".join(f"`{program[:_PROGRAM_LENGTH_MAX]}`" for program in distinct[:_PROGRAMS_MAX])
 
 
-def _pair_with_readers(outputs: Sequence[Output]) -> Iterator[tuple[Output, Evidence, Reader | None]]:
+def _pair_with_readers(outputs: Sequence[CommandOutput]) -> Iterator[tuple[CommandOutput, Evidence, Reader | None]]:
     """Yield each output with its cleaned text and its reader, splitting outputs that follow each other without a prompt."""
     for output in chain.from_iterable(without_wrapping(whole, _name_reader) for whole in outputs):
         text = _clean_text(output)
@@ -120,16 +120,16 @@ def _pair_with_readers(outputs: Sequence[Output]) -> Iterator[tuple[Output, Evid
                 yield piece, piece_text, piece_reader
 
 
-def _split_at_paragraphs(output: Output) -> list[Output]:
+def _split_at_paragraphs(output: CommandOutput) -> list[CommandOutput]:
     text = _clean_text(output)
     spans = [] if output.was_one_line else find_spans(text, find_paragraph_reader)
     return list(cut_spans(output._replace(text=text.text), spans)) if spans else [output]
 
 
-def _name_reader(output: Output) -> str | None:
+def _name_reader(output: CommandOutput) -> str | None:
     reader = find_reader(_clean_text(output))
     return None if reader is None or reader.name in WHOLE_FILE_READERS else reader.name
 
 
-def _clean_text(output: Output) -> Evidence:
-    return unwrapped(Evidence(output.name, output.text))
+def _clean_text(output: CommandOutput) -> Evidence:
+    return unwrap_text(Evidence(output.name, output.text))

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.opening.stray_inventories import is_inventory
-from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, is_document, unwrapped
+from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, is_document, unwrap_text
 from supportable.evidence.reader_calls import WHOLE_FILE_READERS
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import PASTED_TEXT
@@ -43,7 +43,7 @@ def split_text(text: str) -> BoxText:
     >>> split_text('NAME="SLES"\\nVERSION_ID="15.6"\\nID="sles"\\nWe use DRBD').words, split_text("fencing off")
     ('We use DRBD', BoxText(output='', words='fencing off'))
     """
-    evidence = unwrapped(Evidence(PASTED, text))
+    evidence = unwrap_text(Evidence(PASTED, text))
     if len(evidence.text) > PASTED_CHARS_MAX or is_document(evidence.text) or is_inventory(evidence.name, evidence.head):
         return BoxText(text, "")
     result = read_file(evidence)

@@ -11,7 +11,7 @@ from mock_nodes import CLUSTERS, mock_cluster
 from supportable.evidence.collectors.items import Copy, CopySettings, RunCommand
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.script import windows_script
-from supportable.evidence.pasted.sessions import outputs
+from supportable.evidence.pasted.sessions import split_session
 from supportable.evidence.read import read_evidence
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.formats import FORMATS
@@ -94,8 +94,8 @@ def test_a_lone_prompt_is_recognised_before_every_declared_command():
     """A comment that only begins with the same word stays a comment."""
     lines = [command.line for command in COMMANDS if not command.on_windows]
 
-    assert [line for line in lines if not outputs(Evidence("a.txt", f"# {line}\ntext\n"))] == []
-    assert outputs(Evidence("a.txt", "# ip address of the node\n# find the hostname\ntext\n")) is None
+    assert [line for line in lines if not split_session(Evidence("a.txt", f"# {line}\ntext\n"))] == []
+    assert split_session(Evidence("a.txt", "# ip address of the node\n# find the hostname\ntext\n")) is None
 
 
 def test_hints_know_a_reader_by_the_name_of_its_module():

@@ -9,7 +9,7 @@ import pytest
 from evidence_samples import COROSYNC, CRM_CONFIGURE, HASTATUS, MAIN, MONITOR, OS_RELEASE, PCS_CONFIG, PCS_STATUS, RPM, STATUS
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence, text_of
-from supportable.evidence.pasted.unwrapping import unwrapped
+from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.readers.reader import Evidence
 
 TEXTS = {
@@ -66,4 +66,4 @@ def test_unwrapped_text_is_unchanged(data: bytes):
     """A few quote marks, non-consecutive numbers and partial indentation are part of the text, which is not even copied."""
     evidence = Evidence("a", text_of(data))
 
-    assert unwrapped(evidence) is evidence
+    assert unwrap_text(evidence) is evidence

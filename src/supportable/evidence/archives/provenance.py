@@ -14,7 +14,7 @@ from supportable.evidence.archives.survey import SupportArchive
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.times import add_time
 from supportable.evidence.node_reports.members import find_member, identify_node
-from supportable.evidence.pasted.unwrapping import unwrapped
+from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import NodeReport
@@ -35,7 +35,7 @@ def _list_dated_lines(archive: SupportArchive, contents: MachineFiles) -> Iterat
     """Yield the lines that may begin with the time of collection, and last the day in the folder's name."""
     for path in archive.layout.dates:
         for file in contents.at(path):
-            yield from unwrapped(Evidence(file.name, file.text[:2048])).text.splitlines()
+            yield from unwrap_text(Evidence(file.name, file.text[:2048])).text.splitlines()
     # The name has 2024-03-05, 20240305 or 240305. Without a date, the line is `20--`, which is not read as a day.
     digits = _in_folder_name(archive, "date").replace("-", "")
     yield f"20{digits[-6:-4]}-{digits[-4:-2]}-{digits[-2:]}"

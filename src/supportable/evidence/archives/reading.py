@@ -24,7 +24,7 @@ from supportable.evidence.layouts.sections import file_name
 from supportable.evidence.layouts.vendor_archives import OWN_FILES
 from supportable.evidence.names.own_names import Named, names_in_output
 from supportable.evidence.node_reports.items import ReportItem, describe_item
-from supportable.evidence.pasted.unwrapping import unwrapped
+from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.reader_calls import FileResult
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
@@ -165,7 +165,7 @@ class ArchiveReading:
         for file in self._archive.files:
             if file.name.rpartition("/")[0] != self._archive.root or not file.name.endswith(OWN_FILES):
                 continue
-            evidence = unwrapped(Evidence(file.name, file.text))
+            evidence = unwrap_text(Evidence(file.name, file.text))
             if not is_written_by_user(evidence):
                 continue
             try:
@@ -201,7 +201,7 @@ def _read_kept_file(file: KeptFile, role: ItemRole) -> FileResult:
     if file.problem:
         return FileResult((), [], file.reason)
     name = f"{file.name}/{file_name(file.title)}" if file.title else file.name
-    result = read_generated(unwrapped(Evidence(name, file.text)), file.name, file.lines_before)
+    result = read_generated(unwrap_text(Evidence(name, file.text)), file.name, file.lines_before)
     if role is ItemRole.FILTERED:
         # The archiving tool kept only some lines, so a missing setting shows nothing.
         return FileResult(result.reader_names, list(valid_for_partial_text(result.records)), None)

@@ -18,7 +18,7 @@ from supportable.evidence.layouts.expected_items import describe_damaged, descri
 from supportable.evidence.names.own_names import Named, names_in_output
 from supportable.evidence.opening.integrity import ManifestVerifier
 from supportable.evidence.opening.walking import LoadedFile
-from supportable.evidence.pasted.unwrapping import unwrapped
+from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.reader_calls import WHOLE_FILE_READERS, FileResult
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, Found, Unopened
@@ -125,7 +125,7 @@ class FileRecords:
                 # A file from a supportconfig was not opened whole, but the survey has kept its useful sections.
                 self._add_archive(fragment, is_fragment=True)
             else:
-                beginning = unwrapped(Evidence(member.name, text_of_beginning(member.beginning)))
+                beginning = unwrap_text(Evidence(member.name, text_of_beginning(member.beginning)))
                 if self._add_inventory(beginning):
                     continue
                 # Some formats have their facts at the start, as a server's log does.

@@ -13,7 +13,7 @@ from __future__ import annotations
 import re
 from itertools import groupby
 
-from supportable.evidence.pasted.sessions import COMMANDS, Output
+from supportable.evidence.pasted.sessions import COMMANDS, CommandOutput
 
 _COMMAND = re.compile(rf"(?:sudo [\w/-]|(?:{COMMANDS})(?: |$))")
 # Names of readers: those of configuration files, and those of settings that a cluster tool may also print.
@@ -21,7 +21,7 @@ _CONFIGURATION_FILES = ("corosync-conf", "galera-cnf", "os-release", "patroni-ym
 _PRINTED_BY_CLUSTER_TOOLS = ("crm-configure", "pacemaker-option-lines")
 
 
-def uncommented(output: Output) -> list[Output]:
+def uncomment_blocks(output: CommandOutput) -> list[CommandOutput]:
     """Return each block of comments without its signs, as the output of the command above it. Other text gives nothing."""
     all_lines = output.text.split("\n")
     filled_lines = [(index, line.strip()) for index, line in enumerate(all_lines) if line.strip()]

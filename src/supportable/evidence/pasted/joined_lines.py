@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import re
 
-from supportable.evidence.pasted.sessions import Doubt, Output
+from supportable.evidence.pasted.sessions import CommandOutput, OutputDoubt
 from supportable.evidence.pasted.unwrapping import is_document
 
 # How the lines of each format begin: `Current DC:` in `pcs status`, `Quorate:` in `corosync-quorumtool`, and so on.
@@ -46,7 +46,7 @@ LOST_BREAKS = "its lines seem to have been joined into one"
 PASTE_AGAIN = "paste it again as a code block, or attach it as a file"
 
 
-def with_breaks(output: Output) -> list[Output]:
+def with_breaks(output: CommandOutput) -> list[CommandOutput]:
     """Cut an output into its joined lines, each with its breaks restored, and the text between them. Without any, return nothing."""
     lines = output.text.split("\n")
     pieces, start = [], 0
@@ -56,7 +56,7 @@ def with_breaks(output: Output) -> list[Output]:
         session, _ = restored
         command, _, text = session.partition("\n")
         restored_output = output._replace(text=text + "\n", lines_before=output.lines_before - 1, command=command)
-        pieces.append(restored_output._replace(doubt=Doubt.BREAKS, was_one_line=True))
+        pieces.append(restored_output._replace(doubt=OutputDoubt.BREAKS, was_one_line=True))
         output = output._replace(command="")
     for index, line in enumerate(lines):
         restored = _restore_breaks(line.strip())
@@ -72,16 +72,16 @@ def with_breaks(output: Output) -> list[Output]:
     return [piece for piece in pieces if piece.text.strip()]
 
 
-def _restore_breaks(line: str) -> tuple[str, Doubt | None] | None:
+def _restore_breaks(line: str) -> tuple[str, OutputDoubt | None] | None:
     """Return the line with its breaks and what stays uncertain about it, or `None` if it does not seem to be joined."""
     if line.count("\\n") >= _LINES_MIN - 1:
         # Inside a longer string, the first and the last line may have been cut.
-        doubt = Doubt.END if '"' in line[-2:] else None
+        doubt = OutputDoubt.END if '"' in line[-2:] else None
         return line.replace("\\r", "").replace("\\n", "\n").replace("\\t", "\t").replace('\\"', '"'), doubt
     for markers, beginning in _FORMATS:
         if any(marker in line for marker in markers):
             text, count = re.subn(rf"(?:^| )({beginning})", r"\n\1", " ".join(line.split()))
-            return (text.lstrip("\n"), Doubt.BREAKS) if count >= _LINES_MIN else None
+            return (text.lstrip("\n"), OutputDoubt.BREAKS) if count >= _LINES_MIN else None
     return None
 
 

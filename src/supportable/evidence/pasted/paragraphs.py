@@ -17,7 +17,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from supportable.evidence.pasted.output_starts import output_starts
-from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, find_document_end, unwrapped
+from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, find_document_end, unwrap_text
 from supportable.evidence.readers.formats import FIRST_LINES, FIRST_ROWS, HEADINGS, SECTIONS, WITH_SENTENCES
 from supportable.evidence.readers.reader import Evidence, Reader
 
@@ -164,7 +164,7 @@ class _ParagraphSplitter:
     def _extract_lines(self, start: int, end: int) -> Evidence:
         # Readers also go by the name of the file or command, which fits only the first output. A final `/` hides it from them.
         name = self._name if start <= self._first_output < end else f"{self._name}/"
-        return unwrapped(Evidence(name, "\n".join(self._lines[start:end]) + "\n"))
+        return unwrap_text(Evidence(name, "\n".join(self._lines[start:end]) + "\n"))
 
     def _recognise(self, start: int, end: int) -> Reader | None:
         return self._find_reader(self._extract_lines(start, end))

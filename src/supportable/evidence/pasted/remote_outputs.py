@@ -3,8 +3,8 @@
 Each piece gets the command that ran remotely and its machine. Where the text does not show which machine printed a line, the piece is
 marked with `OutputDoubt.MACHINE`, so that it is never taken for the output of the machine in the prompt.
 
->>> output = Output("a.txt", "n1: 5.14.0\\nn2: 4.18.0\\n", 0, command="pdsh -w n1,n2 uname -r")
->>> [(piece.machine, piece.command, piece.text) for piece in by_machine(output)]
+>>> output = CommandOutput("a.txt", "n1: 5.14.0\\nn2: 4.18.0\\n", 0, command="pdsh -w n1,n2 uname -r")
+>>> [(piece.machine, piece.command, piece.text) for piece in split_by_machine(output)]
 [('n1', 'uname -r', '5.14.0\\n'), ('n2', 'uname -r', '4.18.0\\n')]
 """
 
@@ -16,7 +16,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from supportable.evidence.pasted.sessions import Doubt, Output, over_ssh
+from supportable.evidence.pasted.sessions import CommandOutput, OutputDoubt, parse_ssh_command
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.facts.fact import THIS_MACHINE
 
@@ -45,7 +45,7 @@ class _Line(NamedTuple):
     text: str
 
 
-def by_machine(output: Output) -> list[Output]:
+def split_by_machine(output: CommandOutput) -> list[CommandOutput]:
     """Return the output of each machine, or the output itself if its command did not run on several."""
     if " | " in output.text and (pieces := _split_ansible(output)):
         return pieces
@@ -56,24 +56,24 @@ def by_machine(output: Output) -> list[Output]:
     return [output]
 
 
-def _lines(output: Output) -> list[str]:
+def _lines(output: CommandOutput) -> list[str]:
     return [line.rstrip() for line in output.text.split("\n")]
 
 
-def _make_piece(output: Output, lines: Sequence[_Line], command: str) -> Output:
+def _make_piece(output: CommandOutput, lines: Sequence[_Line], command: str) -> CommandOutput:
     """Return consecutive lines of one machine as the output of the remote command."""
     host = lines[0].host
     piece = output.of_command(command, "".join(f"{line.text}\n" for line in lines), lines[0].at)
     if host is None:
-        return piece._replace(machine=THIS_MACHINE, doubt=Doubt.MACHINE)
+        return piece._replace(machine=THIS_MACHINE, doubt=OutputDoubt.MACHINE)
     return piece._replace(machine=machine_name(host) or output.machine)
 
 
-def _group_by_host(output: Output, lines: Sequence[_Line], command: str) -> list[Output]:
+def _group_by_host(output: CommandOutput, lines: Sequence[_Line], command: str) -> list[CommandOutput]:
     return [_make_piece(output, list(host_lines), command) for _, host_lines in groupby(lines, key=lambda line: line.host)]
 
 
-def _split_ansible(output: Output) -> list[Output]:
+def _split_ansible(output: CommandOutput) -> list[CommandOutput]:
     lines = _lines(output)
     headers = [(index, header) for index, line in enumerate(lines) if (header := _ANSIBLE_HOST.fullmatch(line))]
     if not headers:
@@ -94,7 +94,7 @@ def _split_ansible(output: Output) -> list[Output]:
             # A command that failed may have stopped early, and Ansible adds its own words to the last line.
             host_lines = [line._replace(text=line.text.removesuffix("non-zero return code")) for line in host_lines]
             piece = _make_piece(output, host_lines, command)
-            pieces.append(piece if header["code"] == "0" else piece._replace(doubt=Doubt.END))
+            pieces.append(piece if header["code"] == "0" else piece._replace(doubt=OutputDoubt.END))
         # The user may have called Ansible again, for the hosts that follow.
         command = _ansible_command(below) or command
     return pieces
@@ -116,18 +116,18 @@ def _printed_by_host(lines: list[str]) -> list[str]:
     return lines[: end - 1] if end and lines[end - 1].startswith("# ") else lines[:end]
 
 
-def _split_parallel_shell(output: Output, command: str) -> list[Output]:
+def _split_parallel_shell(output: CommandOutput, command: str) -> list[CommandOutput]:
     lines = [(index, _PREFIXED.fullmatch(line), line) for index, line in enumerate(_lines(output)) if line]
     host_lines = [_Line(index, match["host"], match["text"]) if match else _Line(index, None, line) for index, match, line in lines]
     pieces = _group_by_host(output, host_lines, command)
     is_interleaved = len(pieces) > len({piece.machine for piece in pieces})
     if is_interleaved:
         # A machine's output is spread over several pieces, so none is known to be complete.
-        return [piece._replace(doubt=piece.doubt or Doubt.END) for piece in pieces]
+        return [piece._replace(doubt=piece.doubt or OutputDoubt.END) for piece in pieces]
     return pieces
 
 
-def _split_loop(output: Output) -> list[Output]:
+def _split_loop(output: CommandOutput) -> list[CommandOutput]:
     """Split the output of `for h in n1 n2; do ssh $h COMMAND; done`. Return nothing for a loop that reaches no other machine.
 
     The first of these that applies tells which machine printed a line:
@@ -140,11 +140,11 @@ def _split_loop(output: Output) -> list[Output]:
     loop = _LOOP.fullmatch(typed)
     if loop is None:
         # Whichever machines the loop reached, it was not the one in the prompt.
-        return [output._replace(machine=THIS_MACHINE, doubt=Doubt.MACHINE)] if re.search(r"\bssh ", typed) else []
+        return [output._replace(machine=THIS_MACHINE, doubt=OutputDoubt.MACHINE)] if re.search(r"\bssh ", typed) else []
     before_ssh, ssh, arguments = f" {loop['body']}".partition(" ssh ")
     if not ssh:
         before_ssh, ssh, arguments = loop["body"].partition(";ssh ")
-    remote = over_ssh(f"ssh {arguments}") if ssh else None
+    remote = parse_ssh_command(f"ssh {arguments}") if ssh else None
     if remote is None:
         return []
 

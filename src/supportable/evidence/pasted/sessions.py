@@ -3,7 +3,7 @@
 Each output records the command and machine from its prompt:
 
 >>> session = Evidence("a.txt", "[root@n1 ~]# uname -r\\n5.14.0\\n[root@n2 ~]# uname -r\\n4.18.0\\n")
->>> [(output.machine, output.command, output.text) for output in outputs(session)]
+>>> [(output.machine, output.command, output.text) for output in split_session(session)]
 [('n1', 'uname -r', '5.14.0\\n'), ('n2', 'uname -r', '4.18.0\\n')]
 
 A reader then parses each output into records: the facts and lists that it shows. `CommandOutput` also limits those to what the text proves.
@@ -96,7 +96,7 @@ _COMMAND_CHARS_MAX = 150
 _WMI_CLASS = re.compile(r"\bWin32_\w{1,60}", re.IGNORECASE)
 
 
-class Doubt(Enum):
+class OutputDoubt(Enum):
     """What is not known about an output, and limits what it proves."""
 
     MACHINE = "which machine printed it"
@@ -104,7 +104,7 @@ class Doubt(Enum):
     BREAKS = "where its lines end"
 
 
-class Output(NamedTuple):
+class CommandOutput(NamedTuple):
     """What one command printed. Readers go by its `name` as by a file's, and `lines_before` it lets them cite the pasted file's lines."""
 
     name: str
@@ -112,20 +112,20 @@ class Output(NamedTuple):
     lines_before: int
     command: str = ""
     machine: str = THIS_MACHINE
-    doubt: Doubt | None = None
+    doubt: OutputDoubt | None = None
     was_one_line: bool = False
     """Whether all of it stands on one line of the file."""
     is_leftover: bool = False
     """Whether it was cut from the output above it."""
 
-    def of_command(self, command: str, text: str, lines_before: int) -> Output:
+    def of_command(self, command: str, text: str, lines_before: int) -> CommandOutput:
         """Return a part of this output that another command printed. `lines_before` counts from this output's start."""
         command = command.strip().removeprefix("sudo ")
         return self._replace(
             name=_name_output(self.name, command), text=text, lines_before=self.lines_before + lines_before, command=command
         )
 
-    def proven(self, records: Iterable[Found]) -> Iterator[Found]:
+    def keep_proven(self, records: Iterable[Found]) -> Iterator[Found]:
         """Yield the records that this output supports. Partial output gives no complete list, no count and no absence."""
         is_partial = self.doubt is not None or _SHOWS_A_PART.search(self.command)
         return valid_for_partial_text(records) if is_partial else iter(records)
@@ -136,7 +136,7 @@ class Output(NamedTuple):
         runs_in_container = _IN_CONTAINER.match(self.command) is not None and _BACK_ON_HOST.match(self.command) is None
         return runs_in_container or _CONTAINER_ID.fullmatch(self.machine) is not None
 
-    def placed(self, entry: Found) -> Found:
+    def assign_machine(self, entry: Found) -> Found:
         """Assign a record about `THIS_MACHINE` (whichever printed it), or a version of the application, to the machine in the prompt."""
         if self.machine and isinstance(entry, _MACHINE_RECORDS) and entry.item == THIS_MACHINE:
             return entry._replace(item=self.machine)
@@ -157,10 +157,10 @@ def without_unnamed_machine(records: Sequence[Found]) -> list[Found]:
     return [entry for entry in records if not (isinstance(entry, _MACHINE_RECORDS) and entry.item == THIS_MACHINE)]
 
 
-def over_ssh(command: str) -> tuple[str, str] | None:
+def parse_ssh_command(command: str) -> tuple[str, str] | None:
     """Return the host and the remote command of an `ssh` command line.
 
-    >>> over_ssh("ssh -q -o BatchMode=yes root@n2 'uname -a'"), over_ssh("ssh n2")
+    >>> parse_ssh_command("ssh -q -o BatchMode=yes root@n2 'uname -a'"), parse_ssh_command("ssh n2")
     (('n2', 'uname -a'), None)
     """
     match = _SSH.fullmatch(command)
@@ -169,7 +169,7 @@ def over_ssh(command: str) -> tuple[str, str] | None:
     return match[1].replace('"', "").rpartition("@")[2], match[2].strip("\"'").removeprefix("sudo ")
 
 
-def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None:
+def split_session(evidence: Evidence, within: int = 8192) -> tuple[CommandOutput, ...] | None:
     """Split a text into outputs, or return `None` if there is no prompt or fence `within` its first characters."""
     if _BOUNDARY.search(evidence.text, 0, within) is None:
         return None
@@ -184,9 +184,9 @@ def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None
         if text.strip() or changes_cluster(command) or len(command) > _COMMAND_CHARS_MAX:
             # Text outside fences is prose, so the file name must not be used to recognise it. A final `/` hides it from the readers.
             name = _name_output(evidence.name if command or is_fenced else f"{evidence.name}/", command)
-            pieces.append(Output(name=name, text=text, lines_before=lines_before, command=command, machine=machine))
+            pieces.append(CommandOutput(name=name, text=text, lines_before=lines_before, command=command, machine=machine))
         if prose.strip():
-            pieces.append(Output(name=f"{evidence.name}/", text=prose, lines_before=lines_before + text.count("\n")))
+            pieces.append(CommandOutput(name=f"{evidence.name}/", text=prose, lines_before=lines_before + text.count("\n")))
         if boundary is None:
             break
         lines_before += session.count("\n", start, boundary.end())
@@ -201,7 +201,7 @@ def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None
 def _read_prompt(boundary: re.Match[str]) -> tuple[str, str]:
     """Return the machine and the command of a prompt; after `ssh`, the remote ones. A fence has neither."""
     typed = _first_group(boundary, ("command", "unprompted", "cmdlet")).strip().removeprefix("sudo ")
-    host, command = over_ssh(typed) or (_first_group(boundary, _HOST_GROUPS), typed)
+    host, command = parse_ssh_command(typed) or (_first_group(boundary, _HOST_GROUPS), typed)
     return machine_name(host), command
 
 
@@ -209,7 +209,7 @@ def _first_group(boundary: re.Match[str], names: Sequence[str]) -> str:
     return next(filter(None, (boundary[name] for name in names)), "")
 
 
-def split_output(output: Output, starts: list[int]) -> Iterator[Output]:
+def split_output(output: CommandOutput, starts: list[int]) -> Iterator[CommandOutput]:
     """Split an output at these lines. The prompt's command name and machine apply only to the first piece."""
     lines = output.text.split("\n")
     # An output may begin below a line such as "Printing status". An empty line shows that the text above is the command's own.
@@ -223,7 +223,7 @@ def split_output(output: Output, starts: list[int]) -> Iterator[Output]:
         yield piece if start <= last_own_start else piece._replace(name=f"{output.name}/", machine=THIS_MACHINE)
 
 
-def cut_spans(output: Output, spans: Sequence[Span]) -> Iterator[Output]:
+def cut_spans(output: CommandOutput, spans: Sequence[Span]) -> Iterator[CommandOutput]:
     """Yield the parts of an output, without a person's words. The prompt's command name and machine apply only to the first."""
     lines = output.text.split("\n")
     rest = output
@@ -231,7 +231,7 @@ def cut_spans(output: Output, spans: Sequence[Span]) -> Iterator[Output]:
         if content is Content.WORDS:
             continue
         text = "\n".join(lines[start:end]) + "\n" * (end < len(lines))
-        doubt = output.doubt or (Doubt.END if content is Content.BEGINNING else None)
+        doubt = output.doubt or (OutputDoubt.END if content is Content.BEGINNING else None)
         yield rest._replace(text=text, lines_before=output.lines_before + start, doubt=doubt)
         rest = output._replace(name=f"{output.name}/", machine=THIS_MACHINE, is_leftover=True)
 

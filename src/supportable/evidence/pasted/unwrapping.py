@@ -45,10 +45,10 @@ _CLEANED_CHARS_MAX = 1024 * 1024
 """Larger files are not pasted text, and checking each line of a long log is slow."""
 
 
-def unwrapped(evidence: Evidence) -> Evidence:
+def unwrap_text(evidence: Evidence) -> Evidence:
     """Return the cleaned text, with the same number of lines. A clean file is returned as the same object.
 
-    >>> unwrapped(Evidence("a", "> OS:\\xa0a\\n> \\n> b\\n")).text
+    >>> unwrap_text(Evidence("a", "> OS:\\xa0a\\n> \\n> b\\n")).text
     'OS: a\\n\\nb\\n'
     """
     text = _without_padding(evidence.text)
