@@ -8,7 +8,7 @@ import yaml
 
 from shipped import shipped_packs
 from supportable import Advisor, deployment_from
-from supportable.evidence.names import name_of, understand
+from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.table import SERIES
 from supportable.facts.builds import builds_by_release, dotted
@@ -32,7 +32,7 @@ def load(name):
 def test_each_name_of_a_release_is_read_back(field):
     releases = [release for release in FIELDS[field].values if SERIES not in release]
 
-    misread = [release for release in releases if understand(name_of(field, release), field=field).fields.get(field) != release]
+    misread = [release for release in releases if parse_names(name_of(field, release), field=field).fields.get(field) != release]
 
     assert len(releases) > 50 and misread == []
 
@@ -46,7 +46,7 @@ def test_each_name_and_number_of_an_update_is_read_back(part):
 
     misread = []
     for text in part.of(sorted(texts), one_in=5):
-        parsed = understand(text, field="workload.product")
+        parsed = parse_names(text, field="workload.product")
         if parsed.not_understood or parsed.fields.get("workload.release") != texts[text]:
             misread.append(text)
 

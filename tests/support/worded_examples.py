@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from shipped import shipped_packs
 from supportable.authoring.testing.topic_examples import examples_of_rule, rule_deployment
-from supportable.evidence.names import name_of, understand
+from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import PRODUCT_FIELDS, absent_text
@@ -70,7 +70,7 @@ def _can_be_said(case: Failing) -> bool:
     facts = case.read().own
     if WORKLOAD_PRODUCT not in facts or WORKLOAD_RELEASE not in facts:
         return True
-    return understand(name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])).fields.get(WORKLOAD_PRODUCT) == facts[WORKLOAD_PRODUCT]
+    return parse_names(name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])).fields.get(WORKLOAD_PRODUCT) == facts[WORKLOAD_PRODUCT]
 
 
 def write_file(stated: Stated, *, in_words: bool) -> dict:

@@ -17,7 +17,7 @@ from supportable.evidence.names.free_text import list_named_releases
 from supportable.evidence.names.product_parts import is_only_part
 from supportable.evidence.names.release_names import locate_releases
 from supportable.evidence.names.running_releases import list_running
-from supportable.evidence.phrases.idioms import blanked, text_of
+from supportable.evidence.phrases.idioms import blank_spans, text_of
 from supportable.facts.asides import EvidenceExtras, Remark
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Observation, Value
@@ -92,7 +92,7 @@ def _rank_by_age(release: Value | Absence) -> int:
 
 def _remove_times(line: str) -> str:
     """Remove the dates, and the years that follow no product. A question may mean a release by them; evidence does not."""
-    line = blanked(line, [time.span() for time in (*find_dates(line), *DAY.finditer(line))])
+    line = blank_spans(line, [time.span() for time in (*find_dates(line), *DAY.finditer(line))])
     text = text_of(line)
     years = []
     for index, token in enumerate(text.tokens):
@@ -101,7 +101,7 @@ def _remove_times(line: str) -> str:
         before = text.name_at.get(index - 1)
         if before is None or not any(field.startswith("workload.") for field in before.meanings[0]):
             years.append((token.start, token.end))
-    return blanked(line, years)
+    return blank_spans(line, years)
 
 
 def _choose_values(fields: Sequence[str], named: Sequence[tuple[Remark, dict[str, Observation]]]) -> Iterator[Observation]:

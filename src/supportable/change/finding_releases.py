@@ -18,7 +18,7 @@ from supportable.ask.deployments.reading import Parsed, parse
 from supportable.ask.text.bare_releases import family_name
 from supportable.change.bare_numbers import NUMBER, PAIRING, UPDATE, read_bare_number
 from supportable.change.named_releases import NamedRelease, list_levels, read_levels
-from supportable.evidence.names import name_of, understand
+from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.parsing import mentions_in
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, family_of
@@ -151,7 +151,7 @@ def _name_products(facts: KnownValues) -> Iterator[tuple[str, str]]:
     """Yield each part that some facts name, with the name of its product."""
     if WORKLOAD_RELEASE in facts:
         # A release implies its product.
-        facts = {**understand(name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])).fields, **facts}
+        facts = {**parse_names(name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])).fields, **facts}
     for part, field in ((WORKLOAD_RELEASE, WORKLOAD_PRODUCT), (OS_RELEASE, OS_RELEASE), (HYPERVISOR, HYPERVISOR), (SERVICE, SERVICE)):
         value = facts.get(field)
         if not isinstance(value, str) or value == "other":

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from supportable.evidence.names import understand
+from supportable.evidence.names import parse_names
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import (
@@ -83,8 +83,8 @@ def read_levels(name: str, part: str) -> Releases:
     {}
     """
     # Some hypervisors take a version only as the value of their field.
-    parsed = understand(name, field=HYPERVISOR if part == HYPERVISOR else None)
-    if parsed.left or parsed.corrections or parsed.questions:
+    parsed = parse_names(name, field=HYPERVISOR if part == HYPERVISOR else None)
+    if parsed.unread_spans or parsed.corrections or parsed.ambiguities:
         return {}
     stated: Releases = {}
     for mention in parsed.mentions:

@@ -13,7 +13,7 @@ from supportable.answer.assessment import Assessment
 from supportable.change.checker import Checker
 from supportable.change.parts import Change, Facts
 from supportable.errors import UsageError
-from supportable.evidence.names import name_of, understand
+from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.written import read_value
 from supportable.facts.conditions import Condition, Is, walk
 from supportable.facts.dates import add_days
@@ -68,12 +68,12 @@ def _read_offer(offer: str) -> Facts:
 
 def _buy_for_named_product(product: str, offer_values: Facts) -> Facts:
     """Return the facts of a product with the offer bought for it; none if the offer is not for such a product."""
-    parsed = understand(product)
-    if parsed.left or parsed.corrections:
+    parsed = parse_names(product)
+    if parsed.unread_spans or parsed.corrections:
         return {}
     named_fields = set(parsed.fields)
     # A product without its release could be any of them, so the parser asks which one is meant.
-    for question in parsed.questions:
+    for question in parsed.ambiguities:
         named_fields.update(*question.meanings)
     for field, value in offer_values.items():
         names_application = field == APPLICATION_EXTENDED_SUPPORT and WORKLOAD_PRODUCT in named_fields

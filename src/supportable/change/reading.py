@@ -15,7 +15,7 @@ from supportable.change.checker import Checker
 from supportable.change.parts import Change, Facts
 from supportable.change.purchases import read_purchase
 from supportable.errors import DeploymentFileError, UsageError, nearest
-from supportable.evidence.names import name_of, understand
+from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.applications import read_application
 from supportable.evidence.names.keys import field_called
 from supportable.evidence.names.owned_values import name_releases
@@ -152,12 +152,12 @@ def _read_as_file(value: str, key: str, text: str) -> Deployment:
 
 
 def _read_product_name(text: str, present: Values, settled: Set[str]) -> WrittenValue | ResolvedComponent:
-    parsed = understand(text, known=_select_context(present))
-    has_meaning = bool(parsed.fields or parsed.questions)
-    if parsed.left or parsed.corrections or not has_meaning:
+    parsed = parse_names(text, known=_select_context(present))
+    has_meaning = bool(parsed.fields or parsed.ambiguities)
+    if parsed.unread_spans or parsed.corrections or not has_meaning:
         if other := resolve_component(text) or _read_as_value(text):
             return other
-        if parsed.corrections and not parsed.left:
+        if parsed.corrections and not parsed.unread_spans:
             _, corrected = parsed.corrections[0]
             raise _not_understood(text, f"did you mean `{corrected}`?")
         return _find_component(text, text)
@@ -165,7 +165,7 @@ def _read_product_name(text: str, present: Values, settled: Set[str]) -> Written
     stated = dict(mentioned)
     if any(stated[field] != value for field, value in mentioned):
         raise _not_understood(text, "name only the release that you go to")
-    for question in parsed.questions:
+    for question in parsed.ambiguities:
         stated |= _choose_meaning(question.meanings, settled, text)
     return WrittenValue(stated, {field: value for field, value in parsed.fields.items() if field not in stated})
 

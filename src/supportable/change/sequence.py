@@ -14,7 +14,7 @@ from supportable.change.platforms import left_behind
 from supportable.change.reading import read_change
 from supportable.change.upgrade import Upgrade, upgrades_of
 from supportable.errors import UsageError
-from supportable.evidence.names.applications import OF_A_RELEASE, name_application, read_application
+from supportable.evidence.names.applications import PROGRAM_FIELDS, name_application, read_application
 from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import assume_single_server
@@ -60,12 +60,12 @@ def _change_programs(deployment: Deployment, change: Change) -> tuple[Deployment
     """
     deployment = with_named_programs(deployment)
     programs = find_named_programs(change.program, deployment)
-    release_change = change._replace(facts={field: value for field, value in change.facts.items() if field in OF_A_RELEASE})
+    release_change = change._replace(facts={field: value for field, value in change.facts.items() if field in PROGRAM_FIELDS})
     names = dict.fromkeys(programs, change.program)
     upgrades = []
     for program in programs:
         if read_application(program.full_name):
-            before = assume_single_server(next(place_applications([program], deployment.without(OF_A_RELEASE))).alone)
+            before = assume_single_server(next(place_applications([program], deployment.without(PROGRAM_FIELDS))).alone)
             after = changed(before, release_change)
             names[program] = name_application(node_views(after)[0])
             upgrades += upgrades_of(before, after, release_change)

@@ -138,9 +138,9 @@ def _list_option_values(option: argparse.Action) -> Sequence[str]:
     if option.metavar in ("FIELD", "FIELD=VALUES"):
         return list(FIELDS)
     if option.dest == "issuer":
-        from supportable.evidence.names.table import table
+        from supportable.evidence.names.table import name_table
 
-        return list(table()["issuer"])
+        return list(name_table()["issuer"])
     if option.dest == "document":
         return sorted({document.id for pack in packs_today() for document in pack.documents})
     if option.metavar in ("FILE", "PATH", "DIR", "DATE", "TEXT"):

@@ -13,7 +13,7 @@ import os
 import subprocess
 import sys
 
-from supportable.evidence.names.index import index as index_of_names
+from supportable.evidence.names.index import name_index as index_of_names
 from supportable.evidence.phrases.phrase_index import StoredPhrases
 from supportable.files.cache import PACKAGE, PREBUILT, cache_folder
 from supportable.policy.cache import Cache

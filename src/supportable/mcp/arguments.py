@@ -16,7 +16,7 @@ from typing import Any
 
 from supportable.answer.coverage.other_systems import other_systems
 from supportable.errors import DeploymentFileError, ErrorDetail, Place, UsageError, WrittenEvidenceError, nearest
-from supportable.evidence.names import name_of, understand
+from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.acceptance import list_accepted_words
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.plain_values import deployment_from, with_answers
@@ -164,8 +164,8 @@ def unrecognised_in(facts: Mapping[str, Any]) -> list[ErrorDetail]:
 
 def _is_only_ambiguous(text: str) -> bool:
     """A known name without its release, such as "Windows Server", is no mistake: the answer asks which release it is."""
-    parsed = understand(text)
-    return bool(parsed.questions) and not parsed.left
+    parsed = parse_names(text)
+    return bool(parsed.ambiguities) and not parsed.unread_spans
 
 
 def whole_reading_of(facts: Mapping[str, Any]) -> Reading:

@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.errors import UsageError, nearest
-from supportable.evidence.names import issuer_called, name_of, understand
+from supportable.evidence.names import issuer_called, name_of, parse_names
 from supportable.facts.conditions import Is, Order, Present, holds
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -82,16 +82,16 @@ class Product(NamedTuple):
 def product_called(text: str, catalogue: RuleCatalogue) -> Product:
     """Return the product, with its release if any, or the vendor that words name; raise `UsageError` with the nearest names."""
     issuers = {entry.pack.issuer for entry in catalogue.values()}
-    parsed = understand(text)
+    parsed = parse_names(text)
     # A mention has one meaning. An ambiguous name gives a question instead, and then all its meanings count.
     meanings: list[Mapping[str, Value | Absence]] = [mention.fields for mention in parsed.mentions]
-    for question in parsed.questions:
+    for question in parsed.ambiguities:
         meanings += question.meanings
     # Of the facts that a release implies, only the product counts. The others would match the rules of other products.
     meanings.append({field: value for field, value in parsed.fields.items() if field in (WORKLOAD_PRODUCT, "nodes.hypervisor")})
     values = _values_by_field(meanings)
     issuer = issuer_called(text)
-    has_unknown_words = bool(parsed.left)
+    has_unknown_words = bool(parsed.unread_spans)
     is_product_name = bool(parsed.mentions) and not has_unknown_words
     if issuer in issuers and not is_product_name:
         return Product({}, issuer)

@@ -8,7 +8,7 @@ from typing import Any
 
 from supportable.errors import UsageError
 from supportable.evidence.names import issuer_name
-from supportable.evidence.names.atoms import joined
+from supportable.evidence.names.atoms import squash_name
 from supportable.facts.fields import TOPIC_PREFIX, TOPICS
 from supportable.pages.words import wrap_lines
 from supportable.policy.engine.clauses import Pack
@@ -21,11 +21,11 @@ def topic_values(words: Sequence[str], packs: Iterable[Pack]) -> list[dict[str, 
         for rule in pack.topic_rules:
             for field in rule.uses:
                 issuers.setdefault(field, set()).add(pack.issuer)
-    wanted = [joined(word) for word in words]
+    wanted = [squash_name(word) for word in words]
     topics: list[dict[str, Any]] = []
     for field, topic in sorted(TOPICS.items()):
         topic_id = field.removeprefix(TOPIC_PREFIX)
-        if all(word in joined(topic_id) or word in joined(topic.meaning) for word in wanted):
+        if all(word in squash_name(topic_id) or word in squash_name(topic.meaning) for word in wanted):
             vendors = sorted(issuers.get(field, ()))
             topics.append({"id": topic_id, "name": topic.meaning, "kind": topic.kind, "like": topic.like or None, "issuers": vendors})
     if words and not topics:

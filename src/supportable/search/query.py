@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names import full_name_of
 from supportable.evidence.names.parsing import ParsedText, read_text
-from supportable.evidence.names.table import lines
+from supportable.evidence.names.table import word_list_lines
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import per_catalogue, table
@@ -147,7 +147,7 @@ def _find_named_values(parsed: ParsedText) -> tuple[dict[str, list[str]], list[s
     for mention in parsed.mentions:
         certain += [*mention.fields.items(), *mention.implied.items()]
     possible = list(certain)
-    for question in parsed.questions:
+    for question in parsed.ambiguities:
         for meaning in question.meanings:
             possible += meaning.items()
     named_values: dict[str, list[str]] = {}
@@ -163,7 +163,7 @@ def _find_named_values(parsed: ParsedText) -> tuple[dict[str, list[str]], list[s
 def _written_names(prose: str, parsed: ParsedText) -> Iterator[_Name]:
     for mention in parsed.mentions:
         yield _Name(prose[mention.start : mention.end], mention.fields)
-    for question in parsed.questions:
+    for question in parsed.ambiguities:
         if question.meanings:
             yield _Name(prose[question.start : question.end], question.meanings[0])
 
@@ -199,7 +199,7 @@ def with_product(query: Query, product: str) -> Query:
 def word_list(name: str) -> frozenset[str]:
     """Return a list of words from `language/search.yaml`."""
     words = []
-    for group, key, line in lines(_LISTS):
+    for group, key, line in word_list_lines(_LISTS):
         if group == "words" and key == name:
             words += line.split("; ")
     return frozenset(words)
@@ -221,6 +221,6 @@ def _find_synonyms(words: Sequence[str]) -> list[str]:
 
 @per_catalogue
 def _list_synonym_groups() -> list[list[str]]:
-    general = ((key, *line.split("; ")) for group, key, line in lines(_LISTS) if group == "synonyms")
+    general = ((key, *line.split("; ")) for group, key, line in word_list_lines(_LISTS) if group == "synonyms")
     groups = (*general, *table("synonyms"))
     return [[re.sub("[-/]", " ", term.lower()) for term in group] for group in groups]

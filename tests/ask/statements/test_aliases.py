@@ -11,8 +11,8 @@ import yaml
 from supportable import Advisor
 from supportable.ask.deployments.reading import parse, stated_facts
 from supportable.ask.statements.extracting import statements_in
-from supportable.evidence.names import understand
-from supportable.evidence.names.table import table
+from supportable.evidence.names import parse_names
+from supportable.evidence.names.table import name_table
 from supportable.evidence.phrases.idioms import text_of
 from supportable.evidence.phrases.usual_names import PRODUCT_FIELDS
 
@@ -32,10 +32,10 @@ QUESTIONS = sorted((case["ask"] for path in FILES for case in yaml.load(path.rea
 def synonyms():
     """Yield the names of each product, without those that say more than its name does, such as an edition or a hardware model."""
     for field in PRODUCT_FIELDS:
-        for name in table()[field].values():
-            meaning = understand(name.short).fields
+        for name in name_table()[field].values():
+            meaning = parse_names(name.short).fields
             spellings = dict.fromkeys((name.short, name.full, *name.aliases))
-            same = [spelling for spelling in spellings if "*" not in spelling and understand(spelling).fields == meaning]
+            same = [spelling for spelling in spellings if "*" not in spelling and parse_names(spelling).fields == meaning]
             if meaning and len(same) > 1:
                 yield same
 

@@ -11,7 +11,7 @@ from supportable.authoring.importing.own_products import gather_products, skip_b
 from supportable.authoring.importing.own_tables import read_table
 from supportable.authoring.imports import import_dates
 from supportable.errors import SupportableError
-from supportable.evidence.names import issuer_name, name_of, understand
+from supportable.evidence.names import issuer_name, name_of, parse_names
 from supportable.evidence.names.newer import newer_releases_in
 from supportable.evidence.names.secondary import is_secondary
 from supportable.facts.catalogue import Scope
@@ -155,7 +155,7 @@ def test_names_match_as_inventories_write_them(pack):
         "SQL Server 2016 for Quillbook 8": "SQL Server 2016",
     }
     with scope_with(pack).activate():
-        releases = {text: understand(text, field=WORKLOAD_PRODUCT).fields.get(WORKLOAD_RELEASE) for text in expected}
+        releases = {text: parse_names(text, field=WORKLOAD_PRODUCT).fields.get(WORKLOAD_RELEASE) for text in expected}
 
         assert {text: release and name_of(WORKLOAD_RELEASE, release) for text, release in releases.items()} == expected
         assert is_secondary({WORKLOAD_PRODUCT: "quillbook"}) and is_secondary({WORKLOAD_RELEASE: "quillbook-7"})
@@ -194,7 +194,7 @@ def test_names_stay_text(tmp_path):
 
     with scope_with(tmp_path / "own").activate():
         for name in (" ".join(name.split()) for name in names):
-            release = understand(f"{name} 7 {{beta}}", field=WORKLOAD_PRODUCT).fields[WORKLOAD_RELEASE]
+            release = parse_names(f"{name} 7 {{beta}}", field=WORKLOAD_PRODUCT).fields[WORKLOAD_RELEASE]
             assert name_of(WORKLOAD_RELEASE, release) == f"{name} 7 {{beta}}"
 
 

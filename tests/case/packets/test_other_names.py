@@ -10,7 +10,7 @@ import pytest
 from supportable import read_files
 from supportable.case.packets.pseudonyms import names_of
 from supportable.case.packets.redaction import Redaction
-from supportable.evidence.names.table import lines
+from supportable.evidence.names.table import word_list_lines
 from supportable.facts.snapshot import restore_snapshot, snapshot_of
 
 DAG = "deployment: post\napplication: Exchange SE DAG\nos: Windows Server 2022\n"
@@ -57,7 +57,7 @@ def test_a_name_in_evidence_is_replaced_in_free_text(evidence):
 
 def test_the_keys_are_those_of_deployment_files():
     """All but the usual ones are aliases."""
-    aliases = {key for _, keys, _ in lines("names/keys.yaml") for key in keys.split("; ")}
+    aliases = {key for _, keys, _ in word_list_lines("names/keys.yaml") for key in keys.split("; ")}
 
     assert set(NAMING_KEYS) - aliases == {"domain", "ad_site", "cluster name"}
 

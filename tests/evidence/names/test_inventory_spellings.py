@@ -3,7 +3,7 @@
 import pytest
 
 from supportable.errors import DeploymentFileError
-from supportable.evidence.names import understand
+from supportable.evidence.names import parse_names
 from supportable.evidence.names.written import read_value
 from supportable.evidence.read import read_files
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -75,7 +75,7 @@ def test_a_name_that_may_be_a_supported_release_stays_open(text):
 
 @pytest.mark.parametrize(("text", "release"), [("Debian 12 stretch cluster", "debian-12"), ("Ubuntu 24.04, focal point", "ubuntu-24.04")])
 def test_a_code_name_counts_only_after_its_product(text, release):
-    assert understand(text).fields[OS_RELEASE] == release
+    assert parse_names(text).fields[OS_RELEASE] == release
 
 
 @pytest.mark.parametrize("key", ["application", "os", "hypervisor"])

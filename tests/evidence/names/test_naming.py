@@ -8,7 +8,7 @@ import pytest
 
 from shipped import shipped_packs
 from supportable.evidence.names import full_name_of, issuer_name, name_of
-from supportable.evidence.names.table import PACKAGE, lines, table
+from supportable.evidence.names.table import PACKAGE, name_table, word_list_lines
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.files.strict_yaml import parse_yaml_tree
@@ -56,14 +56,14 @@ def test_every_issuer_of_a_built_in_pack_has_a_name_of_its_own():
     """No issuer is shown by its identifier."""
     issuers = {pack.issuer for pack in shipped_packs()}
 
-    assert issuers <= table()["issuer"].keys()
+    assert issuers <= name_table()["issuer"].keys()
     assert issuer_name("red-hat") == "Red Hat"
     assert issuer_name("contoso-care") == "Contoso Care"
 
 
 def test_the_table_names_only_existing_values():
     """A line of the table belongs to a value of its field, or to a series that has one."""
-    for field, value in ((field, value) for field, own in table().items() if field != "issuer" for value in own):
+    for field, value in ((field, value) for field, own in name_table().items() if field != "issuer" for value in own):
         known = FIELDS[field].values
         assert (
             value in (*known, "none")
@@ -82,4 +82,4 @@ def test_the_quick_reading_of_the_tables_is_that_of_yaml(file):
         pairs = node.pairs if isinstance(node, YamlMapping) else [(YamlScalar("", group.place), node)]
         found += [(group.text, key.text, value.text) for key, value in pairs if isinstance(value, YamlScalar)]
 
-    assert found == list(lines(file))
+    assert found == list(word_list_lines(file))

@@ -6,21 +6,21 @@ import random
 
 import pytest
 
-from supportable.evidence.names import understand
-from supportable.evidence.names.atoms import joined
-from supportable.evidence.names.index import index
-from supportable.evidence.names.pieces import STANDALONE
-from supportable.evidence.names.table import SERIES, table
+from supportable.evidence.names import parse_names
+from supportable.evidence.names.atoms import squash_name
+from supportable.evidence.names.index import name_index
+from supportable.evidence.names.pieces import STANDALONE_FIELDS
+from supportable.evidence.names.table import SERIES, name_table
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 
 NAMES = [
     (field, value, name.strip())
-    for field, own in table().items()
-    if field in FIELDS and field not in index().same
+    for field, own in name_table().items()
+    if field in FIELDS and field not in name_index().borrows_from
     for value, named in own.items()
     for name in dict.fromkeys(named.spellings)
-    if name.strip() and (SERIES in value or joined(name) in index().values)
+    if name.strip() and (SERIES in value or squash_name(name) in name_index().values)
 ]
 """Every name of the tables, with its field and value."""
 
@@ -44,8 +44,8 @@ def test_every_name_is_recognised_in_its_field_in_any_spelling(seed):
     for field, value, name in NAMES:
         if SERIES not in value:
             text = in_some_way(name, rng)
-            made = understand(text, field=field)
-            if not same(field, value, made.fields.get(field)) and len(index().values[joined(name)]) == 1:
+            made = parse_names(text, field=field)
+            if not same(field, value, made.fields.get(field)) and len(name_index().values[squash_name(name)]) == 1:
                 wrong.append((field, value, text, made.fields))
 
     assert wrong == []
@@ -56,16 +56,16 @@ def test_every_release_is_recognised_after_every_name_of_its_system_or_product(s
     """`Linux Red Hat 9`, `RHEL9` and `red-hat-enterprise-linux-9` are one release, in its field and anywhere else."""
     rng = random.Random(seed)
     wrong = []
-    for name, series in index().heads.items():
+    for name, series in name_index().series_by_head.items():
         for field, prefix in series:
-            release = rng.choice(sorted(set(index().releases[field, prefix].values())))
+            release = rng.choice(sorted(set(name_index().releases[field, prefix].values())))
             if not release.startswith(prefix[:-1]) or not release[len(prefix) - 1 :][:1].isdigit():
                 continue
             number = release[len(prefix) - 1 :].replace("-", rng.choice([" ", ""]))
             # Two numbers need something between them: `Db29.5` is no spelling of Db2 9.5.
             gaps = [" ", "-"] if name[-1].isdigit() else [" ", "", "-"]
             text = in_some_way(name, rng).strip() + rng.choice(gaps if len(name) > 1 else [""]) + number
-            found = [understand(text, field=field).fields.get(field), understand(text).fields.get(field)]
+            found = [parse_names(text, field=field).fields.get(field), parse_names(text).fields.get(field)]
             wrong += [] if found == [release, release] else [(text, release, found)]
 
     assert wrong == []
@@ -102,10 +102,10 @@ def test_every_release_is_recognised_after_every_name_of_its_system_or_product(s
 )
 def test_a_text_is_taken_apart_into_all_that_it_names(text, fields):
     """One text may name product, release, edition, update, system and more; each finds its field, and nothing is left."""
-    made = understand(text)
+    made = parse_names(text)
 
     found = {"none" if value is ABSENT else str(value) for value in made.fields.values()}
-    assert (found, made.not_understood, made.questions) == (set(fields.split()), (), ())
+    assert (found, made.not_understood, made.ambiguities) == (set(fields.split()), (), ())
 
 
 @pytest.mark.parametrize(
@@ -117,7 +117,7 @@ def test_a_text_is_taken_apart_into_all_that_it_names(text, fields):
 )  # fmt: skip
 def test_nothing_is_guessed(text):
     """A range names no release, and another thing whose name contains a known one is another thing."""
-    assert not {name for name in understand(text).fields if name.endswith("release")}
+    assert not {name for name in parse_names(text).fields if name.endswith("release")}
 
 
 @pytest.mark.parametrize(
@@ -132,7 +132,7 @@ def test_nothing_is_guessed(text):
 )
 def test_two_possible_meanings_are_a_question_with_both(text, meanings):
     """Where a text leaves two values open, no fact is made, and both are named."""
-    (question,) = understand(text).questions
+    (question,) = parse_names(text).ambiguities
 
     assert [next(iter(meaning.values())) for meaning in question.meanings] == meanings
 
@@ -140,7 +140,7 @@ def test_two_possible_meanings_are_a_question_with_both(text, meanings):
 def test_the_offsets_of_all_words_are_recorded():
     """Each part of a sentence can be located, whether or not it was recognised."""
     text = "two EX servers, Contoso Suite on RHEL 9.4"
-    made = understand(text)
+    made = parse_names(text)
 
     assert [text[mention.start : mention.end] for mention in made.mentions] == ["RHEL 9.4"]
     assert "Contoso Suite" in made.not_understood
@@ -158,7 +158,7 @@ def test_the_offsets_of_all_words_are_recorded():
 )
 def test_a_typo_is_corrected_and_reported(text, field, value):
     """One letter too many, missing, wrong or swapped in a long word, where one name is that near."""
-    made = understand(text)
+    made = parse_names(text)
 
     assert made.fields[field] == value
     assert made.corrections
@@ -167,24 +167,24 @@ def test_a_typo_is_corrected_and_reported(text, field, value):
 def test_the_known_product_determines_whose_release_it_is():
     """`2019` is a release of SQL Server where that is the product."""
     assert (
-        understand("2019", field="workload.release", known={"workload.product": "sql-server"}).fields["workload.release"]
+        parse_names("2019", field="workload.release", known={"workload.product": "sql-server"}).fields["workload.release"]
         == "sql-server-2019"
     )
 
 
 def test_every_distinctive_name_means_the_same_without_its_field():
     """A standalone name is recognised in a sentence, unless the tables mark it as weak."""
-    weak = {**index().words["weak"], **index().words["silent"], **index().words["linux"]}
+    weak = {**name_index().word_lists["weak"], **name_index().word_lists["silent"], **name_index().word_lists["linux"]}
     wrong = []
     for field, value, name in NAMES:
         if (
-            field in STANDALONE
+            field in STANDALONE_FIELDS
             and SERIES not in value
-            and joined(name) not in weak
+            and squash_name(name) not in weak
             and not name[0].isdigit()
-            and len(index().values[joined(name)]) == 1
+            and len(name_index().values[squash_name(name)]) == 1
         ):
-            found = understand(name).fields.get(field)
+            found = parse_names(name).fields.get(field)
             wrong += [] if same(field, value, found) else [(name, value, found)]
 
     assert wrong == []
@@ -200,8 +200,8 @@ def test_every_distinctive_name_means_the_same_without_its_field():
 )
 def test_a_field_resolves_what_is_ambiguous_in_a_sentence(text, field, also, value):
     """In its own field, and only there, a hypervisor's year is its version and a product's AG is not a company suffix."""
-    assert understand(text, field=field).fields[also] == value
-    assert also not in understand(text).fields
+    assert parse_names(text, field=field).fields[also] == value
+    assert also not in parse_names(text).fields
 
 
 @pytest.mark.parametrize(
@@ -217,23 +217,23 @@ def test_a_field_resolves_what_is_ambiguous_in_a_sentence(text, field, also, val
 )
 def test_a_release_belongs_to_the_product_that_a_reader_sees(text, release):
     """A pronoun is no part of a name, and RAC has the releases of its database."""
-    assert understand(text).fields["workload.release"] == release
+    assert parse_names(text).fields["workload.release"] == release
 
 
 @pytest.mark.parametrize("years", [("2012", "2012 R2"), ("2016", "2019", "2022"), ("2012 R2", "2016", "2019", "2022")])
 def test_a_list_of_releases_is_one_question_with_all_of_them(years):
     """None of its members is mistaken for the release, and none is truncated."""
-    found = understand(", ".join(f"Windows Server {year}" for year in years[:-1]) + f" and Windows Server {years[-1]}")
+    found = parse_names(", ".join(f"Windows Server {year}" for year in years[:-1]) + f" and Windows Server {years[-1]}")
 
-    assert (found.fields, found.left) == ({}, ())
-    assert [len({meaning["nodes.os.release"] for meaning in question.meanings}) for question in found.questions] == [len(years)]
+    assert (found.fields, found.unread_spans) == ({}, ())
+    assert [len({meaning["nodes.os.release"] for meaning in question.meanings}) for question in found.ambiguities] == [len(years)]
 
 
 def test_power_is_an_architecture_only_where_it_is_not_electric():
     """Fencing by a power switch says nothing of processors."""
-    assert ["nodes.os.architecture" in understand(f"RHEL 9 {text}").fields for text in ("on Power", "power fencing")] == [True, False]
+    assert ["nodes.os.architecture" in parse_names(f"RHEL 9 {text}").fields for text in ("on Power", "power fencing")] == [True, False]
 
 
 @pytest.mark.parametrize("host", ["esx01", "esxi-03", "pve01"])
 def test_the_number_of_a_host_is_no_version(host):
-    assert "nodes.hypervisor_version" not in understand(host, field="nodes.hypervisor").fields
+    assert "nodes.hypervisor_version" not in parse_names(host, field="nodes.hypervisor").fields

@@ -11,7 +11,7 @@ from supportable.answer.life_cycle.end_dates import end_dates_of
 from supportable.answer.problems.fails_for_all import surely_failing
 from supportable.answer.problems.trying import supposing, try_deployment
 from supportable.evidence.names import name_of
-from supportable.evidence.names.applications import DESIGN, order_application, rate_as_main
+from supportable.evidence.names.applications import DESIGN_FIELDS, order_application, rate_as_main
 from supportable.evidence.names.main_application import read_program
 from supportable.facts.builds import SERVICE_PACK
 from supportable.facts.dates import NO_DATE
@@ -61,7 +61,7 @@ def _explain_choice(main: Program, instances: Sequence[Program]) -> str:
 
 def _choose_main(deployment: Deployment, instances: Sequence[Program], context_for: ContextFor) -> tuple[Program, Deployment]:
     """Return the most urgent instance that the cluster may be about, and the deployment with its facts."""
-    design = {field: deployment.values[field] for field in DESIGN if field in deployment.values}
+    design = {field: deployment.values[field] for field in DESIGN_FIELDS if field in deployment.values}
     ordered = sorted(instances, key=lambda program: order_application(read_program(program), design))
     best_rating = rate_as_main(read_program(ordered[0]), design)
     candidates = [program for program in ordered if rate_as_main(read_program(program), design) == best_rating]

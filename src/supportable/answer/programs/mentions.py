@@ -18,7 +18,7 @@ from supportable.answer.programs.placing import place_release
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.steps.ended_rows import add_day_of_end
 from supportable.evidence.names.release_names import read_release_name
-from supportable.evidence.names.running_releases import Found, list_running
+from supportable.evidence.names.running_releases import NamedRelease, list_running
 from supportable.evidence.names.secondary import is_desktop
 from supportable.evidence.names.written import Facts
 from supportable.facts.fact import USER_INPUT, Source, UnclearInput, UnclearReason
@@ -38,7 +38,7 @@ def judge_mentions(mentions: Iterable[Program], system: Assessment, *, as_of: st
     for mention in mentions:
         by_name.setdefault(mention.full_name.casefold(), mention)
     for mention in by_name.values():
-        if not Found(mention.full_name, is_alone=False).is_among(stated_facts):
+        if not NamedRelease(mention.full_name, is_alone=False).is_among(stated_facts):
             yield from _judge_mention(mention, system, as_of)
 
 

@@ -14,7 +14,7 @@ from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.problems.fails_for_all import ANY_APPLICATION
 from supportable.answer.problems.trying import supposing
 from supportable.evidence.names import name_of
-from supportable.evidence.names.applications import OF_A_RELEASE, find_product, order_application, read_application
+from supportable.evidence.names.applications import PROGRAM_FIELDS, find_product, order_application, read_application
 from supportable.evidence.names.written import Facts
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import Source
@@ -79,7 +79,7 @@ def list_nodes(records: Iterable[Program], stated: Deployment) -> tuple[str, ...
 
 
 def _read_release(program: Program) -> Facts:
-    return {field: value for field, value in read_application(program.full_name).items() if field in OF_A_RELEASE}
+    return {field: value for field, value in read_application(program.full_name).items() if field in PROGRAM_FIELDS}
 
 
 def _without_cluster(stated: Deployment, names: Iterable[str] | None) -> Deployment:
@@ -124,6 +124,6 @@ def is_own_rule(rule: ClauseOutcome, field: str) -> bool:
     """Return whether a rule dates the release in a field, or says on which operating systems that application runs."""
     if rule.clause.life_cycle:
         return release_field(rule) == field
-    names_the_application = field == WORKLOAD_RELEASE and not set(OF_A_RELEASE).isdisjoint(rule.fields)
-    requires_nothing_else = all(name in (NODES, *OF_A_RELEASE) or name.startswith(OS_PREFIX) for name in rule.required)
+    names_the_application = field == WORKLOAD_RELEASE and not set(PROGRAM_FIELDS).isdisjoint(rule.fields)
+    requires_nothing_else = all(name in (NODES, *PROGRAM_FIELDS) or name.startswith(OS_PREFIX) for name in rule.required)
     return names_the_application and requires_nothing_else

@@ -20,11 +20,18 @@ from supportable.ask.statements.feature_names import is_known
 from supportable.ask.statements.software import software_in
 from supportable.ask.text.posts import asks, sentences_of
 from supportable.ask.text.text_form import Form, opens_a_question
-from supportable.evidence.names.applications import DESIGN, OF_A_RELEASE, can_run_beside, choose_main, is_unknown_software, read_application
+from supportable.evidence.names.applications import (
+    DESIGN_FIELDS,
+    PROGRAM_FIELDS,
+    can_run_beside,
+    choose_main,
+    is_unknown_software,
+    read_application,
+)
 from supportable.evidence.names.release_names import locate_releases
 from supportable.evidence.names.written import OTHER
 from supportable.evidence.phrases.choosing import is_clustered
-from supportable.evidence.phrases.idioms import blanked, text_of
+from supportable.evidence.phrases.idioms import blank_spans, text_of
 from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import USER_INPUT, Source
 from supportable.facts.field_names import TOPOLOGY, WORKLOAD_PRODUCT
@@ -61,14 +68,14 @@ class _ProgramName(NamedTuple):
 def separate_programs(text: str, known_facts: Fields) -> tuple[str, list[Program]]:
     """Return a text that names only the main application, and the programs beside that."""
     releases = list(_find_releases(text))
-    without_releases = blanked(text, [(name.start, name.end) for name in releases])
+    without_releases = blank_spans(text, [(name.start, name.end) for name in releases])
     others = [_ProgramName(text[start:end], start, end) for start, end in list_possible_names(without_releases)]
     first: _ProgramName | None = None  # The application that the text describes.
     added: dict[_ProgramName, Offsets] = {}  # The other names, each with the offsets of the words that add it.
     for name in sorted([*releases, *others], key=lambda name: name.start)[:NAMES_MAX]:
         span = _find_addition(text, name, known_facts)
         if span is None and first is not None and name in releases:
-            span = _find_list_item(blanked(text, list(added.values())), name, first)
+            span = _find_list_item(blank_spans(text, list(added.values())), name, first)
         if span is not None and (name in releases or has_only_dates(name.words) or _is_unknown_program(name.words)):
             added[name] = span
         elif first is None and name in releases:
@@ -147,7 +154,7 @@ def _remove_programs(
     """Remove the added names. The main application takes the place of the `first`, so the order of mention changes nothing."""
     names = [first, *added] if first else list(added)
     name_offsets = [added.get(name, (name.start, name.end)) for name in names]
-    remainder = statements_in(close_gaps(blanked(text, name_offsets)), known_facts)
+    remainder = statements_in(close_gaps(blank_spans(text, name_offsets)), known_facts)
     if WHICH in remainder.cues or MOST_NODES in remainder.cues:
         return text, []  # Such a look-up is about one application.
     facts = {field: value for statement in remainder.found for field, value in statement.all_facts.items()}
@@ -156,11 +163,11 @@ def _remove_programs(
     if releases and not first and not has_application:
         first = releases[0]  # "RHEL 9 cluster that also runs PostgreSQL 12"
 
-    rest = blanked(text, [offsets for name, offsets in added.items() if name != first])
+    rest = blank_spans(text, [offsets for name, offsets in added.items() if name != first])
     main = ""
     if first:
         # An edition, a target or "or 13" belongs to the application that the text describes, which then stays.
-        has_more_words = not facts.keys().isdisjoint(OF_A_RELEASE) or names_move(text) or _ALTERNATIVE.match(text, first.end)
+        has_more_words = not facts.keys().isdisjoint(PROGRAM_FIELDS) or names_move(text) or _ALTERNATIVE.match(text, first.end)
         main = first.words if has_more_words else _choose_name([name.words for name in releases], facts, known_facts)
         rest = rest[: first.start] + main + rest[first.end :]
     return close_gaps(rest), [Program(name.words, Source(USER_INPUT, None, name.words)) for name in names if name.words != main]
@@ -171,5 +178,5 @@ def _choose_name(releases: list[str], facts: Fields, known_facts: Fields) -> str
     for name in releases:
         if read_application(name)[WORKLOAD_PRODUCT] == known_facts.get(WORKLOAD_PRODUCT):
             return name
-    chosen = choose_main(releases, {field: facts[field] for field in DESIGN if field in facts})
+    chosen = choose_main(releases, {field: facts[field] for field in DESIGN_FIELDS if field in facts})
     return next(name for name in releases if read_application(name) == chosen)

@@ -81,7 +81,7 @@ class Clauses:
 
 def fields_of(statement: Statement) -> set[str]:
     """Return the fields that a statement gives; what it implies counts only if it states nothing."""
-    fields = set(statement.fields or statement.implied).union(*statement.differ)
+    fields = set(statement.fields or statement.implied).union(*statement.node_variants)
     if statement.component:
         fields.add("component")
     return fields

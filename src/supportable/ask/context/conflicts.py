@@ -23,7 +23,7 @@ from supportable.ask.context.clauses import Clauses, is_subject
 from supportable.ask.statements.extracting import Statements
 from supportable.evidence.names import name_of
 from supportable.evidence.phrases.choosing import RELEASES, Span, Statement, places_in
-from supportable.evidence.phrases.context import Context, facts_of
+from supportable.evidence.phrases.context import PhraseContext, facts_of
 from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, WORKLOAD_PRODUCT
@@ -81,7 +81,7 @@ class _Side(NamedTuple):
 class Resolver:
     """Resolves the conflicts of one question by the entries of `pairs`; `is_asked` says whether a token is in an asking sentence."""
 
-    def __init__(self, reading: Statements, context: Context, pairs: Sequence[Phrase], is_asked: Callable[[int], bool]) -> None:
+    def __init__(self, reading: Statements, context: PhraseContext, pairs: Sequence[Phrase], is_asked: Callable[[int], bool]) -> None:
         self.reading, self.context, self.pairs, self.is_asked = reading, context, pairs, is_asked
 
     def systems(self) -> list[Resolved]:
@@ -297,7 +297,7 @@ def _with_mixed_nodes(system: Resolved, field: str, sides: Sequence[_Side], pair
     narrowed = _with_only_side(system, field, sides[0], sides)
     statements = _remove_fields(narrowed.found, set().union(*facts_by_node_kind), among=sides[0].statements)
     last = max(side.head.last for side in sides)
-    mixed = Statement(sides[0].head.first, last, {}, differ=tuple(facts_by_node_kind))
+    mixed = Statement(sides[0].head.first, last, {}, node_variants=tuple(facts_by_node_kind))
     return narrowed._replace(found=(*statements, mixed))
 
 

@@ -127,18 +127,18 @@ def _list_ambiguous_editions(context: _DoubtFinder) -> Iterator[HalfRead]:
 def _list_vague_names(statements: Sequence[Statement], context: _DoubtFinder) -> Iterator[HalfRead]:
     """Yield the names that may mean another machine or product, unless a later clause is clear."""
     for statement in statements:
-        if not statement.might:
+        if not statement.possible_facts:
             continue
         _, clause_end = context.clause_at(statement.first)
         later = [other for other in context.reading.found if other.first >= clause_end]
-        if any(other.fields.keys() == statement.might.keys() for other in later):
+        if any(other.fields.keys() == statement.possible_facts.keys() for other in later):
             continue
         reason = "may mean the nodes or another machine"
         if statement.component:
             products = list_products_meant(statement.component.resolved.component)
             choices = [product.name for product in products] + ["another"]
             reason = f"names no known product. Say which is meant: {joined(choices, 'or')}"
-        yield HalfRead(statement.span, statement.might, reason)
+        yield HalfRead(statement.span, statement.possible_facts, reason)
 
 
 class _DoubtFinder(Clauses):

@@ -27,7 +27,7 @@ _MACHINE_FIELDS = (VIRTUAL, HYPERVISOR, CLOUD, "nodes.os.architecture", "nodes.d
 
 def separate_nodes(reading: Statements) -> Statements:
     """Return the statements with the differences between nodes. A clause that may hide a further difference becomes doubtful."""
-    if not any(statement.differ for statement in reading.found):
+    if not any(statement.node_variants for statement in reading.found):
         # What some of the nodes run says nothing of the others.
         shares = (reading.text.span(*match.span()) for match in _SOME_RUN.finditer(reading.words))
         reading = reading._replace(doubtful=(*reading.doubtful, *filter(None, shares)))
@@ -86,7 +86,7 @@ def _split_by_node(reading: Statements, clauses: Sequence[Span], field: str) -> 
 
     indexes = places_in(statement.span for statement in node_statements)
     overlapping = [statement for statement in reading.found if not indexes.isdisjoint(range(*statement.span))]
-    if any(statement.denied or statement.differ for statement in overlapping):
+    if any(statement.denied or statement.node_variants for statement in overlapping):
         return reading
     # A phrase that reaches over several of the clauses has read the difference itself.
     kept = []
@@ -95,7 +95,7 @@ def _split_by_node(reading: Statements, clauses: Sequence[Span], field: str) -> 
         if not is_replaced:
             kept.append(statement)
     difference = Statement(
-        node_statements[0].first, node_statements[-1].last, {}, differ=tuple(statement.fields for statement in node_statements)
+        node_statements[0].first, node_statements[-1].last, {}, node_variants=tuple(statement.fields for statement in node_statements)
     )
     statements = sorted((*kept, difference), key=lambda statement: statement.first)
     subjects = {first for first, _ in clauses}
@@ -108,7 +108,7 @@ def _split_by_node(reading: Statements, clauses: Sequence[Span], field: str) -> 
 
 def _is_dropped(reading: Statements, clause: Span) -> bool:
     """Return whether a node's kind of machine gave no fact."""
-    with_facts = [statement for statement in reading.found if statement.all_facts or statement.differ]
+    with_facts = [statement for statement in reading.found if statement.all_facts or statement.node_variants]
     fact_tokens = places_in(statement.span for statement in with_facts)
     node_statements = (statement for field in _MACHINE_FIELDS for statement in _list_values(reading, clause, field))
     return any(fact_tokens.isdisjoint(range(*statement.span)) for statement in node_statements)

@@ -24,7 +24,7 @@ from supportable.ask.text.asked_dates import DAY, dates_an_event
 from supportable.ask.text.posts import POINTING_BACK, asks, sentence_places
 from supportable.ask.text.text_form import asks_if_supported
 from supportable.evidence.phrases.choosing import Span, is_clustered
-from supportable.evidence.phrases.idioms import blanked
+from supportable.evidence.phrases.idioms import blank_spans
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.language.phrases import END_OF_SUPPORT
 from supportable.language.words import find_expressions, is_everyday, is_plain
@@ -107,7 +107,7 @@ def unrecognised_in(reading: Statements, system: Resolved) -> Unrecognised:
             parts = [reading.words[start:end]]
         else:
             # The remark's harmless words are blanked out, and only the rest is tested.
-            parts = re.findall(r"\w\S*(?: \w\S*)*", blanked(reading.words, remark.harmless)[start:end])
+            parts = re.findall(r"\w\S*(?: \w\S*)*", blank_spans(reading.words, remark.harmless)[start:end])
             if remark.is_apart and strictness is _Strictness.ALL:
                 strictness = _Strictness.RELEVANT
         if all(_can_ignore(words, reading.words[slice(*sentence)], strictness) for words in parts):

@@ -170,7 +170,7 @@ class _UnstatedFactFinder(Clauses):
             objects = list(self._list_objects(cue))
             if self.is_in_question(cue):
                 # Whoever asks about removing an unclear product must still say which it is.
-                objects = [statement for statement in objects if not statement.might]
+                objects = [statement for statement in objects if not statement.possible_facts]
             elif not objects and self.follows(cue[0], _FORMS_OF_BE):
                 # `snapshots are not our habit`
                 objects = [statement for statement in self._list_before(cue) if not is_subject(statement)]

@@ -16,8 +16,8 @@ from supportable.ask.statements.extracting import statements_in
 from supportable.ask.statements.maker_names import products_named
 from supportable.ask.statements.named_kinds import kinds_in
 from supportable.ask.statements.neighbours import find_bare_makers, list_products_meant
-from supportable.evidence.phrases.idioms import blanked, text_of
-from supportable.evidence.phrases.matching import Text
+from supportable.evidence.phrases.idioms import blank_spans, text_of
+from supportable.evidence.phrases.matching import TokenText
 from supportable.facts.component import Component
 from supportable.facts.component_tables import NameKind, Product, name_key, product_by_trace
 from supportable.facts.field_names import TOPOLOGY
@@ -103,7 +103,7 @@ def system_named(typed: str) -> str:
     return ", ".join(dict.fromkeys(names))
 
 
-def _find_parts(typed: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
+def _find_parts(typed: str, text: TokenText, products: Sequence[_Span]) -> list[_Span]:
     """Find the application, operating system, platform and cluster software, each with the release that is written beside it."""
     chosen = _choose_names(typed, text, products)
     names = (_Span(*text.offsets(name.first, name.last)) for name in text.names)
@@ -115,7 +115,7 @@ def _find_parts(typed: str, text: Text, products: Sequence[_Span]) -> list[_Span
     return parts
 
 
-def _choose_names(typed: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
+def _choose_names(typed: str, text: TokenText, products: Sequence[_Span]) -> list[_Span]:
     """Choose the names that add a fact about the system and contradict no more exact name."""
     chosen = []
     chosen_facts: dict[str, object] = {}
@@ -135,7 +135,7 @@ def _choose_names(typed: str, text: Text, products: Sequence[_Span]) -> list[_Sp
 
 def _name_with_makers(words: str, makers: Sequence[_Span]) -> str:
     """Return the system with its topology and the makers. Without the topology, a maker could be read as the cluster software."""
-    system = system_named(blanked(words, makers))
+    system = system_named(blank_spans(words, makers))
     reading = statements_in(words)
     topologies = [reading.written(*statement.span) for statement in reading.found if TOPOLOGY in statement.all_facts]
     missing = [name for name in topologies[:1] if name not in system]

@@ -12,8 +12,8 @@ from itertools import dropwhile
 
 from supportable.evidence.names import issuer_called
 from supportable.evidence.names.parsing import mentions_in
-from supportable.evidence.names.table import lines, table
-from supportable.evidence.phrases.idioms import blanked
+from supportable.evidence.names.table import name_table, word_list_lines
+from supportable.evidence.phrases.idioms import blank_spans
 from supportable.language.words import forms_of
 from supportable.search.query import words_of
 
@@ -31,7 +31,7 @@ def lists_with(word: str) -> frozenset[str]:
 @cache
 def _lists_by_word() -> dict[str, list[str]]:
     categories: dict[str, list[str]] = {}
-    for _, name, words in lines("language/demands.yaml"):
+    for _, name, words in word_list_lines("language/demands.yaml"):
         for word in words.split("; "):
             categories.setdefault(word, []).append(name)
     return categories
@@ -45,8 +45,8 @@ def vendor_in(text: str) -> str:
     """
     # A product's name that ends a clause may contain its maker's. That maker is not the one who speaks in the next clause.
     last_names = [(name.start, name.end) for name in mentions_in(text).mentions if text.startswith((",", ";", "."), name.end)]
-    products = [span for span in last_names if issuer_called(text[slice(*span)]) not in table()["issuer"]]
-    return find_teller(words_of(blanked(text, products))) or ""
+    products = [span for span in last_names if issuer_called(text[slice(*span)]) not in name_table()["issuer"]]
+    return find_teller(words_of(blank_spans(text, products))) or ""
 
 
 def find_teller(words: Sequence[str]) -> str | None:
@@ -74,7 +74,7 @@ def find_vendor_at(words: Sequence[str], index: int) -> str:
     """Return the id of the vendor whose name begins at an index, or ""."""
     for length in (3, 2, 1):
         issuer = issuer_called(" ".join(words[index : index + length]))
-        if issuer in table()["issuer"]:
+        if issuer in name_table()["issuer"]:
             return issuer
     return ""
 
@@ -84,5 +84,5 @@ def words_after_support(words: Sequence[str]) -> list[str] | None:
     if not is_support_at(words, 0):
         return None
     rest = words[1:] if words[0] == "the" else words
-    length = next((length for length in (3, 2) if issuer_called(" ".join(rest[:length])) in table()["issuer"]), 1)
+    length = next((length for length in (3, 2) if issuer_called(" ".join(rest[:length])) in name_table()["issuer"]), 1)
     return list(dropwhile(lambda word: "support" in lists_with(word) or find_vendor_at([word], 0), rest[length:]))

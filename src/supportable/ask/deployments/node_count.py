@@ -82,7 +82,7 @@ def _words_around(reading: Statements, statement: Statement) -> tuple[str, str]:
 
 def _outside_mixes(statements: Sequence[Statement]) -> list[Statement]:
     """Leave out the statements between two kinds of node. In "one node A, two nodes B", the "two" does not count all nodes."""
-    mixes = [statement for statement in statements if statement.differ and statement.phrase is None]
+    mixes = [statement for statement in statements if statement.node_variants and statement.phrase is None]
     outside = []
     for statement in statements:
         if not any(mix.first < statement.first < mix.last for mix in mixes):

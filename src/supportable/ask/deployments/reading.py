@@ -35,7 +35,7 @@ from supportable.ask.text.spelling import correct_typos, typos_in
 from supportable.ask.text.text_form import Form
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.phrases.choosing import Statement, is_clustered
-from supportable.evidence.phrases.idioms import blanked
+from supportable.evidence.phrases.idioms import blank_spans
 from supportable.evidence.phrases.implied import implied_by
 from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.phrase_index import phrases_for
@@ -253,7 +253,7 @@ def _read_without_asides(text: str, known_facts: Fields | None) -> tuple[Stateme
     spans = sorted([*find_misleading(reading), *find_origins(reading)])
     asides = [reading.words[start:end] for start, end in spans]
     if spans:
-        reading = statements_in(" ".join(blanked(reading.words, spans).split()), known_facts)
+        reading = statements_in(" ".join(blank_spans(reading.words, spans).split()), known_facts)
     return separate_nodes(set_rejected_aside(reading)), asides
 
 
@@ -265,7 +265,7 @@ def deployment_of_words(words: str) -> Deployment:
 def _split_by_family(reading: Statements, system: Resolved) -> Iterator[tuple[Statements, Resolved]]:
     """Yield the system once for each operating system that is named without a release: twice for "SQL Server 2022 on RHEL or SLES"."""
     families = reading.families.get(OS_RELEASE, ())
-    named_facts = (facts for statement in system.found for facts in (statement.all_facts, *statement.differ))
+    named_facts = (facts for statement in system.found for facts in (statement.all_facts, *statement.node_variants))
     if len(families) < 2 or any(OS_RELEASE in facts for facts in named_facts):
         yield reading, system
         return
@@ -283,4 +283,4 @@ def _is_inferred_mix(statement: Statement, reading: Statements) -> bool:
     """Return whether a statement says that the nodes differ only because it has two values for one field."""
     # "From A to B" describes a move of one system, not two kinds of node.
     is_move = any(statement.first < last < statement.last for _, last in reading.cues.get(TOWARDS, ()))
-    return bool(statement.differ) and statement.phrase is None and not is_move
+    return bool(statement.node_variants) and statement.phrase is None and not is_move

@@ -25,7 +25,7 @@ from supportable.evidence.names.descriptions import describe_choices, describe_v
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.secondary import is_secondary
 from supportable.evidence.phrases.choosing import Statement, is_clustered
-from supportable.evidence.phrases.implied import Candidates, Implied, implied_by
+from supportable.evidence.phrases.implied import Candidates, Implications, implied_by
 from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.assembly import assemble
@@ -83,11 +83,11 @@ def build_system(
     be unread, and `repeated` the conditions of an earlier answer that the question repeats. `programs` were taken out of the text.
     """
     count = count_nodes(reading, system.found)
-    mixes = [statement for statement in system.found if statement.differ]
+    mixes = [statement for statement in system.found if statement.node_variants]
     stated = list(_list_stated(system.found, reading.about))
     confirmed = [_SourcedFacts(clause.words, clause.facts) for clause in repeated if clause.facts]
     named_facts = [entry.facts for entry in stated]
-    named_facts += [kind for statement in mixes for kind in statement.differ]
+    named_facts += [kind for statement in mixes for kind in statement.node_variants]
     named_facts += [entry.facts for entry in confirmed]
 
     implied = _infer(reading, system, named_facts, count, unreleased)
@@ -103,7 +103,7 @@ def build_system(
     for entry in sourced_facts:
         read_items += _observe(entry.words, entry.facts, nodes, implied=entry in inferred)
     for statement in mixes:
-        read_items += _observe_kinds(reading.written(*statement.span), statement.differ, nodes)
+        read_items += _observe_kinds(reading.written(*statement.span), statement.node_variants, nodes)
     read_items = _with_components(read_items, reading, system.found)
 
     unrecognised = _find_unrecognised(reading, system, implied, count)
@@ -128,7 +128,7 @@ def _list_stated(statements: Sequence[Statement], known_facts: Fields) -> Iterat
     """
     explicit = set(known_facts)
     for statement in statements:
-        explicit.update(statement.fields, *statement.differ)
+        explicit.update(statement.fields, *statement.node_variants)
     given_fields = set(COUNTS)
     for statement in sorted(statements, key=lambda statement: statement.phrase is None):
         facts = {field: value for field, value in statement.implied.items() if field not in explicit}
@@ -139,7 +139,9 @@ def _list_stated(statements: Sequence[Statement], known_facts: Fields) -> Iterat
             yield _StatementFacts(statement, new)
 
 
-def _infer(reading: Statements, system: Resolved, named_facts: Sequence[Fields], count: NodeCount, unreleased: Collection[str]) -> Implied:
+def _infer(
+    reading: Statements, system: Resolved, named_facts: Sequence[Fields], count: NodeCount, unreleased: Collection[str]
+) -> Implications:
     """Return what the vocabulary infers from the named facts, such as Pacemaker for a cluster on RHEL."""
     named_fields = {field for facts in named_facts for field in facts}
     open_families = {field: families for field, families in reading.families.items() if field not in named_fields}
@@ -157,7 +159,7 @@ def _infer(reading: Statements, system: Resolved, named_facts: Sequence[Fields],
     )
 
 
-def _list_implied_facts(implied: Implied, *, names_a_system: bool) -> list[_SourcedFacts]:
+def _list_implied_facts(implied: Implications, *, names_a_system: bool) -> list[_SourcedFacts]:
     added = [_SourcedFacts(entry.because, facts) for entry, facts in implied.entries if facts]
     values = [value for _, facts in added for value in facts.values()]
     if not names_a_system and all(value is ABSENT for value in values):
@@ -171,7 +173,7 @@ def _name_nodes(count: NodeCount, mixes: Sequence[Statement], facts: Sequence[Fi
     if count.number:
         size = count.number
     elif mixes:
-        size = max(2, *(len(statement.differ) for statement in mixes))
+        size = max(2, *(len(statement.node_variants) for statement in mixes))
     elif any(map(says_no_cluster, facts)):
         size = 1
     else:
@@ -232,7 +234,7 @@ def _with_components(read_items: Sequence[_ReadItem], reading: Statements, state
     return kept
 
 
-def _find_unrecognised(reading: Statements, system: Resolved, implied: Implied, count: NodeCount) -> Unrecognised:
+def _find_unrecognised(reading: Statements, system: Resolved, implied: Implications, count: NodeCount) -> Unrecognised:
     """Return the words that no statement or inference accounts for, and the node counts that were not used."""
     accounted = system.accounted.union(*(implied.context.accounted_for(entry) for entry, _ in implied.entries))
     doubtful = (*system.doubtful, *count.unused)
@@ -255,9 +257,9 @@ def _record_unrecognised(reading: Statements, unrecognised: Sequence[str], named
 def _describe_possible_releases(words: str) -> str:
     """Return the releases that words may mean, if they only name an operating system that has no rules but its end dates."""
     names = mentions_in(words)
-    if names.mentions or names.left or len(names.questions) != 1:
+    if names.mentions or names.unread_spans or len(names.ambiguities) != 1:
         return ""
-    meanings = names.questions[0].meanings
+    meanings = names.ambiguities[0].meanings
     return describe_choices(meanings) if OS_RELEASE in meanings[0] and is_secondary(meanings[0]) else ""
 
 
@@ -297,7 +299,7 @@ def _assume_implied_version(stated: Sequence[_StatementFacts]) -> Iterator[Assum
             yield choose_release(HYPERVISOR_VERSION, text)
 
 
-def _assume_provisos(implied: Implied) -> Iterator[Assumption]:
+def _assume_provisos(implied: Implications) -> Iterator[Assumption]:
     """Yield a condition for each inference that the vocabulary makes only `provided` that something is true."""
     for entry, facts in implied.entries:
         if entry.provided:

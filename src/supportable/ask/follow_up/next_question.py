@@ -25,7 +25,7 @@ from supportable.ask.follow_up.choices import choices_for, has_options
 from supportable.ask.follow_up.command_replies import read_output, takes_output
 from supportable.ask.follow_up.trap_choices import ANY_TRUE, deny_all, find_subject, has_fault_of_pairs, list_faults, pick_choices
 from supportable.errors import UsageError
-from supportable.evidence.names import issuer_name, understand
+from supportable.evidence.names import issuer_name, parse_names
 from supportable.evidence.names.acceptance import can_accept
 from supportable.evidence.names.descriptions import describe_choices
 from supportable.evidence.plain_values import Answers
@@ -131,15 +131,15 @@ class NextQuestion(NamedTuple):
         """Try in this order: a node count ("3"), a minor release ("9.4"), names ("RHEL 9"), a sentence, an unknown application."""
         initial: dict[str, Value | None] = dict.fromkeys(self.fields)
         known_values = {name: value for name, value in self.known.items() if not isinstance(value, Absence)}
-        understood = understand(text, field=self.field if self.field in FIELDS else None, known=known_values)
-        if understood.questions:
-            raise UsageError(f"`{text}` may mean {describe_choices(understood.questions[0].meanings)}", hint="specify which one")
+        understood = parse_names(text, field=self.field if self.field in FIELDS else None, known=known_values)
+        if understood.ambiguities:
+            raise UsageError(f"`{text}` may mean {describe_choices(understood.ambiguities[0].meanings)}", hint="specify which one")
         if self.field == "nodes" and text.isdecimal():
             return {**initial, "nodes": int(text)}
         major, _, minor = text.partition(".")
         if self.field == OS_MINOR_RELEASE and str(self.known.get(OS_RELEASE)).endswith(f"-{major}") and minor.isdecimal():
             return {OS_MINOR_RELEASE: int(minor)}
-        if understood.fields and not understood.left:
+        if understood.fields and not understood.unread_spans:
             runs_hypervisor = self.field in (WORKLOAD_PRODUCT, OS_RELEASE, SERVICE) and isinstance(understood.fields.get(HYPERVISOR), str)
             runs_nothing_else = {*self.known, *understood.fields}.isdisjoint((WORKLOAD_PRODUCT, OS_RELEASE, SERVICE))
             if runs_hypervisor and runs_nothing_else:

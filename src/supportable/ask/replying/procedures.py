@@ -19,7 +19,7 @@ from supportable.ask.replying.replies import WORDS_MAX
 from supportable.ask.text.posts import sentences_of
 from supportable.ask.text.text_form import asks_if_supported
 from supportable.evidence.names import issuer_called
-from supportable.evidence.names.table import table
+from supportable.evidence.names.table import name_table
 from supportable.pages.words import shortened
 from supportable.search.query import word_list, words_of
 from supportable.search.ranking import Found, Hit
@@ -49,7 +49,7 @@ def find_unknown_names(asked: Asked) -> list[str]:
 
 
 def _is_known(word: str) -> bool:
-    return is_about_demands(word) or issuer_called(word) in table()["issuer"] or bool(system_named(word))
+    return is_about_demands(word) or issuer_called(word) in name_table()["issuer"] or bool(system_named(word))
 
 
 def describe_unknown_names(asked: Asked) -> tuple[str, ...]:

@@ -172,7 +172,7 @@ def _find_need(text: str) -> Need | None:
         # "do i need shared storage for sql 2022 always on": the idiom may be in no statement.
         statement = around[0] if around else Statement(index, index + 1, {})
         words = reading.written(statement.first, statement.last)
-        fields = frozenset(statement.fields).union(*statement.differ)
+        fields = frozenset(statement.fields).union(*statement.node_variants)
         needs.append(Need(_OPPOSITES[token.text], words, fields))
     return needs[0] if len(needs) == 1 else None
 

@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from supportable.evidence.names import name_of, understand
+from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.written import absent_text
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import OS_RELEASE, SERVICE, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -86,7 +86,7 @@ def _in_one_line(group: str, os: Tree, values: Mapping[str, Value | Absence]) ->
         if set(os) == {"release", update} and len(stated) == len(os):
             number = stated[f"{group}.os.{update}"]
             text = f"{name_of(release, stated[release])}{separator}{number}"
-            if understand(text, field=release).fields == stated:
+            if parse_names(text, field=release).fields == stated:
                 return Leaf(write_text(text))
     return os
 
@@ -150,7 +150,7 @@ def write_value(field: str, value: Value | Absence) -> str:
     if isinstance(value, int):
         return str(value)
     name = name_of(field, value)
-    return write_text(name if understand(name, field=field).fields.get(field) == value else str(value))
+    return write_text(name if parse_names(name, field=field).fields.get(field) == value else str(value))
 
 
 def write_text(text: str) -> str:

@@ -26,11 +26,11 @@ from supportable.ask.text.text_form import Form, form_of
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.phrases.choosing import Cues, Span, Statement, choose_phrases, is_clustered, places_in, statement_of
-from supportable.evidence.phrases.context import Context
+from supportable.evidence.phrases.context import PhraseContext
 from supportable.evidence.phrases.denials import apply_denials, turn_final_denials
-from supportable.evidence.phrases.idioms import blanked, text_of, with_plain_words
+from supportable.evidence.phrases.idioms import blank_spans, replace_idioms, text_of
 from supportable.evidence.phrases.implied import Candidates
-from supportable.evidence.phrases.matching import Fields, Match, Name, Text
+from supportable.evidence.phrases.matching import Fields, Match, TokenName, TokenText
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.evidence.phrases.usual_names import aliases_in, with_usual_name
 from supportable.facts.fact import ABSENT
@@ -60,7 +60,7 @@ class Statements(NamedTuple):
     """The statements in a question, and what became of its other tokens. It has the question both as a string and as tokens."""
 
     words: str
-    text: Text
+    text: TokenText
     found: tuple[Statement, ...]
     families: Candidates
     """The releases that a product without a release may mean, as "Windows" does."""
@@ -121,13 +121,13 @@ def _positions_taken(phrase_matches: Iterable[tuple[Phrase, Match]]) -> set[int]
     return {position for _, match in phrase_matches for position in match.taken}
 
 
-def _has_own_meaning(alias: Name, reading: Statements) -> bool:
+def _has_own_meaning(alias: TokenName, reading: Statements) -> bool:
     """Return whether an alias must stay, because here it gives further facts, is in doubt, or does not mean the product."""
     if any(first < alias.last and alias.first < last for first, last in (*reading.doubtful, *reading.skipped)):
         return True
     product = {**alias.implied, **alias.meanings[0]}
     for statement in _overlapping(reading.found, alias.first, alias.last):
-        if statement.component or statement.denied or statement.differ:
+        if statement.component or statement.denied or statement.node_variants:
             return True
         if statement.phrase is None and topics_in(statement.fields):
             return True
@@ -147,20 +147,20 @@ def _is_read_better(one: Statements, other: Statements) -> bool:
 
 def _score_reading(reading: Statements) -> tuple[int, int, int]:
     """Return the numbers of fields, conflicts and words left over, signed so that more is better."""
-    kinds = [kind for statement in reading.found for kind in (statement.fields, *statement.differ)]
+    kinds = [kind for statement in reading.found for kind in (statement.fields, *statement.node_variants)]
     facts = {fact for kind in kinds for fact in kind.items()}
     fields = {field for field, _ in facts}
     conflicts = len(facts) - len(fields) + len(find_foreign_topologies(reading.found, reading.text))
     return len(fields), -conflicts, -len(_unrecognised_positions(reading))
 
 
-def find_foreign_topologies(statements: Sequence[Statement], tokenised: Text) -> list[Span]:
+def find_foreign_topologies(statements: Sequence[Statement], tokenised: TokenText) -> list[Span]:
     """Return the spans of the kinds of cluster that belong to another product than those named."""
     products = {statement.fields[WORKLOAD_PRODUCT] for statement in statements if WORKLOAD_PRODUCT in statement.fields}
     foreign = []
     for statement in statements:
         if products and TOPOLOGY in statement.fields:
-            alone = Context(tokenised, [{TOPOLOGY: statement.fields[TOPOLOGY]}], clustered=True)
+            alone = PhraseContext(tokenised, [{TOPOLOGY: statement.fields[TOPOLOGY]}], clustered=True)
             if alone.variants[0][WORKLOAD_PRODUCT] not in (ABSENT, *products):
                 foreign.append((statement.first, statement.last))
     return foreign
@@ -181,7 +181,7 @@ class _Prepared(NamedTuple):
     """A text that is ready for matching, with the phrases that may state something in it."""
 
     words: str
-    text: Text
+    text: TokenText
     phrases: Sequence[Phrase]
     makers: Sequence[Statement]
     """The third parties that are named without a product."""
@@ -197,13 +197,13 @@ def _prepare(typed: str, known_facts: Fields) -> _Prepared:
     words = with_family_names(typed, tokenised, phrases)
     if words != typed:
         tokenised = text_of(words)
-    tokenised, replaced = with_plain_words(words, tokenised, phrases)
+    tokenised, replaced = replace_idioms(words, tokenised, phrases)
     if not tokenised.stems <= typed_stems:
         phrases = phrases_for("phrases", tokenised.stems)
     if makers := find_bare_makers(words, tokenised, known_facts):
         # No phrase may take them for the cluster software.
         replaced += tokenised.list_offsets(_positions_of(makers))
-        tokenised = Text(tokenised.tokens, mentions_in(blanked(words, replaced)))
+        tokenised = TokenText(tokenised.tokens, mentions_in(blank_spans(words, replaced)))
     fact_phrases = [phrase for phrase in phrases if not (phrase.reads_as or phrase.release_of)]
     return _Prepared(words, tokenised, fact_phrases, makers, replaced)
 
@@ -285,7 +285,9 @@ def _drop_hidden(statements: Iterable[Statement], hidden: set[int]) -> list[Stat
     return [statement for statement in statements if statement.first not in hidden]
 
 
-def _positions_explained(statements: Sequence[Statement], phrase_matches: Sequence[tuple[Phrase, Match]], context: Context) -> set[int]:
+def _positions_explained(
+    statements: Sequence[Statement], phrase_matches: Sequence[tuple[Phrase, Match]], context: PhraseContext
+) -> set[int]:
     explained: set[int] = set()
     for statement in statements:
         if statement.denied or statement.phrase is None:
@@ -314,7 +316,7 @@ def _keep_replication(statements: list[Statement]) -> list[Statement]:
     return kept
 
 
-def _is_unread(reply: Reply, statements: Sequence[Statement], names: Sequence[Name], taken: set[int]) -> bool:
+def _is_unread(reply: Reply, statements: Sequence[Statement], names: Sequence[TokenName], taken: set[int]) -> bool:
     """Return whether neither the label of a reply nor its value gave a fact. Such words are never background."""
     is_label_read = not taken.isdisjoint(range(reply.first, reply.value))
     if is_label_read:
@@ -406,6 +408,6 @@ def _speaks_of_guests(reading: Statements) -> bool:
     return any(token.stem in _GUESTS for index, token in enumerate(reading.text.tokens) if index not in of_witness)
 
 
-def _clause_from(tokenised: Text, first: int) -> Span:
+def _clause_from(tokenised: TokenText, first: int) -> Span:
     ends = (position for position in range(first + 1, len(tokenised.tokens)) if tokenised.tokens[position].stem in (COMMA, STOP, "but"))
     return first, next(ends, len(tokenised.tokens))

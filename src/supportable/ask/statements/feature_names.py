@@ -11,13 +11,13 @@ from collections.abc import Iterator, Sequence, Set
 from typing import NamedTuple
 
 from supportable.ask.text.text_form import Form
-from supportable.evidence.names import understand
+from supportable.evidence.names import parse_names
 from supportable.evidence.names.features import feature_named
 from supportable.evidence.names.secondary import is_secondary
 from supportable.evidence.names.written import WrittenValue
 from supportable.evidence.phrases.choosing import Statement, statement_of
 from supportable.evidence.phrases.features import has_phrase
-from supportable.evidence.phrases.matching import Match, Text
+from supportable.evidence.phrases.matching import Match, TokenText
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.facts.named_components import resolve_component
 from supportable.language.phrases import Phrase
@@ -41,7 +41,7 @@ class Feature(NamedTuple):
     value: WrittenValue
 
 
-def features_in(typed: str, tokenised: Text, unread: Set[int]) -> Iterator[Feature]:
+def features_in(typed: str, tokenised: TokenText, unread: Set[int]) -> Iterator[Feature]:
     """Yield the longest names of features that are items of a list and contain an `unread` token."""
     end_of_previous = 0
     for first in range(1, len(tokenised.tokens)):
@@ -52,7 +52,7 @@ def features_in(typed: str, tokenised: Text, unread: Set[int]) -> Iterator[Featu
             yield feature
 
 
-def _find_feature_at(first: int, typed: str, tokenised: Text, unread: Set[int]) -> Feature | None:
+def _find_feature_at(first: int, typed: str, tokenised: TokenText, unread: Set[int]) -> Feature | None:
     tokens = tokenised.tokens
     for last in range(min(first + _TOKENS_MAX, len(tokens)), first, -1):
         ends_an_item = last == len(tokens) or tokens[last].text in _AFTER_AN_ITEM
@@ -70,7 +70,7 @@ def _find_feature_at(first: int, typed: str, tokenised: Text, unread: Set[int]) 
     return None
 
 
-def find_topics(typed: str, tokenised: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+def find_topics(typed: str, tokenised: TokenText, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield the topics that a description lists by their ids, such as `replica-on-fci`, whose words would mean something else one by one.
 
     A phrase for that very name is preferred, because it may imply more.
@@ -89,9 +89,9 @@ def find_topics(typed: str, tokenised: Text, form: Form, chosen: Sequence[tuple[
 
 def is_known(name: str) -> bool:
     """Return whether some words name a product or a feature, whatever they mean for a particular system."""
-    parsed = understand(name)
-    is_exact = not (parsed.left or parsed.corrections)
-    is_product = is_exact and bool(parsed.mentions or parsed.questions)
+    parsed = parse_names(name)
+    is_exact = not (parsed.unread_spans or parsed.corrections)
+    is_product = is_exact and bool(parsed.mentions or parsed.ambiguities)
     # No rule reads a "secondary" product, which has only end dates, so it does not matter beside another system.
     if is_product and not is_secondary(parsed.fields):
         return True

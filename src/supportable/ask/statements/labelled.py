@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import read_value
 from supportable.evidence.phrases.choosing import Statement
-from supportable.evidence.phrases.matching import Fields, Text
+from supportable.evidence.phrases.matching import Fields, TokenText
 from supportable.facts.component_tables import products_in
 from supportable.facts.field_names import REPLICATION, REPLICATION_PRODUCT
 from supportable.facts.fields import FIELDS
@@ -41,7 +41,7 @@ def _fields_by_label() -> dict[tuple[str, ...], str]:
     return {words: names[0] for words, names in fields.items() if len(names) == 1}
 
 
-def labelled_values(typed: str, tokenised: Text, taken: Collection[int]) -> Iterator[Statement]:
+def labelled_values(typed: str, tokenised: TokenText, taken: Collection[int]) -> Iterator[Statement]:
     """Yield each label with its value. Phrases have precedence, so the tokens that they have `taken` are skipped."""
     free_tokens = ["" if index in taken else token.text for index, token in enumerate(tokenised.tokens)]
     first = 0
@@ -63,7 +63,7 @@ class Reply(NamedTuple):
     """The facts that follow if the value is a product's name."""
 
 
-def replies_in(typed: str, tokenised: Text) -> Iterator[Reply]:
+def replies_in(typed: str, tokenised: TokenText) -> Iterator[Reply]:
     """Yield the items of a text that are a field's label, a colon and a value, whether or not the value is known."""
     tokens = [token.text for token in tokenised.tokens]
     for end, token in enumerate(tokenised.tokens, start=1):
@@ -84,7 +84,7 @@ def _stated_by_product(value: str, field: str) -> Fields:
     return {field: "third-party"} if field == REPLICATION and replicates else {}
 
 
-def _find_labelled_at(first: int, free_tokens: list[str], typed: str, tokenised: Text) -> Statement | None:
+def _find_labelled_at(first: int, free_tokens: list[str], typed: str, tokenised: TokenText) -> Statement | None:
     """Return the longest label that begins at `first`, with its longest valid value. In `free_tokens`, a token that is taken is ""."""
     for end in range(min(first + _LABEL_MAX, len(free_tokens)), first, -1):
         field = _fields_by_label().get(tuple(free_tokens[first:end]))
@@ -107,14 +107,14 @@ def _find_labelled_at(first: int, free_tokens: list[str], typed: str, tokenised:
     return None
 
 
-def _find_end_of_word(typed: str, tokenised: Text, index: int) -> int:
+def _find_end_of_word(typed: str, tokenised: TokenText, index: int) -> int:
     """Return the token after the word that starts here. A kernel's version is one word of many tokens."""
     word = _WORD.match(typed, tokenised.tokens[index].start) if index < len(tokenised.tokens) else None
     span = tokenised.span(*word.span()) if word else None
     return span[1] if span else index
 
 
-def _cuts_a_name(tokenised: Text, index: int) -> bool:
+def _cuts_a_name(tokenised: TokenText, index: int) -> bool:
     return index in tokenised.name_at and tokenised.name_at[index].first < index
 
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 from itertools import pairwise
 
-from supportable.evidence.phrases.matching import Text
+from supportable.evidence.phrases.matching import TokenText
 from supportable.facts.component_tables import Product, name_key, product_named, products_in, slug
 from supportable.language.words import is_plain
 
@@ -21,7 +21,7 @@ _WORD = re.compile(r"(\w+)(?:'s)?")
 _WORDS_MAX = 4
 
 
-def products_named(typed: str, tokenised: Text) -> Iterator[tuple[int, int, Product]]:
+def products_named(typed: str, tokenised: TokenText) -> Iterator[tuple[int, int, Product]]:
     """Yield the products with their offsets. A maker's name before an unknown name gives a product of that whole name."""
     mentions = products_in(typed)
     # A name ends before the next one begins, at the latest.
@@ -44,7 +44,7 @@ def makers_before_products(typed: str) -> Iterator[tuple[int, int]]:
             yield maker.span()
 
 
-def find_end_of_name(typed: str, tokenised: Text, after_maker: int, limit: int) -> int:
+def find_end_of_name(typed: str, tokenised: TokenText, after_maker: int, limit: int) -> int:
     """Return the end of the proper words that follow a maker's name."""
     end = after_maker
     for _ in range(_WORDS_MAX):

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.phrases.matching import Text
+from supportable.evidence.phrases.matching import TokenText
 from supportable.facts.component_tables import component_kinds, kind_named, products_in
 from supportable.facts.installed_names import find_misspelt_product
 from supportable.facts.named_components import ResolvedComponent, of_kind
@@ -23,7 +23,7 @@ _NAME_IN_SENTENCE = re.compile(rf"(?<=[a-z]) (?:the |your )?({_NAME})")
 _ARTICLE = re.compile(r"(?i)(?:\b(?:an?|the|our|your|with|and)|,) $")
 
 
-def kinds_in(typed: str, tokenised: Text) -> Iterator[tuple[int, int, ResolvedComponent]]:
+def kinds_in(typed: str, tokenised: TokenText) -> Iterator[tuple[int, int, ResolvedComponent]]:
     """Yield the offsets and the component of each kind that is named, unless it only describes a known product."""
     for match in _kind_names().finditer(typed):
         kind = kind_named(match["kind"])
@@ -38,7 +38,7 @@ def kinds_in(typed: str, tokenised: Text) -> Iterator[tuple[int, int, ResolvedCo
             yield match.start(), match.end(), of_kind(kind)
 
 
-def unknown_names(typed: str, tokenised: Text) -> Iterator[tuple[str, str]]:
+def unknown_names(typed: str, tokenised: TokenText) -> Iterator[tuple[str, str]]:
     """Yield each proper name that is not recognised, after the word before it."""
     known = products_in(typed)
     for name in _NAME_IN_SENTENCE.finditer(typed):
@@ -49,7 +49,7 @@ def unknown_names(typed: str, tokenised: Text) -> Iterator[tuple[str, str]]:
             yield word_before, name[1]
 
 
-def _is_unknown(name: re.Match[str], tokenised: Text) -> bool:
+def _is_unknown(name: re.Match[str], tokenised: TokenText) -> bool:
     if any(index in tokenised.name_at for index in tokenised.places(*name.span(1))):
         return False
     is_product = products_in(name[1]) or find_misspelt_product(name[1])

@@ -22,7 +22,7 @@ from collections.abc import Iterator, Sequence
 from supportable.ask.statements.maker_names import find_end_of_name
 from supportable.ask.statements.vendors import vendors_addressed
 from supportable.evidence.phrases.choosing import Cues, Span, Statement, choose_phrases, is_clustered
-from supportable.evidence.phrases.matching import Fields, Name, Text
+from supportable.evidence.phrases.matching import Fields, TokenName, TokenText
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.component import Component
 from supportable.facts.component_tables import Product, product_named, products, products_in
@@ -38,7 +38,7 @@ _CONTROLLERS = ("domain-controller", "read-only-domain-controller")
 
 
 def doubt_bare_roles(
-    all_statements: Sequence[Statement], names: Sequence[Name], question: str, tokenised: Text, *, cues: Cues, known_facts: Fields
+    all_statements: Sequence[Statement], names: Sequence[TokenName], question: str, tokenised: TokenText, *, cues: Cues, known_facts: Fields
 ) -> list[Statement]:
     """Return the statements, without the role of a domain controller that is only named beside a cluster or an application."""
     bare = [statement for statement in all_statements if _is_bare_controller(statement, names, question, tokenised)]
@@ -57,11 +57,11 @@ def doubt_bare_roles(
         elif is_role_stated:
             statements.append(Statement(*statement.span, {}))
         else:
-            statements.append(Statement(*statement.span, {}, might=statement.fields))
+            statements.append(Statement(*statement.span, {}, possible_facts=statement.fields))
     return statements
 
 
-def _is_bare_controller(statement: Statement, names: Sequence[Name], question: str, tokenised: Text) -> bool:
+def _is_bare_controller(statement: Statement, names: Sequence[TokenName], question: str, tokenised: TokenText) -> bool:
     """Return whether a statement names a domain controller, and nothing says that the nodes are meant."""
     if statement.fields.get(_DOMAIN_ROLE) not in _CONTROLLERS:
         return False
@@ -77,7 +77,7 @@ def _is_bare_controller(statement: Statement, names: Sequence[Name], question: s
     return _AFTER_WORD_OR_NODES.search(question[:start]) is not None
 
 
-def find_bare_makers(question: str, tokenised: Text, known_facts: Fields) -> list[Statement]:
+def find_bare_makers(question: str, tokenised: TokenText, known_facts: Fields) -> list[Statement]:
     """Return a statement for each maker's name that need not mean its cluster software here."""
     cluster_software = [name for name in tokenised.names if name.meanings[0].keys() - {"cluster.version"} == {SERVICE}]
     service_names = [name for name in cluster_software if not _is_in_product(name, question, tokenised)]
@@ -101,7 +101,7 @@ def find_bare_makers(question: str, tokenised: Text, known_facts: Fields) -> lis
         else:
             # "FCI with Veritas": some product of that maker, which may be its cluster software.
             component = InstalledName(_unnamed_product(usual_product.maker))
-            statements.append(Statement(first, last, {}, component=component, might=usual_product.fact))
+            statements.append(Statement(first, last, {}, component=component, possible_facts=usual_product.fact))
     return statements
 
 
@@ -116,7 +116,9 @@ def _unnamed_product(maker: str) -> ResolvedComponent:
     return unknown_component(f"{maker} software", maker)
 
 
-def _find_unclear_makers(names: Sequence[Name], question: str, tokenised: Text, known_facts: Fields) -> Iterator[tuple[int, Span]]:
+def _find_unclear_makers(
+    names: Sequence[TokenName], question: str, tokenised: TokenText, known_facts: Fields
+) -> Iterator[tuple[int, Span]]:
     """Yield the index of each maker's name that a pack's phrase marks as `other-thing`, with the span of the marked words.
 
     The span may be more than the name: "Veritas backup agent".
@@ -141,19 +143,19 @@ def _find_unclear_makers(names: Sequence[Name], question: str, tokenised: Text, 
         yield index, (first, max(last, tokenised.name_at[index].last))
 
 
-def _stands_alone(name: Name, question: str, tokenised: Text) -> bool:
+def _stands_alone(name: TokenName, question: str, tokenised: TokenText) -> bool:
     """Return whether a name is one word, apart from a version, and not the vendor that the question addresses."""
     token = tokenised.tokens[name.first]
     is_one_word = all(later.text[0].isdecimal() for later in tokenised.tokens[name.first + 1 : name.last])
     return is_one_word and (token.start, token.end) not in vendors_addressed(question)
 
 
-def _is_in_product(name: Name, question: str, tokenised: Text) -> bool:
+def _is_in_product(name: TokenName, question: str, tokenised: TokenText) -> bool:
     """Return whether a name is part of a known product's: "Veritas NetBackup"."""
     return any(start <= tokenised.tokens[name.first].start < end for start, end, _ in products_in(question))
 
 
-def _names_other_product(maker: str, index: int, question: str, tokenised: Text) -> bool:
+def _names_other_product(maker: str, index: int, question: str, tokenised: TokenText) -> bool:
     """Return whether the text also names a product of the maker at `index`, which then is the one that is meant.
 
     After "on", the product has to be an item of its own: "on Veritas, NetBackup" counts, and "on Veritas with NetBackup" does not.
@@ -168,7 +170,7 @@ def _names_other_product(maker: str, index: int, question: str, tokenised: Text)
     return False
 
 
-def _is_whole_item(first: int, last: int, tokenised: Text) -> bool:
+def _is_whole_item(first: int, last: int, tokenised: TokenText) -> bool:
     """Return whether some tokens stand by themselves between commas or full stops, as a reply to our question does."""
     around = (*tokenised.tokens[first - 1 : first], *tokenised.tokens[last : last + 1])
     return all(token.stem in (COMMA, STOP) for token in around)

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence, Set
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.phrases.choosing import Statement
 from supportable.evidence.phrases.features import read_parts
-from supportable.evidence.phrases.matching import Fields, Text
+from supportable.evidence.phrases.matching import Fields, TokenText
 from supportable.language.phrases import COUNTS
 from supportable.language.tokens import COMMA, STOP
 
@@ -20,7 +20,9 @@ _BETWEEN_ITEMS = frozenset({COMMA, STOP, "and", "plus", *_DESCRIBING})
 _BEFORE_A_PLACE = frozenset({"on", "in", "behind"})
 
 
-def find_parts(typed: str, tokenised: Text, statements: Sequence[Statement], known_facts: Fields, unread: Set[int]) -> Iterator[Statement]:
+def find_parts(
+    typed: str, tokenised: TokenText, statements: Sequence[Statement], known_facts: Fields, unread: Set[int]
+) -> Iterator[Statement]:
     """Yield a statement for each item that has an `unread` token and names parts. `known_facts` was known of the system beforehand."""
     # What a part means depends on the facts so far, including those of earlier parts.
     system = dict(known_facts)
@@ -38,7 +40,7 @@ def find_parts(typed: str, tokenised: Text, statements: Sequence[Statement], kno
                 break
 
 
-def _describes_another_thing(first: int, tokenised: Text, statements: Sequence[Statement]) -> bool:
+def _describes_another_thing(first: int, tokenised: TokenText, statements: Sequence[Statement]) -> bool:
     """Return whether an item belongs to the thing before it: `an archive using Acme disks`."""
     if first == 0 or tokenised.tokens[first - 1].text not in _DESCRIBING:
         return False
@@ -49,7 +51,7 @@ def _names_the_system(statement: Statement) -> bool:
     return any(field in COUNTS or field in PRODUCT_FIELDS for field in statement.fields)
 
 
-def _list_items(tokenised: Text) -> Iterator[range]:
+def _list_items(tokenised: TokenText) -> Iterator[range]:
     first = 0
     for index, token in enumerate(tokenised.tokens):
         if token.text in _BETWEEN_ITEMS:
@@ -58,7 +60,7 @@ def _list_items(tokenised: Text) -> Iterator[range]:
     yield range(first, len(tokenised.tokens))
 
 
-def _list_starts(item: range, tokenised: Text, statements: Sequence[Statement]) -> Iterator[int]:
+def _list_starts(item: range, tokenised: TokenText, statements: Sequence[Statement]) -> Iterator[int]:
     """Yield where a part may begin: where the item does, or after `2 nodes on`. After `witness on`, it would be the witness's."""
     for statement in statements:
         if _names_the_system(statement) and statement.last in item and tokenised.tokens[statement.last].text in _BEFORE_A_PLACE:

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import WrittenValue, read_value
 from supportable.evidence.phrases.choosing import Statement, statement_of
-from supportable.evidence.phrases.matching import Match, Text
+from supportable.evidence.phrases.matching import Match, TokenText
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.phrases import Phrase
@@ -20,7 +20,7 @@ from supportable.language.words import is_plain
 _ITEM = re.compile(r", ((?:[^ ,;]{1,40} ){0,20}[^ ,;]{1,40}?)(?=[,;] |\.?$)")
 
 
-def find_printed_facts(typed: str, tokenised: Text, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+def find_printed_facts(typed: str, tokenised: TokenText, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield the facts that a question repeats from an answer, unless one phrase or name reads all their words."""
     for item in _ITEM.finditer(typed):
         value, span = _read_item(item[1]), tokenised.span(*item.span(1))

@@ -15,9 +15,9 @@ from supportable.ask.text.text_form import Form
 from supportable.evidence.names.parsing import ParsedText, mentions_in
 from supportable.evidence.names.secondary import is_secondary
 from supportable.evidence.phrases.choosing import RELEASES, Span, Statement
-from supportable.evidence.phrases.idioms import blanked
+from supportable.evidence.phrases.idioms import blank_spans
 from supportable.evidence.phrases.implied import Candidates
-from supportable.evidence.phrases.matching import Name, Text
+from supportable.evidence.phrases.matching import TokenName, TokenText
 from supportable.facts.field_names import OS_RELEASE, VIRTUAL
 from supportable.facts.fields import FIELDS, family_of
 from supportable.language.tokens import COMMA, STOP
@@ -27,7 +27,7 @@ from supportable.language.words import is_plain
 class RemainingNames(NamedTuple):
     """The names that are about the system, and what they say."""
 
-    names: Sequence[Name]
+    names: Sequence[TokenName]
     statements: Sequence[Statement]
     """One for each name that has a single meaning."""
     families: Candidates
@@ -39,11 +39,11 @@ class RemainingNames(NamedTuple):
 
 
 def read_remaining_names(
-    typed: str, tokenised: Text, form: Form, *, hidden: Sequence[Span], earlier: Sequence[Statement]
+    typed: str, tokenised: TokenText, form: Form, *, hidden: Sequence[Span], earlier: Sequence[Statement]
 ) -> RemainingNames:
     """Read the names outside the `hidden` character offsets. `earlier` are the statements that were found so far."""
     parsed = _find_names_outside(typed, hidden)
-    all_names = Text(tokenised.tokens, parsed).names
+    all_names = TokenText(tokenised.tokens, parsed).names
     other_machine_names = [name for name in all_names if _continues_another_list(name, tokenised, earlier)]
     names = [name for name in all_names if name not in other_machine_names]
     if form is Form.INVENTORY:
@@ -60,13 +60,13 @@ def read_remaining_names(
         families=_find_families(possible_families),
         ambiguous=ambiguous,
         of_other_machines=[(name.first, name.last) for name in other_machine_names],
-        unread=parsed.left,
+        unread=parsed.unread_spans,
     )
 
 
 def _find_names_outside(typed: str, hidden: Sequence[Span]) -> ParsedText:
     """Return the names outside some spans."""
-    rest = blanked(typed, hidden)
+    rest = blank_spans(typed, hidden)
     names = mentions_in(rest, final=True)
     # A plain word is not a mistyped name.
     plain = [re.escape(typed) for typed, _ in names.corrections if is_plain(typed)]
@@ -76,7 +76,7 @@ def _find_names_outside(typed: str, hidden: Sequence[Span]) -> ParsedText:
         names = mentions_in(without_plain, final=True)
     # `PowerShell` only begins with a name.
     inner_capitals = set()
-    for start, _ in names.left:
+    for start, _ in names.unread_spans:
         if rest[start - 1 : start].islower() and rest[start].isupper():
             inner_capitals.add(start)
     whole_mentions = []
@@ -92,16 +92,18 @@ def _drop_secondary_names(names: ParsedText, typed: str) -> ParsedText:
     secondary = [mention for mention in names.mentions if is_secondary(mention.fields)]
     if not secondary:
         return names
-    unread = mentions_in(typed).left
+    unread = mentions_in(typed).unread_spans
     side_mentions = []
     for mention in secondary:
         if any(start <= mention.start < end for start, end in unread):
             side_mentions.append(mention)
     kept = tuple(mention for mention in names.mentions if mention not in side_mentions)
-    return names._replace(mentions=kept, left=tuple(sorted((*names.left, *((mention.start, mention.end) for mention in side_mentions)))))
+    return names._replace(
+        mentions=kept, unread_spans=tuple(sorted((*names.unread_spans, *((mention.start, mention.end) for mention in side_mentions))))
+    )
 
 
-def _continues_another_list(name: Name, tokenised: Text, statements: Sequence[Statement]) -> bool:
+def _continues_another_list(name: TokenName, tokenised: TokenText, statements: Sequence[Statement]) -> bool:
     """Return whether a release ends a list whose earlier member a phrase gave to other machines: `the witnesses run A and B`."""
     earlier = tokenised.name_at.get(name.first - 2)
     if earlier is None or OS_RELEASE not in earlier.meanings[0] or OS_RELEASE not in name.meanings[0]:
@@ -114,7 +116,7 @@ def _continues_another_list(name: Name, tokenised: Text, statements: Sequence[St
     return any(owner.phrase and owner.fields and OS_RELEASE not in owner.fields for owner in owners)
 
 
-def _without_vendors(names: Sequence[Name], typed: str, tokenised: Text) -> Sequence[Name]:
+def _without_vendors(names: Sequence[TokenName], typed: str, tokenised: TokenText) -> Sequence[TokenName]:
     """Drop the vendors that a question addresses if it also names an operating system. Otherwise a vendor's name stands for its OS."""
     addressed = vendors_addressed(typed)
     others = []
@@ -125,7 +127,7 @@ def _without_vendors(names: Sequence[Name], typed: str, tokenised: Text) -> Sequ
     return others if names_an_os else names
 
 
-def _find_families(names: Sequence[Name]) -> Candidates:
+def _find_families(names: Sequence[TokenName]) -> Candidates:
     """Return the families of releases that are named without a release."""
     by_field: dict[str, list[tuple[str, ...]]] = {}
     for name in names:

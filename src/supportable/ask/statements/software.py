@@ -23,7 +23,7 @@ from supportable.ask.statements.maker_names import products_named
 from supportable.ask.statements.named_kinds import kinds_in
 from supportable.ask.text.text_form import Form
 from supportable.evidence.phrases.choosing import Statement
-from supportable.evidence.phrases.matching import Match, Text
+from supportable.evidence.phrases.matching import Match, TokenText
 from supportable.facts.component_tables import NameKind, product_by_trace
 from supportable.facts.installed_names import InstalledName, find_misspelt_product, installed_name, unknown_component
 from supportable.facts.named_components import of_product
@@ -54,7 +54,7 @@ class Software(NamedTuple):
     name: InstalledName
 
 
-def find_products(typed: str, tokenised: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+def find_products(typed: str, tokenised: TokenText, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield a statement for each program. A product that is the value of a field is left to the `chosen` phrase for that field."""
     fact_tokens: set[int] = set()
     for phrase, match in chosen:
@@ -82,7 +82,7 @@ def find_products(typed: str, tokenised: Text, form: Form, chosen: Sequence[tupl
                 yield Statement(*purpose, {})
 
 
-def software_in(typed: str, tokenised: Text, form: Form, fact_tokens: Set[int]) -> list[Software]:
+def software_in(typed: str, tokenised: TokenText, form: Form, fact_tokens: Set[int]) -> list[Software]:
     """Return the programs that a text names, in its order."""
     finder = _Finder(typed, tokenised, form, fact_tokens)
     programs = list(finder.find_known())
@@ -107,7 +107,7 @@ def _ends_as_program(name: str) -> bool:
 class _Finder:
     """The four searches for programs. Each skips the words of the programs that `earlier` ones found."""
 
-    def __init__(self, typed: str, tokenised: Text, form: Form, fact_tokens: Set[int]) -> None:
+    def __init__(self, typed: str, tokenised: TokenText, form: Form, fact_tokens: Set[int]) -> None:
         self.typed, self.tokenised, self.form, self.fact_tokens = typed, tokenised, form, fact_tokens
 
     def find_known(self) -> Iterator[Software]:

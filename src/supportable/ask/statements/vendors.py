@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from supportable.evidence.names import issuer_called
-from supportable.evidence.names.table import table
+from supportable.evidence.names.table import name_table
 
 _ADDRESSED = re.compile(
     r"(?i)\b(?:does|will|would|did) (\w+(?: \w+)?)(?: \w+)? (?:support|allow)\b"
@@ -26,6 +26,6 @@ def vendors_addressed(text: str) -> dict[tuple[int, int], str]:
         # The pattern takes up to two words, of which the name may be only the first.
         for words in (name, name.split()[0]):
             issuer = issuer_called(words)
-            if issuer in table()["issuer"]:
+            if issuer in name_table()["issuer"]:
                 vendors[start, start + len(words)] = issuer
     return vendors

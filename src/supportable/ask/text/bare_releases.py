@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.ask.text.asked_dates import dates_an_event, find_dates
-from supportable.evidence.names import name_of, understand
+from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.keys import label
-from supportable.evidence.phrases.context import Context
+from supportable.evidence.phrases.context import PhraseContext
 from supportable.evidence.phrases.idioms import named_in
-from supportable.evidence.phrases.matching import Text
+from supportable.evidence.phrases.matching import TokenText
 from supportable.facts.field_names import HYPERVISOR_VERSION
 from supportable.facts.fields import FIELDS, family_of
 from supportable.language.phrases import Phrase
@@ -26,12 +26,12 @@ Family = tuple[str, str]
 _RELEASES = ("workload.release", "nodes.os.release")
 
 
-def with_family_names(typed: str, tokenised: Text, phrases: Sequence[Phrase]) -> str:
+def with_family_names(typed: str, tokenised: TokenText, phrases: Sequence[Phrase]) -> str:
     """Insert the family name before each release that lacks one.
 
     A phrase may specify the family. A `weak` phrase only marks the release, and families named in the question take precedence.
     """
-    context = Context(tokenised, named_in(tokenised), clustered=False)
+    context = PhraseContext(tokenised, named_in(tokenised), clustered=False)
     marked = _mark_releases(tokenised, context, phrases)
     dates = find_dates(typed) if marked else []
     # From the end, so that an insertion moves none of the tokens that are still to come.
@@ -56,7 +56,7 @@ def with_family_names(typed: str, tokenised: Text, phrases: Sequence[Phrase]) ->
     return typed
 
 
-def _mark_releases(tokenised: Text, context: Context, phrases: Sequence[Phrase]) -> dict[int, Phrase]:
+def _mark_releases(tokenised: TokenText, context: PhraseContext, phrases: Sequence[Phrase]) -> dict[int, Phrase]:
     """Return the phrase that marks each token as a release. A weak one counts only if no other does."""
     marked: dict[int, Phrase] = {}
     for phrase in sorted(phrases, key=lambda phrase: phrase.weak):
@@ -69,7 +69,7 @@ def _mark_releases(tokenised: Text, context: Context, phrases: Sequence[Phrase])
     return marked
 
 
-def _means_something_else(typed: str, tokenised: Text, index: int, family: Family) -> bool:
+def _means_something_else(typed: str, tokenised: TokenText, index: int, family: Family) -> bool:
     """Return whether a number dates an event ("built in 2022"), or is the release of a product whose releases are not known."""
     if dates_an_event(typed, tokenised.tokens[index].start):
         return True
@@ -90,17 +90,17 @@ def family_name(field: str, family: str) -> str:
 
 def _has_release(family: Family, token: Token) -> bool:
     field, _ = family
-    return field in understand(f"{family_name(*family)} {token.text}").fields
+    return field in parse_names(f"{family_name(*family)} {token.text}").fields
 
 
-def _is_another_product(typed: str, tokenised: Text, index: int) -> bool:
+def _is_another_product(typed: str, tokenised: TokenText, index: int) -> bool:
     """Return whether a token is an unknown word with a capital, other than the text's first."""
     token = tokenised.tokens[index]
     is_capitalised = token.start > 0 and typed[token.start].isupper()
     return is_capitalised and index not in tokenised.name_at and not is_plain(token.text)
 
 
-def _is_year_of_application(tokenised: Text, index: int, family: Family) -> bool:
+def _is_year_of_application(tokenised: TokenText, index: int, family: Family) -> bool:
     """Return whether a year follows an application without known releases, in a text whose only systems are of another family."""
     field, name = family
     before = tokenised.name_at.get(index - 1)
@@ -112,7 +112,7 @@ def _is_year_of_application(tokenised: Text, index: int, family: Family) -> bool
     return is_application and not has_releases and names_only_others
 
 
-def _list_named_families(tokenised: Text, context: Context, index: int) -> Iterator[Family]:
+def _list_named_families(tokenised: TokenText, context: PhraseContext, index: int) -> Iterator[Family]:
     """Yield the named families: the nearest before a token first, then the product's family."""
     before = [name for name in tokenised.names if name.first < index]
     for name in sorted(before, key=lambda name: -name.first):

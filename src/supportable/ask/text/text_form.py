@@ -10,7 +10,7 @@ import re
 from enum import Enum, auto
 
 from supportable.ask.text.posts import asks, sentences_of
-from supportable.evidence.phrases.matching import Text
+from supportable.evidence.phrases.matching import TokenText
 
 _SENTENCES_MAX = 3
 _ABOUT_THE_WHOLE = re.compile(r"(?i)(?:^|[,;:-] )(?:is|are) .*\bsupported(?: \w+)?\W*$|\W supported\W*$|^supported\W*$")
@@ -62,7 +62,7 @@ def asks_something_else(sentence: str, *, has_point: bool) -> bool:
     return not has_point and bool(_ABOUT_A_PROPERTY.match(sentence)) and not _ABOUT_SUPPORT.search(sentence)
 
 
-def form_of(words: str, text: Text, *, is_system_known: bool = False) -> Form:
+def form_of(words: str, text: TokenText, *, is_system_known: bool = False) -> Form:
     """Return the form of a text."""
     sentences = sentences_of(words)
     asking = [sentence for sentence in sentences if asks(sentence) or opens_a_question(sentence)]

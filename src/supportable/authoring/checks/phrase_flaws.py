@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from supportable.ask.deployments.reading import parse, stated_facts
 from supportable.authoring.checks.flaws import ERROR, Flaw
-from supportable.evidence.phrases.context import Context
+from supportable.evidence.phrases.context import PhraseContext
 from supportable.evidence.phrases.idioms import named_in, text_of
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.vocabulary import per_catalogue
@@ -46,7 +46,7 @@ def _is_triggered(phrase: Phrase, question: str) -> bool:
     fields.update(phrase.other.values())
     if not fields:
         text = text_of(question)
-        context = Context(text, named_in(text), clustered=phrase.clustered is not False)
+        context = PhraseContext(text, named_in(text), clustered=phrase.clustered is not False)
         return bool(context.matches(phrase)) if phrase.say else context.allows(phrase)
     facts = stated_facts(parse(question).deployment)
     stated_fields = [field for field in fields if field in facts]

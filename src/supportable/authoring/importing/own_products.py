@@ -13,10 +13,10 @@ from zlib import crc32
 
 from supportable.authoring.importing.life_cycles import SkippedCycle
 from supportable.errors import Place
-from supportable.evidence.names import understand
+from supportable.evidence.names import parse_names
 from supportable.evidence.names.atoms import atoms, fold_accents
 from supportable.evidence.names.parsing import read_text
-from supportable.evidence.names.pieces import STANDALONE
+from supportable.evidence.names.pieces import STANDALONE_FIELDS
 from supportable.evidence.names.table import names_in
 from supportable.evidence.names.written import OTHER
 from supportable.facts.dates import NO_DATE
@@ -93,11 +93,11 @@ def is_built_in(name: str) -> bool:
     """
     # A product whose name resembles a built-in one is no typo.
     parsed = read_text(name, None, {}, typos=False)
-    has_unknown_words = bool(parsed.left)
+    has_unknown_words = bool(parsed.unread_spans)
     if has_unknown_words or parsed.fields.get(WORKLOAD_PRODUCT) == OTHER:
         return False
     # It is built in if the parser must ask which known thing is meant, or finds a field such as the product or the operating system.
-    return bool(parsed.questions) or not STANDALONE.isdisjoint(parsed.fields)
+    return bool(parsed.ambiguities) or not STANDALONE_FIELDS.isdisjoint(parsed.fields)
 
 
 def gather_products(lists: Sequence[DateList], problems: Problems) -> list[OwnProduct]:
@@ -172,7 +172,7 @@ def is_too_general(name: str) -> bool:
     has_letters = any(character.isalpha() for character in name)
     if not has_letters:
         return True
-    unknown_words = read_text(name, None, {}, typos=False).left
+    unknown_words = read_text(name, None, {}, typos=False).unread_spans
     return not unknown_words
 
 
@@ -239,7 +239,7 @@ def _check_names_differ(products: Sequence[OwnProduct], problems: Problems) -> N
 def find_unrecognised(products: Iterable[OwnProduct]) -> list[OwnRelease]:
     """Return the releases whose own names an inventory could not use. The pack must be loaded."""
     releases = [release for product in products for release in product.releases]
-    return [release for release in releases if understand(release.name, field=WORKLOAD_PRODUCT).fields.get(WORKLOAD_RELEASE) != release.id]
+    return [release for release in releases if parse_names(release.name, field=WORKLOAD_PRODUCT).fields.get(WORKLOAD_RELEASE) != release.id]
 
 
 def identifier_of(name: str) -> str:

@@ -29,7 +29,7 @@ from supportable.case.duties.relationships import is_third_party_cluster
 from supportable.errors import SupportableError, UsageError
 from supportable.evidence.names import issuer_called
 from supportable.evidence.names.parsing import mentions_in
-from supportable.evidence.phrases.idioms import blanked
+from supportable.evidence.phrases.idioms import blank_spans
 from supportable.evidence.read import Reading
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.field_names import SERVICE
@@ -88,7 +88,7 @@ def _without_other_design(text: str, description: str) -> str:
         implies_other_service = SERVICE in mention.implied and mention.implied[SERVICE] not in named_services
         if implies_other_service and text[mention.start : mention.end] not in description:
             spans.append((mention.start, mention.end))
-    return blanked(text, spans)
+    return blank_spans(text, spans)
 
 
 def _read_system(text: str, description: str, question: PolicyQuery) -> AskedSystem:

@@ -25,7 +25,7 @@ from supportable.case.mail.mail_demands import asked_part, demand_made, join_as_
 from supportable.case.mail.mail_text import Mail
 from supportable.case.short_texts import first_words, one_line
 from supportable.evidence.names import issuer_called, issuer_name
-from supportable.evidence.names.table import table
+from supportable.evidence.names.table import name_table
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.phrases.idioms import text_of
 from supportable.facts.component import Component
@@ -225,4 +225,4 @@ def _issuer_of(sender: str) -> str:
     domain_name = labels[-2:-1]  # "microsoft" of "mail.microsoft.com"
     words = name.strip('" ').split()
     candidates = (*domain_name, " ".join(words[:2]), " ".join(words[:1]))
-    return next((issuer for issuer in map(issuer_called, candidates) if issuer in table()["issuer"]), "")
+    return next((issuer for issuer in map(issuer_called, candidates) if issuer in name_table()["issuer"]), "")

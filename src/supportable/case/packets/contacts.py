@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 from ipaddress import IPv4Address, IPv6Address
 
-from supportable.evidence.names import understand
+from supportable.evidence.names import parse_names
 from supportable.facts.component_tables import products_in
 
 PHONE = "[phone number]"
@@ -96,7 +96,7 @@ def _read_ipv4(match: re.Match[str]) -> str:
 def _ends_with_product(text: str) -> bool:
     if _PART_WITH_VERSION.search(text):
         return True
-    ends = [end for _, end, _ in products_in(text)] + [mention.end for mention in understand(text).mentions]
+    ends = [end for _, end, _ in products_in(text)] + [mention.end for mention in parse_names(text).mentions]
     return len(text) in ends
 
 

@@ -34,8 +34,8 @@ from supportable.case.packets.redaction import (
     without_secrets,
 )
 from supportable.case.packets.typed_names import find_names
-from supportable.evidence.names import understand
-from supportable.evidence.names.own_names import Named, names_in_paths
+from supportable.evidence.names import parse_names
+from supportable.evidence.names.own_names import OwnName, names_in_paths
 from supportable.facts.component_tables import products_in
 from supportable.facts.deployment import Deployment
 from supportable.facts.disputed_values import read_disputed_values
@@ -64,7 +64,7 @@ _PLACEHOLDER = re.compile(r"node \d+|\((?:node )?\d+\)")
 
 
 def names_of(
-    deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: Rules, guessed_names: Iterable[Named] = ()
+    deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: Rules, guessed_names: Iterable[OwnName] = ()
 ) -> tuple[Renamed, ...]:
     """Assign pseudonyms to the names in deployments, to the domains and addresses in texts, and to `guessed_names`.
 
@@ -124,9 +124,9 @@ def _labels_of(domain: str) -> list[str]:
     return [label for label in domain.split(".")[:-1] if len(label) > 2]
 
 
-def guess_names(events: Iterable[Event]) -> list[Named]:
+def guess_names(events: Iterable[Event]) -> list[OwnName]:
     """Return the words that look like hosts and domains in what people typed."""
-    names: list[Named] = []
+    names: list[OwnName] = []
     for event in events:
         for field in TYPED_FIELDS:
             names += find_names(without_secrets(event.body.get(field, "")))
@@ -134,7 +134,7 @@ def guess_names(events: Iterable[Event]) -> list[Named]:
     return sorted(dict.fromkeys(names), key=lambda named: named[0] == "domain" and "." not in named[1])
 
 
-def _add_other_names(names: dict[str, _FoundName], others: Iterable[Named]) -> None:
+def _add_other_names(names: dict[str, _FoundName], others: Iterable[OwnName]) -> None:
     """Add names that no fact has. A machine's full name gives its domain too, and a domain its labels."""
     for kind, text in others:
         host, _, domain = text.partition(".")
@@ -162,13 +162,13 @@ def _is_ordinary(name: str) -> bool:
         return True
     if not name.replace(" ", "").isalpha():
         return False
-    parsed = understand(name)
+    parsed = parse_names(name)
     is_product = any((start, end) == (0, len(name)) for start, end, _ in products_in(name))
-    is_understood = not (parsed.left or parsed.corrections)
+    is_understood = not (parsed.unread_spans or parsed.corrections)
     return is_plain(name) or is_product or is_understood
 
 
-def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[Named]:
+def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[OwnName]:
     """Yield the machines that texts name with one of these domains."""
     if not domains:
         return

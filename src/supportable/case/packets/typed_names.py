@@ -10,9 +10,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.names import issuer_called, understand
-from supportable.evidence.names.own_names import Named
-from supportable.evidence.names.table import table
+from supportable.evidence.names import issuer_called, parse_names
+from supportable.evidence.names.own_names import OwnName
+from supportable.evidence.names.table import name_table
 from supportable.facts.component_tables import name_key, products
 from supportable.language.words import word_list
 from supportable.redaction.text import SECRET
@@ -33,7 +33,7 @@ _CODE_DIGITS_MIN = 4
 _CODE_LETTERS_MAX = 4
 
 
-def find_names(text: str) -> Iterator[Named]:
+def find_names(text: str) -> Iterator[OwnName]:
     """Yield the hosts and domains in a text whose secrets and accounts are already hidden.
 
     >>> list(find_names("EXMB01 lost fs.fabrikam.local after KB5001779, see E00.log"))
@@ -53,7 +53,7 @@ def find_names(text: str) -> Iterator[Named]:
         previous_word = word.casefold()
 
 
-def _read_dotted(word: str, previous_word: str) -> Iterator[Named]:
+def _read_dotted(word: str, previous_word: str) -> Iterator[OwnName]:
     """Yield a word with dots if it is a DNS name, and no file, version or class."""
     labels = word.casefold().split(".")
     ending = labels[-1]
@@ -71,7 +71,7 @@ def _is_public(labels: list[str]) -> bool:
         return True
     owner = labels[-2]
     makers = {name_key(product.maker) for product in products()}
-    return owner in makers or issuer_called(owner) in table()["issuer"]
+    return owner in makers or issuer_called(owner) in name_table()["issuer"]
 
 
 def _is_host(word: str, previous_word: str) -> bool:
@@ -97,5 +97,5 @@ def _is_host(word: str, previous_word: str) -> bool:
 
 def is_product(word: str) -> bool:
     """Whether a whole word is understood as the name of a product or a release, such as `RHEL9`."""
-    parsed = understand(word)
-    return bool(parsed.mentions or parsed.questions) and not (parsed.left or parsed.corrections)
+    parsed = parse_names(word)
+    return bool(parsed.mentions or parsed.ambiguities) and not (parsed.unread_spans or parsed.corrections)

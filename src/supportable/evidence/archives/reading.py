@@ -22,7 +22,7 @@ from supportable.evidence.layouts.expected_items import with_lost_item
 from supportable.evidence.layouts.layout import SECTION, ItemRole, LayoutItem
 from supportable.evidence.layouts.sections import file_name
 from supportable.evidence.layouts.vendor_archives import OWN_FILES
-from supportable.evidence.names.own_names import Named, names_in_output
+from supportable.evidence.names.own_names import OwnName, names_in_output
 from supportable.evidence.node_reports.items import ReportItem, describe_item
 from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.reader_calls import FileResult
@@ -61,7 +61,7 @@ class ArchiveReading:
     def __init__(self, archive: SupportArchive, *, is_fragment: bool = False) -> None:
         self.found: list[Found] = []
         self.items: list[ReportItem] = []
-        self.names: dict[str, list[Named]] = {}
+        self.names: dict[str, list[OwnName]] = {}
         self.own_files: list[Evidence] = []
         self._archive = archive
         self._is_fragment = is_fragment

@@ -11,14 +11,14 @@ from typing import NamedTuple
 
 from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.names.applications import DESIGN, OF_A_RELEASE, find_product, name_application, order_application
+from supportable.evidence.names.applications import DESIGN_FIELDS, PROGRAM_FIELDS, find_product, name_application, order_application
 from supportable.evidence.names.written import Facts
 from supportable.evidence.readers.reader import RUNS, Hint
 from supportable.facts.fact import Absence, Observation, SourceKind, Value
 from supportable.facts.field_names import CLUSTER_FIELD_OF, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 
-_SERVER_FIELDS = frozenset({*OF_A_RELEASE, *CLUSTER_FIELD_OF, "workload.build", "workload.update_rollup"})
+_SERVER_FIELDS = frozenset({*PROGRAM_FIELDS, *CLUSTER_FIELD_OF, "workload.build", "workload.update_rollup"})
 
 
 class _Server(NamedTuple):
@@ -34,7 +34,7 @@ class _Server(NamedTuple):
     @property
     def facts(self) -> Facts:
         """The values from which its name is made."""
-        values = {entry.field: entry.value for entry in self.observations if entry.field in OF_A_RELEASE}
+        values = {entry.field: entry.value for entry in self.observations if entry.field in PROGRAM_FIELDS}
         return {**values, WORKLOAD_PRODUCT: self.product}
 
 
@@ -89,7 +89,7 @@ def _choose_main(servers: Sequence[_Server], records: EvidenceRecords, written_f
     }
     resources = [hint for hint in records.about(WORKLOAD_PRODUCT, Hint) if hint.rank == RUNS]
     running_products = {product for hint in resources for product in hint.applications}
-    design = {entry.field: entry.value for entry in records.of(Observation) if entry.field in DESIGN}
+    design = {entry.field: entry.value for entry in records.of(Observation) if entry.field in DESIGN_FIELDS}
 
     def order(server: _Server) -> tuple[object, ...]:
         return server.product not in stated_products, server.product not in running_products, order_application(server.facts, design)

@@ -17,7 +17,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.names.own_names import Named
+from supportable.evidence.names.own_names import OwnName
 from supportable.evidence.opening.file_findings import FileRecords
 from supportable.evidence.reader_calls import WHOLE_FILE_READERS
 from supportable.evidence.readers.reader import INSTALLED_PROGRAM, Found, Hint, OptionFile
@@ -57,7 +57,7 @@ class CombinedEvidence(NamedTuple):
     """Whether the user chose `name`. Otherwise it is that of the first path."""
     unplaced: tuple[NodeReport, ...] = ()
     """The damaged archives of which too little is left to tell what they are."""
-    names: tuple[Named, ...] = ()
+    names: tuple[OwnName, ...] = ()
     """The names of machines, shares and the like, whether or not a fact has them."""
     unsettled: tuple[UnclearInput, ...] = ()
 
@@ -185,7 +185,7 @@ def _has_only_options(files: FileRecords) -> bool:
     return bool(option_files) and not has_output(files.only(names - option_files))
 
 
-def _list_machines(records: EvidenceRecords) -> list[Named]:
+def _list_machines(records: EvidenceRecords) -> list[OwnName]:
     """Return every machine that a record is about, including those that turn out to be no node."""
     about_nodes = records.about_named_nodes()
     names = {name for name, _ in about_nodes}

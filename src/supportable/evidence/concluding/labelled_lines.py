@@ -67,7 +67,7 @@ def _read_line(remark: Remark) -> Values:
     if product and not _names_a_product(product):
         return {}
     parsed = read_text(f"{product} {value}".strip(), None, {}, typos=False)
-    unread_spans, ambiguities = parsed.left, parsed.questions
+    unread_spans, ambiguities = parsed.unread_spans, parsed.ambiguities
     if unread_spans or ambiguities or ABSENT in parsed.fields.values():
         return {}
     return parsed.fields
@@ -75,7 +75,7 @@ def _read_line(remark: Remark) -> Values:
 
 def _names_a_product(label: str) -> bool:
     parsed = read_text(label, None, {}, typos=False)
-    return bool(parsed.fields or parsed.questions) and not _OTHER_SYSTEM_WORDS.search(label)
+    return bool(parsed.fields or parsed.ambiguities) and not _OTHER_SYSTEM_WORDS.search(label)
 
 
 def _contradict(one: Mapping[str, object], other: Mapping[str, object]) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.evidence.names.table import table
+from supportable.evidence.names.table import name_table
 
 _NOT_FOR_PRODUCTION = {
     # ClusterLabs/pacemaker doc/crm_fencing.txt: claims to have shot a node "but never does anything".
@@ -79,7 +79,7 @@ def agent_kind(agent: str) -> str | None:
     >>> agent_kind("fence_ilo5"), agent_kind("fence_sbd")
     ('power', None)
     """
-    for kind, names in table()["cluster.fence_agent"].items():
+    for kind, names in name_table()["cluster.fence_agent"].items():
         if kind != _FOR_TESTING and agent in (names.short, *names.aliases):
             return str(kind)
     return None

@@ -66,9 +66,9 @@ def issuer_name(issuer: str) -> str:
     >>> issuer_name("red-hat"), issuer_name("contoso-care")
     ('Red Hat', 'Contoso Care')
     """
-    from supportable.evidence.names.table import names_of, table
+    from supportable.evidence.names.table import name_table, names_of
 
-    if issuer in table()["issuer"]:
+    if issuer in name_table()["issuer"]:
         return names_of("issuer", issuer).short
     from supportable.program_dates.table import shipped_table
 
@@ -81,11 +81,11 @@ def issuer_called(text: str) -> str:
     >>> issuer_called("Microsoft"), issuer_called("RedHat"), issuer_called("contoso")
     ('microsoft', 'red-hat', 'contoso')
     """
-    from supportable.evidence.names.atoms import joined
-    from supportable.evidence.names.table import table
+    from supportable.evidence.names.atoms import squash_name
+    from supportable.evidence.names.table import name_table
 
-    issuers, normalised = table()["issuer"], joined(text.strip().rstrip("."))
-    matching_issuers = (issuer for issuer, name in issuers.items() if normalised in map(joined, (issuer, *name.spellings)))
+    issuers, normalised = name_table()["issuer"], squash_name(text.strip().rstrip("."))
+    matching_issuers = (issuer for issuer, name in issuers.items() if normalised in map(squash_name, (issuer, *name.spellings)))
     if text in issuers or not normalised:
         return text.strip()
     return next(matching_issuers, text.strip())
@@ -114,12 +114,12 @@ def _format_name(field: str, value: Value | Absence, *, full: bool) -> str:
     return names.full if full else names.short
 
 
-def understand(text: str, *, field: str | None = None, known: Mapping[str, Value] | None = None) -> ParsedText:
+def parse_names(text: str, *, field: str | None = None, known: Mapping[str, Value] | None = None) -> ParsedText:
     """Parse a text into field values, ambiguous parts and unrecognised words, each with its offsets.
 
     `field` is the field that the text was written for. `known` holds related facts: `2019` is a SQL Server release if that is the product.
 
-    >>> understand("SQL Server 2022 CU14 on RHEL 9.4").fields["nodes.os.minor_release"]
+    >>> parse_names("SQL Server 2022 CU14 on RHEL 9.4").fields["nodes.os.minor_release"]
     4
     """
     # Imported lazily for fast startup: a file of identifiers needs none of it.

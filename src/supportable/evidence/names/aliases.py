@@ -12,9 +12,9 @@ from functools import cache, partial
 from typing import NamedTuple
 
 from supportable.errors import nearest
-from supportable.evidence.names.atoms import joined
+from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.parsing import read_text
-from supportable.evidence.names.table import lines
+from supportable.evidence.names.table import word_list_lines
 from supportable.evidence.names.written import WrittenValue, read_value
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
@@ -39,7 +39,7 @@ class ProductKey(NamedTuple):
 @cache
 def aliases(group: str) -> dict[str, tuple[str, ...]]:
     """Return the meanings of each key in a group of `names/keys.yaml`, by its letters and digits."""
-    group_lines = (line for line in lines("names/keys.yaml") if line[0] == group)
+    group_lines = (line for line in word_list_lines("names/keys.yaml") if line[0] == group)
     return {letters_of(key): tuple(meanings.split("; ")) for _, keys, meanings in group_lines for key in keys.split("; ")}
 
 
@@ -49,7 +49,7 @@ def letters_of(key: str) -> str:
     >>> letters_of("Cluster-Type"), letters_of("cluster_type")
     ('clustertype', 'clustertype')
     """
-    return joined(key)
+    return squash_name(key)
 
 
 def meanings_of(key: str, group: str = "anywhere") -> tuple[str, ...]:
@@ -71,7 +71,7 @@ def product_key(key: str) -> ProductKey | None:
         return ProductKey(name, _STORE)
     parsed = read_text(name, None, {}, typos=False)
     spans = [(part.start, part.end, part.fields) for part in parsed.mentions]
-    spans += [(part.start, part.end, part.meanings[0]) for part in parsed.questions]
+    spans += [(part.start, part.end, part.meanings[0]) for part in parsed.ambiguities]
     for start, end, facts in spans:
         if (start, end) == (0, len(name)):
             return next((ProductKey(name, field) for field in PRODUCT_KINDS if field in facts), None)
@@ -84,7 +84,7 @@ def closest_alias(key: str) -> str | None:
     >>> closest_alias("databse"), closest_alias("colour")
     ('database', None)
     """
-    key_lists = [keys for group, keys, _ in lines("names/keys.yaml") if group in ("anywhere", "top")]
+    key_lists = [keys for group, keys, _ in word_list_lines("names/keys.yaml") if group in ("anywhere", "top")]
     keys = [key for key_list in key_lists for key in key_list.split("; ")]
     others = [other for other in (*keys, "nodes", "hosts") if letters_of(other) != letters_of(key)]
     return nearest(" ".join(words_of(key)).casefold(), others, 0.8)
@@ -93,7 +93,7 @@ def closest_alias(key: str) -> str | None:
 def list_stating_aliases() -> list[str]:
     """Return the aliases that are meant to state a fact."""
     key_lists = []
-    for group, keys, meanings in lines("names/keys.yaml"):
+    for group, keys, meanings in word_list_lines("names/keys.yaml"):
         if group == "anywhere" and meanings not in ("description", "notes"):
             key_lists.append(keys)
     return "; ".join(key_lists).split("; ")

@@ -31,9 +31,9 @@ from supportable.facts.scopes import fits, truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import per_catalogue, table
 
-OF_A_RELEASE = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE_PACK, CUMULATIVE_UPDATE, VERSION, EDITION, DISTRIBUTION_PACKAGE)
+PROGRAM_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE_PACK, CUMULATIVE_UPDATE, VERSION, EDITION, DISTRIBUTION_PACKAGE)
 """The fields that the name of a program can state."""
-DESIGN = (TOPOLOGY, SERVICE)
+DESIGN_FIELDS = (TOPOLOGY, SERVICE)
 """The fields that can show which application a cluster was built for."""
 
 _BETWEEN_NAMES = re.compile(r"[,;+&\n]| and ")
@@ -143,7 +143,7 @@ def can_run_beside(facts: Facts) -> bool:
     return bool(facts) and not any(FIELDS[field].listing for field in facts)
 
 
-def name_further(name: str, source: Source) -> Program | ParsedPhrase:
+def record_further_name(name: str, source: Source) -> Program | ParsedPhrase:
     """Return the record of a name beside the main application. Unless it is that of a release, it stays unread."""
     if can_run_beside(read_application(name)):
         return Program(name, source)
@@ -241,7 +241,7 @@ def write_program(facts: Facts, source: Source) -> Program:
 def order_application(facts: Facts, design: Facts) -> tuple[object, ...]:
     """Return a key that sorts the main application first, so that the order of mention changes nothing.
 
-    `design` has what the rest of the input says in the fields of `DESIGN`.
+    `design` has what the rest of the input says in the fields of `DESIGN_FIELDS`.
     """
     return (
         *rate_as_main(facts, design),

@@ -47,7 +47,7 @@ class Atom(NamedTuple):
     end: int
 
     @property
-    def number(self) -> bool:
+    def is_number(self) -> bool:
         return self.text[0].isdigit()
 
 
@@ -105,10 +105,10 @@ def fold_accents(text: str) -> str:
     return decomposed.translate({ord(sign): None for sign in set(decomposed) if unicodedata.combining(sign)})
 
 
-def joined(name: str) -> str:
+def squash_name(name: str) -> str:
     """Normalise a vocabulary name so that it equals its concatenated atoms.
 
-    >>> joined("Microsoft Cluster Service (MSCS)")
+    >>> squash_name("Microsoft Cluster Service (MSCS)")
     'microsoftclusterservicemscs'
     """
     return fold_accents(name).translate(_IGNORED_CHARACTERS)

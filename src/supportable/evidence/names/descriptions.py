@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from supportable.evidence.names import full_name_of
-from supportable.evidence.names.atoms import joined
+from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.host_versions import SUITE_VERSIONS
 from supportable.evidence.names.keys import label
-from supportable.evidence.names.table import names_of, table
+from supportable.evidence.names.table import name_table, names_of
 from supportable.facts.fact import Absence, ParsedPhrase, Value
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 
@@ -47,10 +47,10 @@ def describe_choices(meanings: Sequence[Mapping[str, Value | Absence]]) -> str:
 
 def adds_information(phrase: ParsedPhrase) -> bool:
     """Return whether the interpretation adds anything to the typed words. It does not for `Pacemaker`, for example."""
-    names = [joined(names_of(field, value).short) for field, value in phrase.values if isinstance(value, str)]
+    names = [squash_name(names_of(field, value).short) for field, value in phrase.values if isinstance(value, str)]
     labels = [label(field) for field, value in phrase.values if value is True or isinstance(value, str)]
-    names += map(joined, labels)
-    typed = joined(phrase.typed).replace("edition", "")
+    names += map(squash_name, labels)
+    typed = squash_name(phrase.typed).replace("edition", "")
     for name in sorted(names, key=len, reverse=True):
         typed = typed.replace(name, "", 1)
     return bool(typed.replace("microsoft", ""))
@@ -60,12 +60,12 @@ def _describe_value(field: str, value: Value | Absence) -> str:
     if field.startswith(TOPIC_PREFIX):
         return label(field) if value is True else f"{label(field)}: {full_name_of(field, value)}"
     if isinstance(value, bool):
-        name_entry = table().get(field, {}).get(str(value).lower())
+        name_entry = name_table().get(field, {}).get(str(value).lower())
         if name_entry:
             return names_of(field, str(value).lower()).full
         return f"{label(field)}: {'yes' if value else 'no'}"
     if isinstance(value, Absence):
-        return names_of(field, "none").full if "none" in table().get(field, {}) else f"{label(field)}: none"
+        return names_of(field, "none").full if "none" in name_table().get(field, {}) else f"{label(field)}: none"
     if FIELDS[field].kind == "version":
         return f"{SUITE_VERSIONS.get(field, 'version')} {value}"
     name = full_name_of(field, value)

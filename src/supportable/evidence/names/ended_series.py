@@ -8,8 +8,8 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from supportable.evidence.names import understand
-from supportable.evidence.names.index import index
+from supportable.evidence.names import parse_names
+from supportable.evidence.names.index import name_index
 from supportable.evidence.names.table import SERIES
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.vocabulary import release_date_tables
@@ -36,7 +36,7 @@ def spell_out_series(text: str, product: str, major: str) -> SpelledOut | None:
     if number is None or major_match is None:
         return None
     name, ending = remaining_text[: major_match.start()], remaining_text[major_match.end() :]
-    if text == name + major and OS_RELEASE in understand(f"{name} Linux {major}", field=OS_RELEASE).fields:
+    if text == name + major and OS_RELEASE in parse_names(f"{name} Linux {major}", field=OS_RELEASE).fields:
         return None  # `Oracle 9` may be Oracle Linux 9.
     return SpelledOut(name + number + ending, is_assumed=full_number is None)
 
@@ -44,7 +44,7 @@ def spell_out_series(text: str, product: str, major: str) -> SpelledOut | None:
 def _find_newest_ended(product: str, major: str) -> str | None:
     """Return the number of the newest release in a major version, if none of them is still supported."""
     series = (WORKLOAD_RELEASE, f"{product}-{SERIES}")
-    earlier, listed = index().earlier.get(series, {}), index().releases.get(series, {})
+    earlier, listed = name_index().earlier_releases.get(series, {}), name_index().releases.get(series, {})
     numbers = [number for number in (*earlier, *listed) if re.fullmatch(rf"{major}\.\d+", number)]
     if not all(number in earlier or _has_ended(listed[number]) for number in numbers):
         return None

@@ -5,8 +5,8 @@ The name is tried as the value of a few keys in turn, and then as the name of a 
 
 from __future__ import annotations
 
-from supportable.evidence.names.atoms import joined
-from supportable.evidence.names.index import index
+from supportable.evidence.names.atoms import squash_name
+from supportable.evidence.names.index import name_index
 from supportable.evidence.names.keys import feature_called
 from supportable.evidence.names.single_values import is_truth_word
 from supportable.evidence.names.written import BETWEEN_PARTS, WrittenValue, read_value
@@ -29,7 +29,7 @@ def feature_named(text: str) -> WrittenValue | None:
     if len(text) > NAME_MAX or is_truth_word(text):
         return None
     # A key takes a list in one text, which would hide words between its items.
-    is_list = BETWEEN_PARTS.search(text) and joined(text) not in index().values
+    is_list = BETWEEN_PARTS.search(text) and squash_name(text) not in name_index().values
     mentions_fencing = any(sign in text.casefold() for sign in ("fenc", "stonith", "external/"))
     for key in () if is_list else FEATURE_KEYS:
         value = read_value(text, key)

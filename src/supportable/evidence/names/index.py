@@ -1,6 +1,6 @@
 """The cached lookup index from names, in lower case and without spaces, to field values.
 
->>> index().values["enterprise"]
+>>> name_index().values["enterprise"]
 (('workload.edition', 'enterprise'), ('nodes.os.edition', 'enterprise'))
 
 Each such pair is a *sense*; the parser chooses among them. A *series* is the releases of one product (`rhel-*`), and its *head* is the name
@@ -11,8 +11,8 @@ from bisect import bisect_left
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.names.atoms import joined
-from supportable.evidence.names.table import SERIES, lines_joined, names_in, table
+from supportable.evidence.names.atoms import squash_name
+from supportable.evidence.names.table import SERIES, lines_joined, name_table, names_in
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.vocabulary import SHIPPED, added_vocabularies, names_from, own_vocabularies, per_catalogue
@@ -22,22 +22,22 @@ Sense = tuple[str, str]
 """A field, and one of its values or a series of them."""
 
 
-class Index(NamedTuple):
+class NameIndex(NamedTuple):
     """The lookup tables for parsing names."""
 
     values: Mapping[str, tuple[Sense, ...]]
     """The values that each name may stand for."""
-    heads: Mapping[str, tuple[Sense, ...]]
+    series_by_head: Mapping[str, tuple[Sense, ...]]
     """The series that each head may begin."""
     releases: Mapping[Sense, Mapping[str, str]]
     """For each series, its releases by the text after the head: `{"9": "rhel-9"}`."""
-    also: Mapping[Sense, tuple[tuple[str, str], ...]]
+    implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]]
     """The facts that a value or series implies. A value `*` or `**` stands for a part of the written number."""
-    words: Mapping[str, Mapping[str, str]]
+    word_lists: Mapping[str, Mapping[str, str]]
     """For each group of `names/words.yaml`, the key under which a word is listed: `words["truth"]["ja"]` is `yes`."""
-    same: Mapping[str, str]
+    borrows_from: Mapping[str, str]
     """For each field that borrows its names, the field that has them."""
-    earlier: Mapping[Sense, Mapping[str, str]]
+    earlier_releases: Mapping[Sense, Mapping[str, str]]
     """For each series, the value for the releases before it, by their numbers: `{"4": "rhel-4-or-earlier"}`."""
     secondary: frozenset[str]
     """The products, series and releases that a pack marks as having only end dates. `names/words.yaml` lists further ones."""
@@ -53,26 +53,26 @@ class Index(NamedTuple):
 
 
 @per_catalogue
-def index() -> Index:
+def name_index() -> NameIndex:
     """Return the index of all names."""
     if added_vocabularies():
         return _build_index()
     return cached("names", ("policy", "facts", "evidence/names", "names"), [vocabulary.digest for vocabulary in SHIPPED], _build_index)
 
 
-def _build_index() -> Index:
+def _build_index() -> NameIndex:
     values: dict[str, tuple[Sense, ...]] = {}
     heads: dict[str, tuple[Sense, ...]] = {}
     implied_facts: dict[Sense, tuple[tuple[str, str], ...]] = {}
     names: dict[Sense, list[str]] = {}
     lender_by_field = {field.name: field.like for field in (*FIELDS.values(), *TOPICS.values()) if field.like}
     # For each name, meanings of named values come before those of Boolean fields.
-    fields_with_names = [field for field in FIELDS if field in table()]
+    fields_with_names = [field for field in FIELDS if field in name_table()]
     for field in sorted(fields_with_names, key=lambda field: FIELDS[field].kind == "boolean"):
-        for value, entry in table()[field].items():
+        for value, entry in name_table()[field].items():
             sense = (field, value)
             # All spellings are normalised in one call, and then split again.
-            names[sense] = spellings = joined(";".join(entry.spellings)).split(";")
+            names[sense] = spellings = squash_name(";".join(entry.spellings)).split(";")
             if entry.implies:
                 implied_facts[sense] = entry.implies
             # The name of a series, `rhel*`, is filed among the heads as `rhel`.
@@ -93,16 +93,16 @@ def _build_index() -> Index:
     words: dict[str, dict[str, str]] = {}
     for group, key, _, line in lines_joined("names/words.yaml"):
         words.setdefault(group, {}).update(dict.fromkeys(line.split(";"), key))
-    files = {(field, series): table()[field][series].listed_in for field, series in releases}
-    identifiers = {joined(value) for field in (*FIELDS.values(), *TOPICS.values()) for value in field.values}
-    return Index(
+    files = {(field, series): name_table()[field][series].listed_in for field, series in releases}
+    identifiers = {squash_name(value) for field in (*FIELDS.values(), *TOPICS.values()) for value in field.values}
+    return NameIndex(
         values=values,
-        heads=heads,
+        series_by_head=heads,
         releases=releases,
-        also=implied_facts,
-        words=words,
-        same=lender_by_field,
-        earlier=_map_earlier_releases(releases),
+        implied_facts=implied_facts,
+        word_lists=words,
+        borrows_from=lender_by_field,
+        earlier_releases=_map_earlier_releases(releases),
         secondary=_list_secondary(releases, implied_facts),
         listed_in={series: file for series, file in files.items() if file},
         spellings=tuple(sorted(identifiers.union(values, heads, *words.values()))),
@@ -113,7 +113,7 @@ def _list_secondary(
     releases: Mapping[Sense, Mapping[str, str]], implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]]
 ) -> frozenset[str]:
     """Return what is marked as secondary. The mark of a product or a series holds for both, and for their releases."""
-    entries = (name for field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE) for name in table()[field].values())
+    entries = (name for field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE) for name in name_table()[field].values())
     marked = {name.value for name in entries if name.secondary}
     for sense, series_releases in releases.items():
         products = [value for field, value in implied_facts.get(sense, ()) if field == WORKLOAD_PRODUCT]
@@ -133,7 +133,7 @@ def _prefer_added_values(
     user_names = [name for vocabulary in own_vocabularies() for name in names_from(vocabulary)]
     user_senses = {(name.field, name.value) for name in user_names}
     # A value that a built-in pack defines too is preferred only under the names that the user gave it.
-    user_spellings = {(joined(spelling), (name.field, name.value)) for name in user_names for spelling in name.spellings}
+    user_spellings = {(squash_name(spelling), (name.field, name.value)) for name in user_names for spelling in name.spellings}
     # First the heads: a user's series replaces the built-in ones with the same head.
     for name, head_series in heads.items():
         user_series = [series for series in head_series if series in user_senses]
@@ -169,16 +169,16 @@ def _hide_releases(values: dict[str, tuple[Sense, ...]], head: str, hidden: Coll
 
 
 def _map_earlier_releases(series: Iterable[Sense]) -> dict[Sense, dict[str, str]]:
-    """Return `Index.earlier`. A value such as `rhel-4-or-earlier` goes to the series with the longest prefix that it has."""
+    """Return `NameIndex.earlier_releases`. A value such as `rhel-4-or-earlier` goes to the series with the longest prefix that it has."""
     earlier: dict[Sense, dict[str, str]] = {sense: {} for sense in series}
     for field in dict.fromkeys(field for field, _ in earlier):
         field_patterns = [pattern for owner, pattern in earlier if owner == field]
-        for name in table()[field].values():
+        for name in name_table()[field].values():
             if not name.numbers:
                 continue
             patterns = [pattern for pattern in field_patterns if name.value.startswith(pattern.removesuffix(SERIES))]
             if patterns:
-                earlier[field, max(patterns, key=len)].update((joined(number), name.value) for number in name.numbers)
+                earlier[field, max(patterns, key=len)].update((squash_name(number), name.value) for number in name.numbers)
     return earlier
 
 
@@ -188,12 +188,12 @@ def _assign_releases(
     names: Mapping[Sense, list[str]],
     implied_facts: dict[Sense, tuple[tuple[str, str], ...]],
 ) -> dict[Sense, dict[str, str]]:
-    """Return `Index.releases`, and give each release the implied facts of its series. `all_series` has the longest prefix first."""
+    """Return `NameIndex.releases`, and give each release the implied facts of its series. `all_series` has the longest prefix first."""
     releases: dict[Sense, dict[str, str]] = {series: {} for series in all_series}
     for field in dict.fromkeys(field for field, _ in all_series):
         prefixes = [pattern.removesuffix(SERIES) for owner, pattern in all_series if owner == field]
         # A value for the releases before a series has its prefix, but is none of its releases.
-        earlier = {name.value for name in table()[field].values() if name.numbers}
+        earlier = {name.value for name in name_table()[field].values() if name.numbers}
         for value in FIELDS[field].values:
             prefix = next(filter(value.startswith, prefixes), None)
             if prefix is None or value in earlier:
@@ -231,6 +231,6 @@ def ways_to_write(field: str, value: str) -> Iterator[str]:
     entry = names_in(field).get(value)
     seen = set()
     for name in (entry.short, entry.full, *entry.aliases) if entry else ():
-        if joined(name) not in seen:
-            seen.add(joined(name))
+        if squash_name(name) not in seen:
+            seen.add(squash_name(name))
             yield name

@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from functools import partial
 
-from supportable.evidence.names.atoms import joined
-from supportable.evidence.names.table import lines
+from supportable.evidence.names.atoms import squash_name
+from supportable.evidence.names.table import word_list_lines
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPICS, field_groups, topic_called
 from supportable.facts.vocabulary import own_vocabularies, per_catalogue
 
@@ -22,7 +22,7 @@ _NON_CLUSTER_GROUPS = ("cluster.witness.", "directory.", "replication.", "contra
 @per_catalogue
 def _groups() -> dict[str, tuple[str, ...]]:
     """Return the names of each field group: its label, followed by alternative keys."""
-    return {name: tuple(line.split("; ")) for _, name, line in lines("names/groups.yaml")}
+    return {name: tuple(line.split("; ")) for _, name, line in word_list_lines("names/groups.yaml")}
 
 
 @per_catalogue
@@ -34,7 +34,7 @@ def _map_aliases() -> dict[str, list[str]]:
             fields[name] = (field.label, *field.keys)
     by_alias: dict[str, list[str]] = {}
     for name, keys in (_groups() | fields).items():
-        for key in dict.fromkeys(joined("\n".join(filter(None, keys))).splitlines()):
+        for key in dict.fromkeys(squash_name("\n".join(filter(None, keys))).splitlines()):
             by_alias.setdefault(key, []).append(name)
     return by_alias
 
@@ -60,17 +60,17 @@ def feature_called(text: str) -> str | None:
     return topic_called(text) or yes_no_field
 
 
-def misplaced(prefix: str, key: str) -> str | None:
+def correct_misplaced_key(prefix: str, key: str) -> str | None:
     """Return the correct key for one that belongs to a different subject than its group, or `None` for any other key.
 
-    >>> misplaced("cluster.witness.", "domain"), misplaced("cluster.witness.", "virtual"), misplaced("cluster.", "virtual")
+    >>> correct_misplaced_key("cluster.witness.", "domain"), correct_misplaced_key("cluster.witness.", "virtual"), correct_misplaced_key("cluster.", "virtual")
     ('cluster.witness.in_domain', 'nodes.virtual', None)
     """
     name = _look_up(prefix, key)
     if name is None or not _is_in_wrong_group(name, prefix):
         return None
     in_group = (field for field in FIELDS if field.startswith(prefix))
-    return next((field for field in in_group if joined(key) in joined(field.removeprefix(prefix))), name)
+    return next((field for field in in_group if squash_name(key) in squash_name(field.removeprefix(prefix))), name)
 
 
 def _is_in_wrong_group(name: str, prefix: str) -> bool:
@@ -95,7 +95,7 @@ def _look_up(prefix: str, key: str) -> str | None:
     so it is the group. `edition` finds that of the application and that of the operating system, so it is `None`.
     Otherwise a field of the user's wins, because a release may have added the others.
     """
-    normalised = joined(key).replace(".", "")
+    normalised = squash_name(key).replace(".", "")
     known_names: list[str] = [*FIELDS, *field_groups(), *(LISTINGS if not prefix else ())]
     for name in known_names:
         if name.startswith(prefix) and name[len(prefix) :].replace("_", "").replace(".", "") == normalised:

@@ -15,8 +15,8 @@ from collections.abc import Mapping
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import (
-    DESIGN,
-    OF_A_RELEASE,
+    DESIGN_FIELDS,
+    PROGRAM_FIELDS,
     can_run_beside,
     name_application,
     order_application,
@@ -92,7 +92,7 @@ def can_be_main(program: Program, deployment: Deployment) -> bool:
 
 def is_main(program: Program, deployment: Deployment) -> bool:
     """Return whether a program only names the main application once more."""
-    facts = {field: value for field, value in read_program(program).items() if field in OF_A_RELEASE}
+    facts = {field: value for field, value in read_program(program).items() if field in PROGRAM_FIELDS}
     return bool(facts) and facts.items() <= deployment.values.items()
 
 
@@ -111,7 +111,7 @@ def _replace_main(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployme
         former_programs = []
     programs = (*deployment.programs, *former_programs)
     design = _read_design(deployment)
-    details = [field for field in (WORKLOAD_PRODUCT, *OF_A_RELEASE, *list_details(WORKLOAD_PRODUCT)) if field not in design]
+    details = [field for field in (WORKLOAD_PRODUCT, *PROGRAM_FIELDS, *list_details(WORKLOAD_PRODUCT)) if field not in design]
     # The record of the words that named the former application would state it again.
     phrases = [
         phrase for phrase in deployment.parsed_phrases if dict(phrase.values).keys().isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE))
@@ -144,13 +144,13 @@ def _find_source(deployment: Deployment) -> Source:
 
 
 def _read_main(deployment: Deployment) -> Facts:
-    return {field: deployment.values[field] for field in OF_A_RELEASE if field in deployment.values}
+    return {field: deployment.values[field] for field in PROGRAM_FIELDS if field in deployment.values}
 
 
 def _read_design(deployment: Deployment) -> dict[str, str]:
     """Return the topology and the cluster software, unless that was only inferred from the application."""
     is_inferred = any(phrase.implied and SERVICE in dict(phrase.values) for phrase in deployment.parsed_phrases)
-    design = {field: str(deployment.values[field]) for field in DESIGN if isinstance(deployment.values.get(field), str)}
+    design = {field: str(deployment.values[field]) for field in DESIGN_FIELDS if isinstance(deployment.values.get(field), str)}
     if is_inferred:
         design.pop(SERVICE, None)
     return design

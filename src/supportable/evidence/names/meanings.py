@@ -4,15 +4,15 @@ A `Piece` is a few words that belong together. `SP2` is a service pack of the ap
 system in `SLES 15 SP2`. The thing that a piece describes is its *subject*, named by the prefix of its fields: `workload` (the application),
 `nodes.os`, `cluster` and so on. `mentions` are the names that were recognised before the piece.
 
-A piece with no meaning gives no fact, and one with several is ambiguous. `Meaning({})` says that it is understood, but adds nothing.
+A piece with no meaning gives no fact, and one with several is ambiguous. `PieceMeaning({})` says that it is understood, but adds nothing.
 """
 
 import re
 from collections.abc import Sequence
 
 from supportable.evidence.names.atoms import Atom
-from supportable.evidence.names.index import Index
-from supportable.evidence.names.pieces import ATTACHED, Meaning, NameMention, Piece, find_last_value
+from supportable.evidence.names.index import NameIndex
+from supportable.evidence.names.pieces import ATTACHED_FIELDS, NameMention, Piece, PieceMeaning, find_last_value
 from supportable.facts.builds import CUMULATIVE_UPDATE, build_numbers, builds_by_release, dotted, release_of_build
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
@@ -44,19 +44,19 @@ def _find_own_subject(piece: Piece) -> str:
         return "nodes.os"
     if piece.kind not in ("name", "release"):
         return ""
-    fields = [field for field in piece.meanings[0].fields if field not in ATTACHED]
+    fields = [field for field in piece.meanings[0].fields if field not in ATTACHED_FIELDS]
     return fields[0].rpartition(".")[0] if fields else ""
 
 
 def find_meanings(
-    piece: Piece, subject: str, names: Index, mentions: Sequence[NameMention], text_atoms: Sequence[Atom]
-) -> tuple[Meaning, ...]:
+    piece: Piece, subject: str, names: NameIndex, mentions: Sequence[NameMention], text_atoms: Sequence[Atom]
+) -> tuple[PieceMeaning, ...]:
     """Return all that a piece may mean. An operating system without a release (a `head`) means each of its releases."""
     if piece.kind == "release":
         return piece.meanings
     if piece.kind == "head":
-        all_releases = {(field, value): None for field, series in piece.about for value in names.releases[field, series].values()}
-        return tuple(Meaning({field: value}) for field, value in all_releases)
+        all_releases = {(field, value): None for field, series in piece.senses for value in names.releases[field, series].values()}
+        return tuple(PieceMeaning({field: value}) for field, value in all_releases)
     if piece.kind == "numbered":
         return _read_update(piece, subject, mentions)
     if piece.kind == "linux":
@@ -64,16 +64,16 @@ def find_meanings(
     if piece.kind == "build":
         return _read_build(text_atoms[piece.first].text, subject, mentions)
     if piece.kind == "patch":
-        patch_name, _ = piece.about[0]
+        patch_name, _ = piece.senses[0]
         return _read_patch(patch_name, mentions)
     if piece.kind != "name":
         return ()
-    if len(piece.meanings) > 1 or any(field in ATTACHED for field in piece.meanings[0].fields):
+    if len(piece.meanings) > 1 or any(field in ATTACHED_FIELDS for field in piece.meanings[0].fields):
         return _meanings_for_subject(piece, subject, mentions)
     return piece.meanings
 
 
-def _meanings_for_subject(piece: Piece, subject: str, mentions: Sequence[NameMention]) -> tuple[Meaning, ...]:
+def _meanings_for_subject(piece: Piece, subject: str, mentions: Sequence[NameMention]) -> tuple[PieceMeaning, ...]:
     """Return the meanings of a word such as `Standard` that fit the product beside it."""
     if subject == "nodes.os" and is_enterprise_of_application(piece, mentions):
         subject = "workload"
@@ -103,50 +103,50 @@ def is_enterprise_of_application(piece: Piece, mentions: Sequence[NameMention]) 
     return bool(find_last_value(mentions, "workload.release") or find_last_value(mentions, "workload.product"))
 
 
-def _read_update(piece: Piece, subject: str, mentions: Sequence[NameMention]) -> tuple[Meaning, ...]:
+def _read_update(piece: Piece, subject: str, mentions: Sequence[NameMention]) -> tuple[PieceMeaning, ...]:
     """Read an update such as `SP2`, `CU15` or `Update 3`. `RTM`, the release as it first shipped, implies update 0."""
-    kind, _ = piece.about[0]
+    kind, _ = piece.senses[0]
     if kind == "update":
-        return (Meaning({"nodes.os.minor_release": piece.number}),) if subject == "nodes.os" else ()
+        return (PieceMeaning({"nodes.os.minor_release": piece.number}),) if subject == "nodes.os" else ()
     if kind == "rtm" and subject == "nodes.os":
-        return (Meaning({}, {"nodes.os.service_pack": 0}),)
+        return (PieceMeaning({}, {"nodes.os.service_pack": 0}),)
     if kind == "rtm":
         release = find_last_value(mentions, "workload.release")
         if subject != "workload" or not release:
             return ()
         has_service_packs = release in _EXCHANGE_WITH_SERVICE_PACKS or release.startswith("sql-server")
         field = "workload.service_pack" if has_service_packs else "workload.cumulative_update"
-        return (Meaning({}, {field: 0}),)
+        return (PieceMeaning({}, {field: 0}),)
     if kind == "service_pack" and subject not in ("workload", "nodes.os"):
-        return tuple(Meaning({f"{group}.service_pack": piece.number}) for group in ("workload", "nodes.os"))
+        return tuple(PieceMeaning({f"{group}.service_pack": piece.number}) for group in ("workload", "nodes.os"))
     group = "nodes.os" if kind == "service_pack" and subject == "nodes.os" else "workload"
-    return (Meaning({f"{group}.{kind}": piece.number}),)
+    return (PieceMeaning({f"{group}.{kind}": piece.number}),)
 
 
-def _read_linux_cluster(mentions: Sequence[NameMention]) -> tuple[Meaning, ...]:
+def _read_linux_cluster(mentions: Sequence[NameMention]) -> tuple[PieceMeaning, ...]:
     """Resolve `RHEL 9 HA` to the distribution's cluster software. RHEL 6 and earlier had two candidates."""
     release = find_last_value(mentions, "nodes.os.release")
     if not release.startswith(("rhel-", "sles-")):
         return ()
     services = ("red-hat-cluster-suite", "pacemaker") if release in ("rhel-5", "rhel-6") else ("pacemaker",)
-    return tuple(Meaning({"cluster.service": service}) for service in services)
+    return tuple(PieceMeaning({"cluster.service": service}) for service in services)
 
 
-def _read_build(number: str, subject: str, mentions: Sequence[NameMention]) -> tuple[Meaning, ...]:
+def _read_build(number: str, subject: str, mentions: Sequence[NameMention]) -> tuple[PieceMeaning, ...]:
     """Assign a version number to the adjacent product or operating system. `10.0` next to Windows adds nothing."""
     os_release, product = find_last_value(mentions, "nodes.os.release"), find_last_value(mentions, "workload.release")
     if subject == "nodes.os" and os_release.startswith("windows"):
         if number.startswith(_NON_WINDOWS_VERSIONS):
             return ()
-        return (Meaning({"nodes.os.build": number} if number.count(".") > 1 else {}),)
+        return (PieceMeaning({"nodes.os.build": number} if number.count(".") > 1 else {}),)
     if subject == "workload" and product and number.count(".") > 1:
-        return (Meaning({"workload.version" if product.startswith("sql-server") else "workload.build": number}),)
+        return (PieceMeaning({"workload.version" if product.startswith("sql-server") else "workload.build": number}),)
     if subject == "workload" and (table := release_of_build(find_last_value(mentions, "workload.product"), build_numbers(number))):
-        return (Meaning({"workload.release": table.release, "workload.build": number}),)
+        return (PieceMeaning({"workload.release": table.release, "workload.build": number}),)
     return ()
 
 
-def _read_patch(name: str, mentions: Sequence[NameMention]) -> tuple[Meaning, ...]:
+def _read_patch(name: str, mentions: Sequence[NameMention]) -> tuple[PieceMeaning, ...]:
     """Read the name of a patch. It implies its build if the release's table has just one; a later patch is accepted without."""
     table = builds_by_release().get(find_last_value(mentions, "workload.release"))
     if table is None:
@@ -155,8 +155,8 @@ def _read_patch(name: str, mentions: Sequence[NameMention]) -> tuple[Meaning, ..
     if update := find_last_value(mentions, CUMULATIVE_UPDATE):
         builds = [build for build in builds if table.level(CUMULATIVE_UPDATE, build) == int(update)]
     if len(builds) != 1:
-        return (Meaning({}),)
-    return (Meaning({}, {"workload.build": dotted(builds[0].numbers)}),)
+        return (PieceMeaning({}),)
+    return (PieceMeaning({}, {"workload.build": dotted(builds[0].numbers)}),)
 
 
 def read_suffix(piece: Piece, text_atoms: Sequence[Atom], subject: str, mentions: Sequence[NameMention]) -> dict[str, Value | Absence]:

@@ -32,7 +32,7 @@ def read_version(text: AtomText, sense: Sense, name: str, at: int) -> _Version:
         return _read_hyper_v_year(text, at)
     if sense == ("nodes.hypervisor", "nutanix-ahv") and (aos := _read_aos_version(text, at)):
         return aos
-    if field not in _VERSION_FIELDS or at >= len(text.atoms) or not text.atoms[at].number:
+    if field not in _VERSION_FIELDS or at >= len(text.atoms) or not text.atoms[at].is_number:
         return {}, at
 
     number, last = text.atoms[at].text, at + 1
@@ -51,7 +51,7 @@ def read_version(text: AtomText, sense: Sense, name: str, at: int) -> _Version:
 
     # In `Pacemaker 36 big nodes`, the number is a quantity.
     too_high = 10 if product == "pacemaker" else 1000
-    is_named_by_year = field == "workload.product" and name not in text.index.heads
+    is_named_by_year = field == "workload.product" and name not in text.index.series_by_head
     if "." not in number and int(number) >= too_high and not is_named_by_year:
         return {}, at
     if product == "oracle-clusterware" and following in ("c", "g", "ai"):
@@ -60,7 +60,7 @@ def read_version(text: AtomText, sense: Sense, name: str, at: int) -> _Version:
         return {_VERSION_FIELDS[field]: number}, last
 
     update = text.join(last + 1, last + 2)
-    if text.index.words["numbered"].get(following) == "update" and update.isdigit():
+    if text.index.word_lists["numbered"].get(following) == "update" and update.isdigit():
         release = number if "." in number else f"{number}.0"
         return read_vmware_version(name, f"{release}.{update}"), last + 2
     return read_vmware_version(name, number), last
@@ -69,7 +69,7 @@ def read_version(text: AtomText, sense: Sense, name: str, at: int) -> _Version:
 def _is_padded_release(text: AtomText, product: str, number: str) -> bool:
     """Whether a version begins with a known release but for leading zeros: `2.00.070` is of 2.0."""
     release = ".".join(part.lstrip("0") or "0" for part in number.split(".")[:2])
-    return any(release in text.index.releases[series] for series in text.index.heads.get(product, ()))
+    return any(release in text.index.releases[series] for series in text.index.series_by_head.get(product, ()))
 
 
 def _read_aos_version(text: AtomText, at: int) -> _Version | None:

@@ -2,7 +2,7 @@
 
 This is the usual reading. Callers use `read_value` in `written.py`, which also tries the rarer ones.
 
-A *mention* is a name that `parsing.py` has recognised in the text; the offsets of the other words are in `ParsedText.left`.
+A *mention* is a name that `parsing.py` has recognised in the text; the offsets of the other words are in `ParsedText.unread_spans`.
 
 Imports inside functions keep the start fast: a file of identifiers needs none of them.
 """
@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import TYPE_CHECKING, NamedTuple
 
-from supportable.evidence.names import name_of, understand
+from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.combining import combine_facts
 from supportable.evidence.names.host_versions import SUITE_VERSIONS
 from supportable.facts.fact import Absence, Value
@@ -118,27 +118,27 @@ def begins_with_unknown_word(text: str) -> bool:
     >>> begins_with_unknown_word("Acme RHEL 9"), begins_with_unknown_word("RHEL 9 Acme")
     (True, False)
     """
-    from supportable.evidence.names.index import index
+    from supportable.evidence.names.index import name_index
 
     word = _FIRST_WORD.match(text)
-    return word is not None and not index().has_beginning(word[0].lower())
+    return word is not None and not name_index().has_beginning(word[0].lower())
 
 
 def _is_whole_value(text: str, field: str) -> bool:
     """Return whether all of a text is one of a field's named values."""
-    from supportable.evidence.names.index import index
+    from supportable.evidence.names.index import name_index
     from supportable.evidence.names.single_values import single_value
 
-    return FIELDS[field].kind == "name" and single_value(text, FIELDS[field], index()) is not None
+    return FIELDS[field].kind == "name" and single_value(text, FIELDS[field], name_index()) is not None
 
 
 def is_name_of(field: str, text: str) -> bool:
     """Return whether a text names the field itself, by its label or one of its keys."""
-    from supportable.evidence.names.atoms import joined
+    from supportable.evidence.names.atoms import squash_name
     from supportable.evidence.names.keys import label
 
     definition = FIELDS[field]
-    return joined(text) in map(joined, (label(field), field.rpartition(".")[2], *definition.keys, *definition.formerly))
+    return squash_name(text) in map(squash_name, (label(field), field.rpartition(".")[2], *definition.keys, *definition.formerly))
 
 
 def read_for_field(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue:
@@ -158,11 +158,11 @@ def read_for_field(text: str, field: str, known: Mapping[str, Value]) -> Written
         version = read_for_field(versioned[2], f"{field}_version", known)
         if name.stated and not name.unread and not version.unread:
             return name._replace(stated={**name.stated, **version.stated})
-    parsed = understand(text, field=field, known=known)
-    if field == "nodes.os.release" and parsed.left and set(parsed.fields) == {"nodes.os.edition"}:
+    parsed = parse_names(text, field=field, known=known)
+    if field == "nodes.os.release" and parsed.unread_spans and set(parsed.fields) == {"nodes.os.edition"}:
         # In `Hyper-V Server 2019`, the edition has taken the word `Server`, and `2019` is left over.
         parsed = _with_release(parsed, known)
-    if parsed.left and any(is_truth_word(parsed.text[mention.start : mention.end]) for mention in parsed.mentions):
+    if parsed.unread_spans and any(is_truth_word(parsed.text[mention.start : mention.end]) for mention in parsed.mentions):
         # "No idea" does not say that there is none.
         return WrittenValue({}, unread=(UnreadWords(text),))
     return _collect_facts(text, parsed, field)
@@ -177,8 +177,8 @@ def _collect_facts(text: str, parsed: ParsedText, field: str) -> WrittenValue:
     if field in _SOFTWARE_FIELDS and _is_only_a_hypervisor(parsed):
         # `VMware ESXi 8` as the operating system: the nodes are the hosts, and not their guests.
         implied |= {"nodes.hypervisor_host": True, "nodes.virtual": False}
-    ambiguous = tuple(UnreadWords(text[question.start : question.end], question.meanings) for question in parsed.questions)
-    has_facts, has_other_words = bool(stated or implied), bool(parsed.left or off_subject)
+    ambiguous = tuple(UnreadWords(text[question.start : question.end], question.meanings) for question in parsed.ambiguities)
+    has_facts, has_other_words = bool(stated or implied), bool(parsed.unread_spans or off_subject)
     has_typo = bool(parsed.corrections)
 
     if field == "nodes.os.release" and not (has_facts or has_other_words or ambiguous):
@@ -190,13 +190,13 @@ def _collect_facts(text: str, parsed: ParsedText, field: str) -> WrittenValue:
         is_platform = field in ("nodes.hypervisor", "nodes.cloud")
         return WrittenValue({}, {"nodes.virtual": True} if is_platform else {}, (UnreadWords(text),), has_typo)
     lacks_os = field == "nodes.os.release" and field not in stated
-    if lacks_os and parsed.left and _names_newer_release(text):
+    if lacks_os and parsed.unread_spans and _names_newer_release(text):
         # `RHEL 14 x86_64` states the architecture. The whole text is unread, because `14` means nothing without the product's name.
-        return WrittenValue(stated, without(implied, stated), (UnreadWords(text),))
+        return WrittenValue(stated, without_fields_of(implied, stated), (UnreadWords(text),))
     # The usual case: `RHEL 9.4 Acme` states its facts, and only `Acme` is unread.
-    unread_spans = sorted([*parsed.left, *((mention.start, mention.end) for mention in off_subject)])
+    unread_spans = sorted([*parsed.unread_spans, *((mention.start, mention.end) for mention in off_subject)])
     unread = (*ambiguous, *(UnreadWords(text[start:end]) for start, end in unread_spans))
-    return WrittenValue(stated, without(implied, stated), unread, has_typo)
+    return WrittenValue(stated, without_fields_of(implied, stated), unread, has_typo)
 
 
 def _names_newer_release(text: str) -> bool:
@@ -225,7 +225,7 @@ def _split_by_subject(parsed: ParsedText, field: str) -> tuple[list[NameMention]
             on_subject.append(mention)
     on_subject += without_facts
     others = [mention for mention in parsed.mentions if mention not in on_subject]
-    if field in PRODUCT_FIELDS and not parsed.left and not field.startswith(_PLATFORM_FIELDS):
+    if field in PRODUCT_FIELDS and not parsed.unread_spans and not field.startswith(_PLATFORM_FIELDS):
         # "SQL Server 2022 on RHEL 9" is a description, and every word of it is accounted for. "KVM on RHEL 7" is not: it names the host.
         return list(parsed.mentions), []
     if field in PRODUCT_FIELDS:
@@ -250,11 +250,13 @@ def _find_subject(field: str) -> str:
 def _with_release(edition: ParsedText, known: Mapping[str, Value]) -> ParsedText:
     """Return an edition with its release where their names share a word: `Hyper-V Server 2019` is read again from `Server` on."""
     offset = edition.text.rfind(" ", 0, edition.mentions[-1].end) + 1  # Where the edition's last word starts.
-    release = understand(edition.text[offset:], field="nodes.os.release", known=known)
-    if release.left or release.questions or "nodes.os.release" not in release.fields:
+    release = parse_names(edition.text[offset:], field="nodes.os.release", known=known)
+    if release.unread_spans or release.ambiguities or "nodes.os.release" not in release.fields:
         return edition
     shifted_mentions = (mention._replace(start=mention.start + offset, end=mention.end + offset) for mention in release.mentions)
-    return edition._replace(mentions=(*edition.mentions, *shifted_mentions), left=tuple(span for span in edition.left if span[0] < offset))
+    return edition._replace(
+        mentions=(*edition.mentions, *shifted_mentions), unread_spans=tuple(span for span in edition.unread_spans if span[0] < offset)
+    )
 
 
 def _is_only_a_hypervisor(parsed: ParsedText) -> bool:
@@ -266,6 +268,6 @@ def _is_only_a_hypervisor(parsed: ParsedText) -> bool:
     return not rest.strip() and is_platform and "nodes.hypervisor" in parsed.fields
 
 
-def without(facts: Facts, others: Facts) -> dict[str, Value | Absence]:
+def without_fields_of(facts: Facts, others: Facts) -> dict[str, Value | Absence]:
     """Return the facts whose fields have no value among the others."""
     return {name: value for name, value in facts.items() if name not in others}

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
-from supportable.evidence.names.table import SERIES, names_of, table
+from supportable.evidence.names.table import SERIES, name_table, names_of
 from supportable.facts.builds import builds_by_release
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
@@ -18,7 +18,7 @@ from supportable.facts.vocabulary import release_date_tables
 
 if TYPE_CHECKING:
     from supportable.evidence.names.atoms import Atom
-    from supportable.evidence.names.index import Index
+    from supportable.evidence.names.index import NameIndex
 
 AHEAD_MAX = 10
 """A number that is further ahead is rather a typo or a build."""
@@ -55,39 +55,39 @@ def newer_releases_in(text: str, *, anywhere: bool = False) -> Iterator[NewerRel
     """Yield the release that a text begins with, or those `anywhere` in a sentence, if they are newer than the known ones."""
     # Imported lazily for fast startup: most runs have no unrecognised words.
     from supportable.evidence.names.atoms import atoms
-    from supportable.evidence.names.index import index
+    from supportable.evidence.names.index import name_index
 
-    text_atoms, names = atoms(text), index()
+    text_atoms, names = atoms(text), name_index()
     words = [atom.text for atom in text_atoms]
     if names.listed_in:
         yield from _find_unlisted(text, text_atoms, names, anywhere=anywhere)
     for position, number in enumerate(words):
-        if not text_atoms[position].number or _is_count(words, position):
+        if not text_atoms[position].is_number or _is_count(words, position):
             continue
         starts = range(max(0, position - _NAME_ATOMS_MAX), position)
         allowed_starts = [start for start in starts if anywhere or start == 0]
         heads = (head for start in allowed_starts for head in _list_heads(words[start:position], names))
         head = next(heads, "")
         # "Server 2030" alone may be anybody's, and "CentOS 9" is the name of a release in another series.
-        if len(head) < 2 or head in names.words["silent"] or head + number.partition(".")[0] in names.values:
+        if len(head) < 2 or head in names.word_lists["silent"] or head + number.partition(".")[0] in names.values:
             continue
-        series = names.heads[head][0]
+        series = names.series_by_head[head][0]
         if series not in names.listed_in and (newer := _find_in_series(*series, number)):
             yield newer
 
 
-def _find_unlisted(text: str, text_atoms: Sequence[Atom], names: Index, *, anywhere: bool) -> Iterator[NewerRelease]:
+def _find_unlisted(text: str, text_atoms: Sequence[Atom], names: NameIndex, *, anywhere: bool) -> Iterator[NewerRelease]:
     """Yield the releases that follow the name of a product from a user's list, and that the list lacks: `Quillbook 6`, `Ledger R2025`."""
     words = [atom.text for atom in text_atoms]
     for start in range(len(words)) if anywhere else (0,):
         for end in range(min(len(words), start + _NAME_ATOMS_MAX), start, -1):
-            series = names.heads.get("".join(words[start:end]), [None])[0]
+            series = names.series_by_head.get("".join(words[start:end]), [None])[0]
             if series is None or series not in names.listed_in:
                 continue
             release_match = _RELEASE_AFTER_NAME.match(text, text_atoms[end - 1].end)
             if release_match and not _is_count(words, end):
                 field, pattern = series
-                name = table()[field][pattern].short.replace(SERIES, release_match["release"])
+                name = name_table()[field][pattern].short.replace(SERIES, release_match["release"])
                 # In `Quillbook 8 connector` it is not the release that is unknown.
                 if not _is_listed(name, field):
                     yield NewerRelease(field, name, newest="", listed_in=names.listed_in[series])
@@ -99,23 +99,23 @@ def _is_listed(name: str, field: str) -> bool:
     from supportable.evidence.names.parsing import mentions_in
 
     parsed = mentions_in(name)
-    return not parsed.left and (field in parsed.fields or bool(parsed.questions))
+    return not parsed.unread_spans and (field in parsed.fields or bool(parsed.ambiguities))
 
 
 def _is_count(words: Sequence[str], position: int) -> bool:
     """Return whether a number counts what follows it, as in `RHEL 20 nodes`."""
-    from supportable.evidence.names.pieces import COUNTED
+    from supportable.evidence.names.pieces import COUNTED_NOUNS
 
     following = words[position + 1] if position + 1 < len(words) else ""
-    return following in COUNTED and following not in ("server", "core") and "." not in words[position]
+    return following in COUNTED_NOUNS and following not in ("server", "core") and "." not in words[position]
 
 
-def _list_heads(words: Sequence[str], names: Index) -> Iterator[str]:
+def _list_heads(words: Sequence[str], names: NameIndex) -> Iterator[str]:
     """Yield the product that the words before a number name, alone or followed by an edition, as in `SLES for SAP`."""
     for end in range(len(words), 0, -1):
         head, rest = "".join(words[:end]), "".join(words[end:])
         is_edition = any(field.endswith(".edition") for field, _ in names.values.get(rest, ()))
-        if head in names.heads and (not rest or is_edition):
+        if head in names.series_by_head and (not rest or is_edition):
             yield head
 
 
@@ -134,14 +134,14 @@ def _find_in_series(field: str, series: str, version: str) -> NewerRelease | Non
     else:
         return None
     release = ".".join(re.findall("[0-9]+", version)[:part_count])
-    return NewerRelease(field, table()[field][series].short.replace(SERIES, release), names_of(field, newest).short, newest)
+    return NewerRelease(field, name_table()[field][series].short.replace(SERIES, release), names_of(field, newest).short, newest)
 
 
 def _find_newest(field: str, series: str) -> str:
     prefix = series.removesuffix(SERIES)
     if not prefix:
         # The releases of Exchange are bare years, so only their product tells them apart.
-        product = dict(table()[field][series].implies).get(WORKLOAD_PRODUCT, "")
+        product = dict(name_table()[field][series].implies).get(WORKLOAD_PRODUCT, "")
         return next(reversed(FIELDS[field].family(product)), "")
     last_releases = (family[-1] for family in FIELDS[field].families if family[-1].startswith(prefix))
     return max(last_releases, key=lambda release: _parse_numbers(release.removeprefix(prefix)), default="")

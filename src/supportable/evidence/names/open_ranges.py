@@ -5,9 +5,9 @@ from __future__ import annotations
 from itertools import pairwise
 from typing import NamedTuple
 
-from supportable.evidence.names import understand
+from supportable.evidence.names import parse_names
 from supportable.evidence.names.atoms import atoms
-from supportable.evidence.names.index import index
+from supportable.evidence.names.index import name_index
 from supportable.facts.fields import FIELDS
 
 
@@ -24,13 +24,13 @@ def open_range(text: str, field: str) -> OpenRange | None:
     >>> open_range("RHEL 6 or earlier (64-bit)", "nodes.os.release")
     OpenRange(releases=('rhel-5', 'rhel-6'), includes_later=False)
     """
-    words, word_lists = atoms(text), index().words
+    words, word_lists = atoms(text), name_index().word_lists
     for first, second in pairwise(words):
         if word_lists["open"].get(first.text + second.text) != "after":
             continue
-        parsed = understand(text[: first.start] + text[second.end :], field=field)
+        parsed = parse_names(text[: first.start] + text[second.end :], field=field)
         release = parsed.fields.get(field)
-        if parsed.left or not isinstance(release, str):
+        if parsed.unread_spans or not isinstance(release, str):
             return None
         family = next(family for family in FIELDS[field].families if release in family)
         position = family.index(release)

@@ -12,7 +12,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
-Named = tuple[str, str]
+OwnName = tuple[str, str]
 """The kind of a name, and the name."""
 
 SCANNED_CHARS_MAX = 256 * 1024
@@ -60,7 +60,7 @@ _KEY_MAX = 40
 _WORD = re.compile(r"(?<!\S)\S+")
 
 
-def names_in_paths(text: str) -> Iterator[Named]:
+def names_in_paths(text: str) -> Iterator[OwnName]:
     r"""Yield the servers and shares of network paths.
 
     >>> list(names_in_paths(r"see \\fs7\votes$ and nas2:/vol/mail, not https://example.org/a"))
@@ -76,7 +76,7 @@ def names_in_paths(text: str) -> Iterator[Named]:
                 yield "share", share
 
 
-def names_in_output(text: str, groups: Iterable[str] = ()) -> list[Named]:
+def names_in_output(text: str, groups: Iterable[str] = ()) -> list[OwnName]:
     """Return the names in the output of a command or in a configuration file: in paths, after keys and below column headers.
 
     `groups` are the availability groups that its reader found.
@@ -111,7 +111,7 @@ def _list_table_cells(text: str) -> Iterator[tuple[str, str]]:
                     yield header[0], cell[0]
 
 
-def with_other_names(deployment: Deployment, names: Iterable[Named]) -> Deployment:
+def with_other_names(deployment: Deployment, names: Iterable[OwnName]) -> Deployment:
     """Return the deployment with those of the names that it does not have already."""
     known_names = {deployment.name, *(node.name for node in deployment.nodes)}
     for view in deployment.node_views():
@@ -120,7 +120,7 @@ def with_other_names(deployment: Deployment, names: Iterable[Named]) -> Deployme
     return deployment._replace(other_names=tuple(dict.fromkeys(entry for entry in names if entry[1].casefold() not in folded)))
 
 
-def names_in_file(node: YamlNode, key: str = "", *, is_product: bool = False) -> Iterator[Named]:
+def names_in_file(node: YamlNode, key: str = "", *, is_product: bool = False) -> Iterator[OwnName]:
     """Yield the names in a deployment file, also under the keys that state no fact."""
     if isinstance(node, YamlMapping):
         for child_key, child in node.pairs:
@@ -133,7 +133,7 @@ def names_in_file(node: YamlNode, key: str = "", *, is_product: bool = False) ->
         yield from paths or _names_in_value(node, key, is_product=is_product)
 
 
-def _names_in_value(value: YamlScalar, key: str, *, is_product: bool) -> Iterator[Named]:
+def _names_in_value(value: YamlScalar, key: str, *, is_product: bool) -> Iterator[OwnName]:
     ending = _ending_of(key, _KIND_BY_FILE_KEY_ENDING)
     if not ending or (is_product and _KIND_BY_FILE_KEY_ENDING[ending] == "deployment"):
         return

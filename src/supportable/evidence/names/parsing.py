@@ -18,10 +18,10 @@ Nothing is guessed. The steps, in order:
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.names.atoms import Atom, atoms, joined
-from supportable.evidence.names.index import Index, Sense, index
+from supportable.evidence.names.atoms import Atom, atoms, squash_name
+from supportable.evidence.names.index import NameIndex, Sense, name_index
 from supportable.evidence.names.meanings import find_meanings, is_enterprise_of_application, list_subjects, read_suffix
-from supportable.evidence.names.pieces import AtomText, NameMention, Piece, Question
+from supportable.evidence.names.pieces import Ambiguity, AtomText, NameMention, Piece
 from supportable.evidence.names.secondary import drop_secondary_names, is_desktop
 from supportable.evidence.names.segmenter import Segmenter
 from supportable.evidence.names.sentences import (
@@ -47,8 +47,8 @@ class ParsedText(NamedTuple):
 
     text: str
     mentions: tuple[NameMention, ...] = ()
-    questions: tuple[Question, ...] = ()
-    left: tuple[tuple[int, int], ...] = ()
+    ambiguities: tuple[Ambiguity, ...] = ()
+    unread_spans: tuple[tuple[int, int], ...] = ()
     corrections: tuple[tuple[str, str], ...] = ()
 
     @property
@@ -64,7 +64,7 @@ class ParsedText(NamedTuple):
 
     @property
     def not_understood(self) -> tuple[str, ...]:
-        return tuple(self.text[start:end] for start, end in self.left)
+        return tuple(self.text[start:end] for start, end in self.unread_spans)
 
 
 def read_text(text: str, field: str | None, known: Mapping[str, Value | Absence], *, typos: bool = True, prose: str = "") -> ParsedText:
@@ -72,10 +72,10 @@ def read_text(text: str, field: str | None, known: Mapping[str, Value | Absence]
 
     `known` holds related facts: `2019` is a release of SQL Server if that is the product. Disabling `typos` halves the time for prose.
     """
-    names = index()
+    names = name_index()
     # Some fields borrow the names of another, as the witness's release does those of the nodes' operating system.
     # The text is read for that other field, and the result is moved at the end.
-    names_field = names.same.get(field, field) if field else None
+    names_field = names.borrows_from.get(field, field) if field else None
     if field and names_field and not _is_bare_release(text, names, field, known):
         single = single_value(text, FIELDS[field], names)
         if single is not None:
@@ -84,13 +84,13 @@ def read_text(text: str, field: str | None, known: Mapping[str, Value | Absence]
             return ParsedText(text, (mention,))
     text_atoms = atoms(text)
     result = _read_atoms(text, text_atoms, names, names_field, known, prose)
-    if result.left and typos:
+    if result.unread_spans and typos:
         from supportable.evidence.names.typos import correct_typos
 
-        corrections, corrected_atoms = correct_typos(text_atoms, result.left)
+        corrections, corrected_atoms = correct_typos(text_atoms, result.unread_spans)
         if corrections:
             corrected_result = _read_atoms(text, corrected_atoms, names, names_field, known, prose)
-            if len(corrected_result.left) < len(result.left) and (corrected_result.fields or corrected_result.questions):
+            if len(corrected_result.unread_spans) < len(result.unread_spans) and (corrected_result.fields or corrected_result.ambiguities):
                 result = corrected_result._replace(corrections=corrections)
     if field and names_field and field != names_field:
         return _move_to_field(result, names_field, field)
@@ -111,7 +111,7 @@ def _move_to_field(result: ParsedText, names_field: str, field: str) -> ParsedTe
     Other facts are dropped, or they would describe the nodes: for a witness, `RHEL 9.4 on VMware` states only its release.
     """
     mentions = []
-    unread_spans = list(result.left)
+    unread_spans = list(result.unread_spans)
     for mention in result.mentions:
         if names_field in mention.fields and is_desktop(mention.fields):
             # The rules on other machines have their own values for desktops.
@@ -119,15 +119,15 @@ def _move_to_field(result: ParsedText, names_field: str, field: str) -> ParsedTe
         elif names_field in mention.fields:
             mentions.append(mention._replace(fields={field: mention.fields[names_field]}, implied={}))
     questions = []
-    for question in result.questions:
+    for question in result.ambiguities:
         meanings = tuple({field: meaning[names_field]} for meaning in question.meanings if names_field in meaning)
         if meanings:
             questions.append(question._replace(meanings=meanings))
-    return result._replace(mentions=tuple(mentions), questions=tuple(questions), left=tuple(sorted(unread_spans)))
+    return result._replace(mentions=tuple(mentions), ambiguities=tuple(questions), unread_spans=tuple(sorted(unread_spans)))
 
 
 def _read_atoms(
-    text: str, text_atoms: Sequence[Atom], names: Index, field: str | None, known: Mapping[str, Value | Absence], prose: str
+    text: str, text_atoms: Sequence[Atom], names: NameIndex, field: str | None, known: Mapping[str, Value | Absence], prose: str
 ) -> ParsedText:
     """Carry out steps 2 to 6 of the module's list. A piece's *subject* is what it describes, such as `workload` or `nodes.os`."""
     pieces = Segmenter(AtomText(text_atoms, names, field, prose=bool(prose)), _series_of(names, field, known)).pieces()
@@ -136,7 +136,7 @@ def _read_atoms(
         pieces = _without_qualified(pieces)
 
     mentions: list[NameMention] = []
-    questions: list[Question] = []
+    questions: list[Ambiguity] = []
     unread_spans: list[tuple[int, int]] = []
     subjects = list_subjects(pieces, field)
     for position, piece in enumerate(pieces):
@@ -167,27 +167,27 @@ def _read_atoms(
         if len(meanings) == 1:
             mentions.append(NameMention(start, end, meanings[0].fields, meanings[0].implied))
         elif meanings:
-            questions.append(Question(start, end, tuple(meaning.fields for meaning in meanings)))
+            questions.append(Ambiguity(start, end, tuple(meaning.fields for meaning in meanings)))
         elif is_edition or piece.kind in _KINDS_NEEDING_A_MEANING:
             unread_spans.append((start, end))
     if not prose:
         mentions, conflicts = _without_conflicts(mentions)
         questions += conflicts
-    return ParsedText(text=text, mentions=tuple(mentions), questions=tuple(questions), left=_merge_adjacent(text, unread_spans))
+    return ParsedText(text=text, mentions=tuple(mentions), ambiguities=tuple(questions), unread_spans=_merge_adjacent(text, unread_spans))
 
 
-def _is_bare_release(text: str, names: Index, field: str, known: Mapping[str, Value | Absence]) -> bool:
+def _is_bare_release(text: str, names: NameIndex, field: str, known: Mapping[str, Value | Absence]) -> bool:
     """Return whether a text is a release of the known product, such as `2019`."""
-    return any(joined(text) in names.releases[sense] for sense in _series_of(names, field, known))
+    return any(squash_name(text) in names.releases[sense] for sense in _series_of(names, field, known))
 
 
-def _series_of(names: Index, field: str | None, known: Mapping[str, Value | Absence]) -> tuple[Sense, ...]:
+def _series_of(names: NameIndex, field: str | None, known: Mapping[str, Value | Absence]) -> tuple[Sense, ...]:
     """Return the series in which to look up a bare release such as `2019`: `sql-server-*`, if the known product is SQL Server."""
     if field != "workload.release":
         return ()
     series = []
     for sense in names.releases:
-        if any(known.get(name) == value for name, value in names.also.get(sense, ())):
+        if any(known.get(name) == value for name, value in names.implied_facts.get(sense, ())):
             series.append(sense)
     return tuple(series)
 
@@ -221,16 +221,16 @@ def _open_last_release(marked: list[Piece]) -> None:
         return
     while marked and marked[-1].kind in ("release", "numbered", "silent"):
         piece = marked.pop()
-        if piece.kind != inexact.kind or piece.about != inexact.about:
+        if piece.kind != inexact.kind or piece.senses != inexact.senses:
             continue
         # Of several updates in a row, only the first remains: `CU12` of `CU12 CU13 or later`.
-        follows_another = piece.kind == "numbered" and marked and marked[-1].about == inexact.about
+        follows_another = piece.kind == "numbered" and marked and marked[-1].senses == inexact.senses
         if not follows_another:
             marked.append(piece._replace(kind="open"))
             return
 
 
-def _without_conflicts(mentions: Iterable[NameMention]) -> tuple[list[NameMention], tuple[Question, ...]]:
+def _without_conflicts(mentions: Iterable[NameMention]) -> tuple[list[NameMention], tuple[Ambiguity, ...]]:
     """Remove the fields that have conflicting values, and return a question for each."""
     kept_mentions = list(mentions)
     questions = []
@@ -243,7 +243,7 @@ def _without_conflicts(mentions: Iterable[NameMention]) -> tuple[list[NameMentio
                 mention._replace(fields={**mention.fields, field: values[0]}) if mention in rivals else mention for mention in kept_mentions
             ]
         elif len(values) > 1:
-            questions.append(Question(rivals[0].start, rivals[-1].end, tuple({field: value} for value in values)))
+            questions.append(Ambiguity(rivals[0].start, rivals[-1].end, tuple({field: value} for value in values)))
             kept_mentions = [_without_field(mention, field) for mention in kept_mentions]
     meaningful = [mention for mention in kept_mentions if mention.fields or mention.implied]
     return meaningful, tuple(questions)

@@ -9,18 +9,18 @@ from itertools import accumulate
 from typing import NamedTuple
 
 from supportable.evidence.names.atoms import Atom
-from supportable.evidence.names.index import Index, Sense
+from supportable.evidence.names.index import NameIndex, Sense
 from supportable.facts.fact import Absence, Value
 
-STANDALONE = frozenset({
+STANDALONE_FIELDS = frozenset({
     "workload.product", "workload.release", "workload.topology", "cluster.service", "nodes.os.release", "nodes.hypervisor", "nodes.cloud",
     "nodes.domain_role", "nodes.virtual", "cluster.fencing_enabled", "cluster.quorum",
 })  # fmt: skip
 """Fields whose value names are recognised anywhere in a text."""
-ATTACHED = frozenset({"workload.edition", "nodes.os.edition", "nodes.os.architecture"})
+ATTACHED_FIELDS = frozenset({"workload.edition", "nodes.os.edition", "nodes.os.architecture"})
 """Fields whose value names apply to the adjacent product or operating system."""
 _NAME_ATOMS_MAX = 14
-COUNTED = frozenset({
+COUNTED_NOUNS = frozenset({
     "node", "nodes", "knoten", "server", "servers", "member", "members", "mitglieder", "machines", "hosts", "vms", "way", "core", "cores",
     "cpu", "cpus", "gb", "tb", "ms", "sites", "copies", "databases", "replicas", "disks", "stueck", "bit",
     "resources", "luns", "volumes", "shares", "nics", "users", "days", "weeks", "months", "years",
@@ -29,7 +29,7 @@ COUNTED = frozenset({
 _MEASURES = frozenset({"gb", "tb", "ms"})
 
 
-class Meaning(NamedTuple):
+class PieceMeaning(NamedTuple):
     """The field values that a piece states, and those that it implies."""
 
     fields: Mapping[str, Value | Absence]
@@ -58,8 +58,8 @@ class Piece(NamedTuple):
     kind: str
     first: int
     last: int
-    meanings: tuple[Meaning, ...] = ()
-    about: tuple[Sense, ...] = ()
+    meanings: tuple[PieceMeaning, ...] = ()
+    senses: tuple[Sense, ...] = ()
     number: int = 0
 
 
@@ -69,7 +69,7 @@ class AtomText:
     `field` is the field that the text was written for, if any. `prose` says that the text is a sentence.
     """
 
-    def __init__(self, atoms: Sequence[Atom], index: Index, field: str | None, *, prose: bool) -> None:
+    def __init__(self, atoms: Sequence[Atom], index: NameIndex, field: str | None, *, prose: bool) -> None:
         self.atoms = atoms
         self.index = index
         self.field = field
@@ -90,7 +90,7 @@ class AtomText:
 
     def is_counted(self, at: int) -> bool:
         """Whether this atom makes the preceding number a quantity: `8 nodes`. A decimal can only be a measure, such as `1.5 TB`."""
-        if at >= len(self.atoms) or self.atoms[at].text not in COUNTED:
+        if at >= len(self.atoms) or self.atoms[at].text not in COUNTED_NOUNS:
             return False
         if "." in self.atoms[at - 1].text and self.atoms[at].text not in _MEASURES:
             return False
@@ -107,7 +107,7 @@ class NameMention(NamedTuple):
     implied: Mapping[str, Value | Absence] = {}
 
 
-class Question(NamedTuple):
+class Ambiguity(NamedTuple):
     """An ambiguous part of a text, with the facts of each thing that it may mean."""
 
     start: int

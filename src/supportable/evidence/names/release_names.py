@@ -22,9 +22,9 @@ from functools import partial
 from itertools import accumulate
 from typing import NamedTuple
 
-from supportable.evidence.names.atoms import Atom, atoms, joined
+from supportable.evidence.names.atoms import Atom, atoms, squash_name
 from supportable.evidence.names.host_versions import SUITE_VERSIONS, is_host_version
-from supportable.evidence.names.index import index
+from supportable.evidence.names.index import name_index
 from supportable.evidence.names.named_values import begins_with_unknown_word
 from supportable.evidence.names.written import Facts, WrittenValue, read_value
 from supportable.facts.builds import VERSION
@@ -121,7 +121,7 @@ def locate_releases(text: str) -> Iterator[tuple[int, int]]:
 def may_be_numbered(name: str) -> bool:
     """Return whether a number after these words may be a release, as after `DB2` or `Installed ESXi`. Letters such as `E` are too vague."""
     words = name.split()
-    endings = [joined("".join(words[first:])) for first in range(len(words))]
+    endings = [squash_name("".join(words[first:])) for first in range(len(words))]
     return any(len(ending) > 2 and ending in _list_names().numbered for ending in endings)
 
 
@@ -214,9 +214,9 @@ def _may_be_detail(word: str, before: str) -> bool:
     if letters in _JOINING:
         return False
     is_short = len(letters) <= 3 and letters.isalpha()
-    if is_short or letters in index().values:
+    if is_short or letters in name_index().values:
         return True
-    return any(letters in words for words in index().words.values())
+    return any(letters in words for words in name_index().word_lists.values())
 
 
 def _is_host_or_count(name: str) -> bool:
@@ -234,12 +234,14 @@ def _is_host_or_count(name: str) -> bool:
 
 @per_catalogue
 def _list_names() -> _ProductNames:
-    names = index()
+    names = name_index()
     numbered: dict[str, set[str]] = {}
-    for head, series in names.heads.items():
-        numbered[head] = _list_first_numbers(release for sense in series for release in (*names.releases[sense], *names.earlier[sense]))
+    for head, series in names.series_by_head.items():
+        numbered[head] = _list_first_numbers(
+            release for sense in series for release in (*names.releases[sense], *names.earlier_releases[sense])
+        )
     hypervisor_numbers = _list_first_numbers(str(release.value) for product in table("numbered_releases") for release in product.releases)
-    numbered |= {joined(suite): set(hypervisor_numbers) for suite in SUITE_VERSIONS.values()}
+    numbered |= {squash_name(suite): set(hypervisor_numbers) for suite in SUITE_VERSIONS.values()}
 
     complete, between = set(), set(_BEFORE_NUMBER)
     for name, senses in names.values.items():

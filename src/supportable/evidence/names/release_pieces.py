@@ -14,7 +14,7 @@ numbers (*atoms*) of the text. The first of these readings that fits wins:
 import re
 
 from supportable.evidence.names.index import Sense
-from supportable.evidence.names.pieces import AtomText, Meaning, Piece
+from supportable.evidence.names.pieces import AtomText, Piece, PieceMeaning
 from supportable.evidence.names.table import SERIES
 from supportable.facts.fact import Absence, Value
 
@@ -29,7 +29,7 @@ def match_release(text: AtomText, series: Sense, first: int, at: int) -> Piece |
 
     Outside a sentence, `2016 or 2019` is one piece with two meanings.
     """
-    meanings: list[Meaning] = []
+    meanings: list[PieceMeaning] = []
     last = at
     while release := _match_one_release(text, series, at, is_named=first < at):
         meaning, last = _with_second_name(text, series, *release)
@@ -40,10 +40,10 @@ def match_release(text: AtomText, series: Sense, first: int, at: int) -> Piece |
     if not meanings:
         # Reading 4: `Solaris 11`.
         meanings, last = _list_point_releases(text, series, at, is_named=first < at), at + 1
-    return Piece(kind="release", first=first, last=last, meanings=tuple(meanings), about=(series,)) if meanings else None
+    return Piece(kind="release", first=first, last=last, meanings=tuple(meanings), senses=(series,)) if meanings else None
 
 
-def _with_second_name(text: AtomText, series: Sense, meaning: Meaning, end: int) -> tuple[Meaning, int]:
+def _with_second_name(text: AtomText, series: Sense, meaning: PieceMeaning, end: int) -> tuple[PieceMeaning, int]:
     """Extend a release over its code name after its number, or the reverse: `Debian 10.13 buster`, `Ubuntu noble 24.04`."""
     at = end + (text.join(end, end + 1) == "lts")
     is_one_a_word = text.join(at, at + 1).isalpha() or text.join(end - 1, end).isalpha()
@@ -51,10 +51,10 @@ def _with_second_name(text: AtomText, series: Sense, meaning: Meaning, end: int)
     field = series[0]
     if second is None or second[0].fields[field] != meaning.fields[field]:
         return meaning, end
-    return Meaning({**meaning.fields, **second[0].fields}, meaning.implied), second[1]
+    return PieceMeaning({**meaning.fields, **second[0].fields}, meaning.implied), second[1]
 
 
-def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool) -> tuple[Meaning, int] | None:
+def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool) -> tuple[PieceMeaning, int] | None:
     """Try the first three readings of the module's list. Return the release, and where it ends."""
     field = series[0]
     releases = text.index.releases[series]
@@ -66,11 +66,11 @@ def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool
         is_stray_word = field == "nodes.os.release" and text.join(at, last).isalpha() and not is_named
         if value is None or is_stray_word:
             continue
-        is_lone_number = last - at == 1 and text.atoms[at].number
+        is_lone_number = last - at == 1 and text.atoms[at].is_number
         if not (is_lone_number and _is_count(text, at, is_named=is_named)):
-            return Meaning({field: value, **_read_full_version(text, series, at)}, implied), last
+            return PieceMeaning({field: value, **_read_full_version(text, series, at)}, implied), last
 
-    if at >= len(text.atoms) or not text.atoms[at].number or _is_count(text, at, is_named=is_named):
+    if at >= len(text.atoms) or not text.atoms[at].is_number or _is_count(text, at, is_named=is_named):
         return None
     if field == "nodes.os.release" and _is_kernel(text, at):
         return None  # `RHEL 5.14.0` is not RHEL 5.
@@ -85,21 +85,21 @@ def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool
         if series in text.index.listed_in and _is_catch_all(series, ".".join(parts[:cut]), number):
             return None
         facts: dict[str, Value | Absence] = {field: value}
-        for other_field, placeholder in text.index.also.get(series, ()):
+        for other_field, placeholder in text.index.implied_facts.get(series, ()):
             # The first part that was cut off is the minor release, unless it is as long as in `RHEL 9.400`.
             if placeholder == _MINOR_PART and len(parts[cut]) < 3:
                 facts[other_field] = int(parts[cut])
         # An application's series implies its product. Its long number is also its version: `Oracle 19.3.0`.
         if implied and len(parts) > 2:
             facts["workload.version"] = number
-        return Meaning(facts | _read_full_version(text, series, at), implied), at + 1
+        return PieceMeaning(facts | _read_full_version(text, series, at), implied), at + 1
 
     # Reading 3: `RHEL 4.8`.
     earlier = _match_earlier_release(text, series, at) if is_named or text.field == field else None
     if earlier is None:
         return None
     value, last = earlier
-    return Meaning({field: value, **_read_full_version(text, series, at)}, implied), last
+    return PieceMeaning({field: value, **_read_full_version(text, series, at)}, implied), last
 
 
 def _is_catch_all(series: Sense, release: str, number: str) -> bool:
@@ -110,7 +110,7 @@ def _is_catch_all(series: Sense, release: str, number: str) -> bool:
     return is_behind_listed_end(series[1].removesuffix(f"-{SERIES}"), release, number)
 
 
-def _list_point_releases(text: AtomText, series: Sense, at: int, *, is_named: bool) -> list[Meaning]:
+def _list_point_releases(text: AtomText, series: Sense, at: int, *, is_named: bool) -> list[PieceMeaning]:
     """Return the releases whose numbers begin with this one: `Solaris 11` is 11.0 to 11.4, and `Tomcat 9` is 9.0.
 
     That holds for operating systems, and for the products in a user's list.
@@ -130,12 +130,12 @@ def _list_point_releases(text: AtomText, series: Sense, at: int, *, is_named: bo
         # A list that has only 8.5 may lack 8.0.
         return []
     implied = _find_implied_facts(text, series) if is_listed else {}
-    return [Meaning({series[0]: text.index.releases[series][number]}, implied) for number in numbers]
+    return [PieceMeaning({series[0]: text.index.releases[series][number]}, implied) for number in numbers]
 
 
 def _match_earlier_release(text: AtomText, series: Sense, at: int) -> tuple[str, int] | None:
     """Match the number of a release from before the series: `RHEL 4.8`, `CentOS 4/5`. Return its value and where it ends."""
-    values = text.index.earlier[series]
+    values = text.index.earlier_releases[series]
     if text.is_counted(at + 1):
         return None
     if at + 1 < len(text.atoms) and (pair := text.join(at, at + 2)) in values:
@@ -148,7 +148,7 @@ def _match_earlier_release(text: AtomText, series: Sense, at: int) -> tuple[str,
 
 def _find_implied_facts(text: AtomText, series: Sense) -> dict[str, Value | Absence]:
     """Return the facts that hold for each release of a series, such as its product."""
-    return {name: value for name, value in text.index.also.get(series, ()) if value[0] != SERIES}
+    return {name: value for name, value in text.index.implied_facts.get(series, ()) if value[0] != SERIES}
 
 
 def _read_full_version(text: AtomText, series: Sense, at: int) -> dict[str, Value | Absence]:
@@ -156,7 +156,7 @@ def _read_full_version(text: AtomText, series: Sense, at: int) -> dict[str, Valu
     number = text.atoms[at].text
     if not number[0].isdigit():
         return {}
-    return {field: number for field, placeholder in text.index.also.get(series, ()) if placeholder == _WHOLE_NUMBER}
+    return {field: number for field, placeholder in text.index.implied_facts.get(series, ()) if placeholder == _WHOLE_NUMBER}
 
 
 def _skip_connector(text: AtomText, at: int) -> int:
@@ -171,7 +171,7 @@ def _is_kernel(text: AtomText, at: int) -> bool:
     parts = text.atoms[at].text.split(".")
     if len(parts) != 3 or parts[0] not in ("2", "3", "4", "5", "6") or len(parts[2]) > 3:
         return False
-    has_build = at + 1 < len(text.atoms) and bool(text.atoms[at + 1].number) and text.atoms[at + 1].start == text.atoms[at].end + 1
+    has_build = at + 1 < len(text.atoms) and bool(text.atoms[at + 1].is_number) and text.atoms[at + 1].start == text.atoms[at].end + 1
     return has_build or (parts[2] == "0" and parts[1] != "0")
 
 

@@ -44,7 +44,7 @@ _NOT_DONE = re.compile(
 """Beside those words, it says that the release is still there: `must be migrated from `, ` is removed next year`."""
 
 
-class Found(NamedTuple):
+class NamedRelease(NamedTuple):
     """The name of a release as it was written, and whether a piece of the list is nothing else."""
 
     name: str
@@ -67,7 +67,7 @@ class Found(NamedTuple):
         return False
 
 
-def list_running(text: str) -> Iterator[Found]:
+def list_running(text: str) -> Iterator[NamedRelease]:
     """Yield each release, except a former one and that of a client, a driver, a tool or an update."""
     for piece in split_list(text):
         for start, end in locate_releases(piece):
@@ -77,7 +77,7 @@ def list_running(text: str) -> Iterator[Found]:
             is_alone = is_only_release(piece, name)
             is_vague = _TOO_SHORT.match(name) or (_ANY_SERVER.match(name) and _NAME_BEFORE.search(before))
             if is_alone or not is_vague:
-                yield Found(name, is_alone)
+                yield NamedRelease(name, is_alone)
 
 
 def _is_former(before: str, name: str, after: str) -> bool:

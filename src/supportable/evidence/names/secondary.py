@@ -8,9 +8,9 @@ A `Piece` is a few words of the text that belong together; `first` and `last` in
 
 from collections.abc import Mapping, Sequence
 
-from supportable.evidence.names.atoms import Atom, joined
-from supportable.evidence.names.index import Index, index
-from supportable.evidence.names.pieces import COUNTED, Piece
+from supportable.evidence.names.atoms import Atom, squash_name
+from supportable.evidence.names.index import NameIndex, name_index
+from supportable.evidence.names.pieces import COUNTED_NOUNS, Piece
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 
 _APPLICATION_FIELDS = frozenset({WORKLOAD_PRODUCT, WORKLOAD_RELEASE, TOPOLOGY})
@@ -22,15 +22,15 @@ _VENDOR_WORDS = ("microsoft", "ms")
 
 def is_secondary(facts: Mapping[str, object]) -> bool:
     """Return whether these facts name a secondary product."""
-    return bool(_find_group(facts, index()))
+    return bool(_find_group(facts, name_index()))
 
 
 def is_desktop(facts: Mapping[str, object]) -> bool:
     """Return whether these facts are those of a system for desktops."""
-    return _find_group(facts, index()) == _DESKTOPS
+    return _find_group(facts, name_index()) == _DESKTOPS
 
 
-def drop_secondary_names(text: str, pieces: list[Piece], atoms: Sequence[Atom], names: Index, *, is_value: bool) -> list[Piece]:
+def drop_secondary_names(text: str, pieces: list[Piece], atoms: Sequence[Atom], names: NameIndex, *, is_value: bool) -> list[Piece]:
     """Mark each secondary name that is not the system as `elsewhere`, which stays unread. `is_value`: the text is one field's value."""
     secondary = [piece for piece in pieces if _find_group(_facts_of(piece), names)]
     if not secondary:
@@ -44,13 +44,13 @@ def drop_secondary_names(text: str, pieces: list[Piece], atoms: Sequence[Atom], 
     return [Piece("elsewhere", piece.first, piece.last) if piece in dropped else piece for piece in pieces]
 
 
-def _find_group(facts: Mapping[str, object], names: Index) -> str:
+def _find_group(facts: Mapping[str, object], names: NameIndex) -> str:
     """Return `_DESKTOPS` or `_OTHERS` for a secondary product, and an empty string for any other."""
     for field in (OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE):
         if facts.get(field) in names.secondary:
             return _OTHERS  # Its pack marks it.
-        identifier = joined(str(facts[field])) if field in facts else ""
-        for prefix, group in names.words["secondary"].items() if identifier else ():
+        identifier = squash_name(str(facts[field])) if field in facts else ""
+        for prefix, group in names.word_lists["secondary"].items() if identifier else ():
             if identifier.startswith(prefix):
                 return group
     return ""
@@ -58,7 +58,7 @@ def _find_group(facts: Mapping[str, object], names: Index) -> str:
 
 def _facts_of(piece: Piece) -> Mapping[str, object]:
     if piece.kind == "head":
-        return dict(piece.about[:1])
+        return dict(piece.senses[:1])
     return piece.meanings[0].fields if piece.meanings else {}
 
 
@@ -69,12 +69,12 @@ def _extend_to_product(piece: Piece, first_secondary: Piece) -> Piece:
     return piece._replace(first=first_secondary.first) if is_its_release else piece
 
 
-def _names_a_part(piece: Piece, atoms: Sequence[Atom], names: Index) -> bool:
+def _names_a_part(piece: Piece, atoms: Sequence[Atom], names: NameIndex) -> bool:
     """Whether the name only says what an application's part is for: `SharePoint 2019 databases`."""
     if OS_RELEASE in _facts_of(piece) or piece.last == len(atoms):
         return False
     following = atoms[piece.last]
-    return following.start == atoms[piece.last - 1].end + 1 and following.text in names.words["parts"]
+    return following.start == atoms[piece.last - 1].end + 1 and following.text in names.word_lists["parts"]
 
 
 def _is_former_system(piece: Piece, atoms: Sequence[Atom], text: str) -> bool:
@@ -88,7 +88,7 @@ def _is_former_system(piece: Piece, atoms: Sequence[Atom], text: str) -> bool:
 def _precedes_count(piece: Piece, atoms: Sequence[Atom], text: str) -> bool:
     """Whether the number after a name counts machines: `Windows 7, 2 nodes`."""
     following = [atom.text for atom in atoms[piece.last : piece.last + 2]]
-    return text.startswith(",", atoms[piece.last - 1].end) and following[0].isdecimal() and following[-1] in COUNTED
+    return text.startswith(",", atoms[piece.last - 1].end) and following[0].isdecimal() and following[-1] in COUNTED_NOUNS
 
 
 def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom], text: str, *, is_value: bool) -> bool:
@@ -108,7 +108,7 @@ def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom]
     # The rest is about desktops.
     next_pieces = [other for other in others if other.first == piece.last]
     following = [atoms[other.first].text for other in next_pieces if other.kind != "name"]
-    is_before_number_or_noun = any(word.isdecimal() or word in COUNTED for word in following)
+    is_before_number_or_noun = any(word.isdecimal() or word in COUNTED_NOUNS for word in following)
     if is_before_number_or_noun and not _precedes_count(piece, atoms, text):
         # `Windows 7/10` also names a release that may be in support, and `Windows 8 node cluster` names none.
         return False

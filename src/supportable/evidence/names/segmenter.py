@@ -1,8 +1,8 @@
 """Cuts a text into pieces: names, releases, numbered updates, filler words and unknown words. `Piece` lists the kinds.
 
 >>> from supportable.evidence.names.atoms import atoms
->>> from supportable.evidence.names.index import index
->>> text = AtomText(atoms("SQL Server Enterprise 2019 SP1 on Windows Server, Acme"), index(), None, prose=False)
+>>> from supportable.evidence.names.index import name_index
+>>> text = AtomText(atoms("SQL Server Enterprise 2019 SP1 on Windows Server, Acme"), name_index(), None, prose=False)
 >>> [(piece.kind, text.join(piece.first, piece.last)) for piece in Segmenter(text, series=()).pieces()][2:]
 [('release', '2019'), ('numbered', 'sp1'), ('silent', 'on'), ('head', 'windowsserver'), ('unknown', 'acme')]
 
@@ -18,7 +18,7 @@ from collections.abc import Mapping, Sequence
 
 from supportable.evidence.names.index import Sense
 from supportable.evidence.names.name_versions import read_version
-from supportable.evidence.names.pieces import ATTACHED, STANDALONE, AtomText, Meaning, Piece
+from supportable.evidence.names.pieces import ATTACHED_FIELDS, STANDALONE_FIELDS, AtomText, Piece, PieceMeaning
 from supportable.evidence.names.release_pieces import match_release
 from supportable.evidence.names.single_values import find_implied
 from supportable.facts.fact import Absence, Value
@@ -30,7 +30,7 @@ _MONTHS = frozenset({"jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "se
 _PATCH = re.compile(r"([a-z]{3})[a-z]{0,6}(?:20)?([0-9]{2})([sh]u(?:v[0-9])?)")
 """The month, the year and the kind of update in `november2024suv2`."""
 
-Heads = Sequence[tuple[int, tuple[Sense, ...]]]
+SeriesHeads = Sequence[tuple[int, tuple[Sense, ...]]]
 """The names that a release may follow: where each ends, and its series."""
 
 
@@ -54,7 +54,7 @@ class Segmenter:
             piece = self._match_longest(at)
             # Remember the product for a later number: `SQL Server version 2019`. An unknown word ends that: `RHEL Acme 9`.
             if piece.kind in ("head", "release"):
-                self.series = piece.about
+                self.series = piece.senses
             elif piece.kind == "name":
                 self.series = self._find_series_after(piece)
             elif piece.kind not in ("silent", "numbered"):
@@ -63,11 +63,11 @@ class Segmenter:
             if piece.kind == "release":
                 # In `Windows Server Standard 2019`, the head `Windows Server` no longer stands for all its releases.
                 for position, earlier in enumerate(pieces):
-                    if earlier.kind == "head" and earlier.about == piece.about:
+                    if earlier.kind == "head" and earlier.senses == piece.senses:
                         pieces[position] = earlier._replace(kind="silent")
             if piece.kind == "release" and len(piece.meanings) > 1:
                 # `Windows Server 2012 Windows Server 2016 or 2019` becomes one piece with three meanings.
-                while pieces and (pieces[-1].kind, pieces[-1].about) == (piece.kind, piece.about):
+                while pieces and (pieces[-1].kind, pieces[-1].senses) == (piece.kind, piece.senses):
                     before = pieces.pop()
                     piece = piece._replace(first=before.first, meanings=(*before.meanings, *piece.meanings))
             pieces.append(piece)
@@ -78,12 +78,12 @@ class Segmenter:
         """Return the series to which a number after this name would belong."""
         facts = name.meanings[0].fields
         if "workload.product" in facts or "workload.release" in facts:
-            return self.index.heads.get(self.text.join(name.first, name.last), ())
+            return self.index.series_by_head.get(self.text.join(name.first, name.last), ())
         if "real-application-clusters" in facts.values():
             # `RAC 12.2` has the releases of the database.
-            return self.index.heads["oracle"]
+            return self.index.series_by_head["oracle"]
         # An edition or architecture may stand between a product and its release.
-        is_attached = all(ATTACHED.issuperset(meaning.fields) for meaning in name.meanings)
+        is_attached = all(ATTACHED_FIELDS.issuperset(meaning.fields) for meaning in name.meanings)
         return self.series if is_attached else ()
 
     def _match_longest(self, at: int) -> Piece:
@@ -123,15 +123,15 @@ class Segmenter:
     def _find_word_end(self, at: int) -> int:
         """Return the end of an unknown word, so that its tail is not matched: `PostgreSQL` is not SQL."""
         last = at + 1
-        while last < len(self.atoms) and self.atoms[last].start == self.atoms[last - 1].end and not self.atoms[last].number:
+        while last < len(self.atoms) and self.atoms[last].start == self.atoms[last - 1].end and not self.atoms[last].is_number:
             last += 1
-        return at + 1 if self.atoms[at].number else last
+        return at + 1 if self.atoms[at].is_number else last
 
-    def _list_heads(self, at: int) -> Heads:
+    def _list_heads(self, at: int) -> SeriesHeads:
         """Return the heads that start here, longest first. A single letter is a head only without a space after it: `W2012`."""
         heads = []
         for last in self.text.list_ends(at):
-            senses = self.index.heads.get(self.text.join(at, last))
+            senses = self.index.series_by_head.get(self.text.join(at, last))
             if not senses:
                 continue
             is_one_letter = last - at == 1 and len(self.atoms[at].text) == 1
@@ -140,7 +140,7 @@ class Segmenter:
             heads.append((last, senses))
         return heads
 
-    def _match_release(self, at: int, heads: Heads) -> Piece | None:
+    def _match_release(self, at: int, heads: SeriesHeads) -> Piece | None:
         for last, series in heads:
             for sense in series:
                 piece = match_release(self.text, sense, at, last)
@@ -152,16 +152,16 @@ class Segmenter:
         """Match an update with a number of up to three digits, or `RTM`, which says that there is none."""
         for last in self.text.list_ends(at, 4):
             word = self.text.join(at, last)
-            key = self.index.words["numbered"].get(word)
+            key = self.index.word_lists["numbered"].get(word)
             if key and self._is_update_number(last):
                 end, number = last + 1, self.atoms[last]
                 # `SP3a` is service pack 3, and `RU4v2` is rollup 4.
                 if end < len(self.atoms) and len(self.atoms[end].text) == 1 and self.atoms[end].start == number.end:
                     is_reissue = self.atoms[end].text == "v" and self.text.join(end + 1, end + 2).isdigit()
                     end += 2 if is_reissue else 1
-                return Piece("numbered", at, end, about=((key, ""),), number=int(number.text))
-            if self.index.words["absent"].get(word) == "rtm":
-                return Piece("numbered", at, last, about=(("rtm", ""),))
+                return Piece("numbered", at, end, senses=((key, ""),), number=int(number.text))
+            if self.index.word_lists["absent"].get(word) == "rtm":
+                return Piece("numbered", at, last, senses=(("rtm", ""),))
         return None
 
     def _is_update_number(self, at: int) -> bool:
@@ -191,50 +191,50 @@ class Segmenter:
     def _list_senses_for_other_fields(self, senses: Sequence[Sense], name: str, at: int) -> list[Sense]:
         """Return the senses of a name that count although the text was not written for their field."""
         # A `weak` name, such as `nginx` or `manual`, counts only in a text that was written for its field.
-        needs_own_field = name in self.index.words["weak"] or name in self.index.words["silent"]
+        needs_own_field = name in self.index.word_lists["weak"] or name in self.index.word_lists["silent"]
         # `SQL 2019 AG`, written as the product; elsewhere it may be a company.
         if name in ("ag", "alwayson") and self.text.field == "workload.product" and "sql" in self.text.join(0, at):
             needs_own_field = False
         if needs_own_field:
-            return [sense for sense in senses if sense[0] in ATTACHED]
-        return [sense for sense in senses if sense[0] in ATTACHED or sense[0] in STANDALONE]
+            return [sense for sense in senses if sense[0] in ATTACHED_FIELDS]
+        return [sense for sense in senses if sense[0] in ATTACHED_FIELDS or sense[0] in STANDALONE_FIELDS]
 
     def _ends_in_a_count(self, last: int) -> bool:
         """Whether a name would take the number of `Standard Edition 2 nodes`. In a sentence, a separate number may count anything."""
         number = self.atoms[last - 1]
-        is_separate_number = number.number and number.start > self.atoms[last - 2].end
+        is_separate_number = number.is_number and number.start > self.atoms[last - 2].end
         return is_separate_number and (self.text.field is None or self.text.is_counted(last))
 
-    def _make_meaning(self, sense: Sense, version: Mapping[str, Value | Absence]) -> Meaning:
+    def _make_meaning(self, sense: Sense, version: Mapping[str, Value | Absence]) -> PieceMeaning:
         field, value = sense
-        return Meaning({field: FIELDS[field].parse(value), **version}, find_implied(sense, self.index))
+        return PieceMeaning({field: FIELDS[field].parse(value), **version}, find_implied(sense, self.index))
 
     def _match_word(self, at: int) -> Piece | None:
         """Match a keyword of `names/words.yaml`. Another product's name (`elsewhere`) takes its release with it."""
         for last in self.text.list_ends(at, 6):
             keyword = self.text.join(at, last)
-            group = next((name for name in ("linux", "elsewhere", "open", "silent") if keyword in self.index.words[name]), "")
+            group = next((name for name in ("linux", "elsewhere", "open", "silent") if keyword in self.index.word_lists[name]), "")
             if group == "linux":
                 return Piece("linux", at, last)  # `HA`
             if group == "elsewhere":
                 # `VMware Tools 12.1`. The `r` is that of `R2`.
-                while last < len(self.atoms) and (self.atoms[last].number or self.atoms[last].text == "r"):
+                while last < len(self.atoms) and (self.atoms[last].is_number or self.atoms[last].text == "r"):
                     last += 1
                 return Piece("elsewhere", at, last)
             if group:
                 # The list `open` gives the kind: `after` for `or later`, and `before` for `older than`.
-                return Piece(self.index.words["open"].get(keyword, "silent"), at, last)
+                return Piece(self.index.word_lists["open"].get(keyword, "silent"), at, last)
         return None
 
-    def _match_head(self, at: int, heads: Heads) -> Piece | None:
+    def _match_head(self, at: int, heads: SeriesHeads) -> Piece | None:
         """Match an operating system without a release, if the name is long enough to be unambiguous: `RHEL`, but not `Win`."""
         for last, series in heads:
             if (
                 series[0][0] == "nodes.os.release"
                 and last - at + len(self.text.join(at, last)) > 4
-                and self.text.join(at, last) not in self.index.words["silent"]
+                and self.text.join(at, last) not in self.index.word_lists["silent"]
             ):
-                return Piece("head", at, last, about=series)
+                return Piece("head", at, last, senses=series)
         return None
 
     def _match_build(self, at: int) -> Piece | None:
@@ -247,5 +247,5 @@ class Segmenter:
             return None
         for last in self.text.list_ends(at, 6):
             if match := _PATCH.fullmatch(self.text.join(at, last)):
-                return Piece("patch", at, last, about=(("".join(match.groups()), ""),))
+                return Piece("patch", at, last, senses=(("".join(match.groups()), ""),))
         return None

@@ -11,7 +11,7 @@ import re
 from collections.abc import Sequence
 
 from supportable.evidence.names.atoms import Atom
-from supportable.evidence.names.pieces import Meaning, NameMention, Piece, Question, find_last_value
+from supportable.evidence.names.pieces import Ambiguity, NameMention, Piece, PieceMeaning, find_last_value
 from supportable.facts.field_names import EDITION
 
 _DAY_OR_MONTH = re.compile(r"(?:\d\d?\.)?(?!0+\.)\d\d?\.20[0-3]\d|20[0-3]\d(?:\.\d\d?){1,2}")
@@ -38,7 +38,7 @@ def names_an_edition(piece: Piece, text: str, start: int, end: int) -> bool:
 
 
 def is_edition_of_application(
-    piece: Piece, subject: str, before: str, mentions: Sequence[NameMention], questions: Sequence[Question]
+    piece: Piece, subject: str, before: str, mentions: Sequence[NameMention], questions: Sequence[Ambiguity]
 ) -> bool:
     """Return whether an edition is the application's, whatever its `subject`. `before` is the text up to it."""
     if subject == "nodes.os" and _is_apart_from_os(piece, before, mentions, questions):
@@ -46,7 +46,7 @@ def is_edition_of_application(
     return bool(_AFTER_APPLICATION_WORD.search(before) and find_last_value(mentions, "workload.release"))
 
 
-def _is_apart_from_os(piece: Piece, before: str, mentions: Sequence[NameMention], questions: Sequence[Question]) -> bool:
+def _is_apart_from_os(piece: Piece, before: str, mentions: Sequence[NameMention], questions: Sequence[Ambiguity]) -> bool:
     """Return whether an edition after the name of an operating system is the application's."""
     if not find_last_value(mentions, "workload.release") and not find_last_value(mentions, "workload.product"):
         return False
@@ -71,7 +71,7 @@ def directly_follows_system(start: int, previous: NameMention) -> bool:
     return "nodes.os.release" in previous.fields and start == previous.end + 1
 
 
-def is_adjective(meanings: Sequence[Meaning], text: str, start: int, end: int) -> bool:
+def is_adjective(meanings: Sequence[PieceMeaning], text: str, start: int, end: int) -> bool:
     """Return whether what looks like an edition of the operating system describes the next word: `our web shop`."""
     if len(meanings) != 1 or meanings[0].fields.get("nodes.os.edition") not in ("standard", "enterprise", "web"):
         return False

@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
 from supportable.evidence.names import name_of
-from supportable.evidence.names.index import index
+from supportable.evidence.names.index import name_index
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.short_term import short_term_releases
 from supportable.facts.vocabulary import per_catalogue
@@ -28,7 +28,7 @@ _FactReader = Callable[[str], Mapping[str, object]]
 """Returns the facts that an ordinary name states, or none unless all of it is recognised."""
 
 
-class FullName(NamedTuple):
+class SpelledOutName(NamedTuple):
     """An ordinary name, what was assumed to get it, and the kernel that followed it with its minor release."""
 
     text: str
@@ -37,17 +37,17 @@ class FullName(NamedTuple):
     minor: int | None = None
 
 
-def spell_out(text: str, read_facts: _FactReader) -> FullName | None:
+def spell_out(text: str, read_facts: _FactReader) -> SpelledOutName | None:
     """Return the ordinary name for such a text, if that accounts for all of it."""
     text = _BITS.sub(r" (\1-bit)", text)
     kernel = _KERNEL.search(text)
     return _split_kernel(kernel, read_facts) if kernel else _complete_year(text, read_facts)
 
 
-def _complete_year(text: str, read_facts: _FactReader) -> FullName | None:
+def _complete_year(text: str, read_facts: _FactReader) -> SpelledOutName | None:
     """Take a year for the one long-term release of that year that the packs know, if releases are numbered by year and month."""
     if OS_RELEASE in read_facts(text):
-        return FullName(text)  # It needs no completing.
+        return SpelledOutName(text)  # It needs no completing.
     number = _YEAR.search(text)
     if number is None:
         return None
@@ -62,19 +62,19 @@ def _complete_year(text: str, read_facts: _FactReader) -> FullName | None:
     if len(names) != 1:
         return None
     release, name = names.popitem()
-    return FullName(name, "" if number["month"] else f"`{number['year']}` means {name_of(OS_RELEASE, release)}")
+    return SpelledOutName(name, "" if number["month"] else f"`{number['year']}` means {name_of(OS_RELEASE, release)}")
 
 
 @per_catalogue
 def _list_releases_of(year: str) -> list[tuple[str, str]]:
     """Return the number and the identifier of each release that is numbered by this year and a month."""
-    names = index()
-    series = [{**names.earlier[sense], **releases} for sense, releases in names.releases.items() if sense[0] == OS_RELEASE]
+    names = name_index()
+    series = [{**names.earlier_releases[sense], **releases} for sense, releases in names.releases.items() if sense[0] == OS_RELEASE]
     numbered = (pair for releases in series for pair in releases.items())
     return [(number, release) for number, release in numbered if re.fullmatch(rf"{year}\.\d\d", number)]
 
 
-def _split_kernel(kernel: re.Match[str], read_facts: _FactReader) -> FullName | None:
+def _split_kernel(kernel: re.Match[str], read_facts: _FactReader) -> SpelledOutName | None:
     """Read the words around a kernel. Its tag, such as `el8_9`, supplies what they omit of the release.
 
     `RHEL 4.18.0-513.5.1.el8_9.x86_64` becomes `RHEL 8 x86_64`, with the minor release 9.
@@ -84,7 +84,7 @@ def _split_kernel(kernel: re.Match[str], read_facts: _FactReader) -> FullName | 
     name = _complete_year(f"{before} {after}".strip(), read_facts)
     if tag := _RELEASE_IN_KERNEL.search(kernel["suffix"]):
         assumption = f"the release is that of the `{tag[0]}` kernel"
-        name = name or FullName(f"{before} {tag['major']} {after}".strip(), assumption)
+        name = name or SpelledOutName(f"{before} {tag['major']} {after}".strip(), assumption)
         stated = read_facts(name.text)
         if not str(stated.get(OS_RELEASE)).endswith(f"-{tag['major']}"):
             return None  # `RHEL 9` with an `el8` kernel

@@ -10,7 +10,7 @@ from collections.abc import Collection, Sequence
 from typing import TypeVar
 
 from supportable.evidence.names import name_of
-from supportable.evidence.names.applications import Rank, find_product, name_further, rank_application
+from supportable.evidence.names.applications import Rank, find_product, rank_application, record_further_name
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.fact import Observation, ParsedPhrase
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -63,5 +63,5 @@ def set_aside(entries: Sequence[_Entry], side_applications: Collection[Observati
         is_named_by_release = application.field == WORKLOAD_PRODUCT and application.value in products_with_release
         if application.value != OTHER and not is_named_by_release:
             name = application.written or name_of(application.field, application.value)
-            kept_entries.append(name_further(name, application.source))
+            kept_entries.append(record_further_name(name, application.source))
     return kept_entries

@@ -1,6 +1,6 @@
 """Parses text that consists of exactly one value of a given field: yes or no, a number, a date, or one of its names.
 
->>> single_value("ja", FIELDS["cluster.fencing_enabled"], index())
+>>> single_value("ja", FIELDS["cluster.fencing_enabled"], name_index())
 (True, {})
 
 Words are compared in lower case and without spaces. `names.words` has the lists of `names/words.yaml`, which map each word to
@@ -13,8 +13,8 @@ import re
 from collections.abc import Mapping
 from functools import lru_cache
 
-from supportable.evidence.names.atoms import joined
-from supportable.evidence.names.index import Index, Sense, index
+from supportable.evidence.names.atoms import squash_name
+from supportable.evidence.names.index import NameIndex, Sense, name_index
 from supportable.evidence.names.table import SERIES
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import IN_PROGRESS
@@ -29,26 +29,26 @@ _THOUSANDS_OR_FRACTION = re.compile(r"([1-9][0-9]{0,2})\.([0-9]{3}) ?(?:ms|%)?")
 _UNIT_BY_SUFFIX = {"_ms": "ms", "_percent": "%"}
 
 
-def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
+def single_value(text: str, field: Field, names: NameIndex) -> SingleValue | None:
     """Return the field's value and the facts that it implies, or `None` if the text is not a single value."""
     value_text = text.strip()
-    normalised = joined(value_text)
+    normalised = squash_name(value_text)
     if field.kind == "boolean":
         if named_value := _look_up_name(normalised, field, names):
             return named_value  # `physical`, for `nodes.virtual`
-        if names.words["absent"].get(normalised) == "none":
+        if names.word_lists["absent"].get(normalised) == "none":
             return False, {}
-        truth = names.words["truth"].get(normalised)
+        truth = names.word_lists["truth"].get(normalised)
         return None if truth is None else (truth == "yes", {})
-    if field.kind == "name" and IN_PROGRESS in field.values and normalised in names.words["truth"]:
+    if field.kind == "name" and IN_PROGRESS in field.values and normalised in names.word_lists["truth"]:
         # `rolling_upgrade: yes` says that one is in progress.
-        return (IN_PROGRESS if names.words["truth"][normalised] == "yes" else ABSENT), {}
+        return (IN_PROGRESS if names.word_lists["truth"][normalised] == "yes" else ABSENT), {}
     if field.kind == "name":
         named_value = _look_up_name(normalised, field, names)
-        if named_value is None and names.words["absent"].get(normalised) == "none":
+        if named_value is None and names.word_lists["absent"].get(normalised) == "none":
             return ABSENT, {}
         return named_value
-    if normalised in names.words["absent"] and field.kind != "text":
+    if normalised in names.word_lists["absent"] and field.kind != "text":
         # `quorum_devices: none` is 0.
         return (ABSENT if field.none_is is None else field.none_is), {}
 
@@ -64,7 +64,7 @@ def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
             return field.round_fraction(float(value_text)), {}
         # A count that can be `none` answers a yes/no question too: `quorum device: yes`.
         if field.none_is == 0 and field.name.endswith("_devices"):
-            value_text = {"yes": "1", "no": "0"}.get(names.words["truth"].get(normalised, ""), value_text)
+            value_text = {"yes": "1", "no": "0"}.get(names.word_lists["truth"].get(normalised, ""), value_text)
     if field.kind == "version":
         update = _UPDATE.fullmatch(value_text) if field.name == "nodes.hypervisor_version" else None
         if update:
@@ -95,13 +95,13 @@ def explain_ambiguous_number(text: str) -> str:
 
 def is_truth_word(text: str) -> bool:
     """Return whether a text is a word for yes, no or none."""
-    words = index().words
-    return joined(text) in words["truth"] or joined(text) in words["absent"]
+    words = name_index().word_lists
+    return squash_name(text) in words["truth"] or squash_name(text) in words["absent"]
 
 
-def _look_up_name(normalised: str, field: Field, names: Index) -> SingleValue | None:
+def _look_up_name(normalised: str, field: Field, names: NameIndex) -> SingleValue | None:
     """Look a text up among the names of a field's values, and then among their identifiers."""
-    names_field = names.same.get(field.name, field.name)
+    names_field = names.borrows_from.get(field.name, field.name)
     field_senses = [sense for sense in names.values.get(normalised, ()) if sense[0] in (names_field, field.name)]
     senses = field_senses
     if field.kind != "boolean":
@@ -118,18 +118,18 @@ def _look_up_name(normalised: str, field: Field, names: Index) -> SingleValue | 
 
 @lru_cache(maxsize=1024)
 def _by_joined_text(values: tuple[str, ...]) -> dict[str, str]:
-    return {joined(value): value for value in reversed(values)}
+    return {squash_name(value): value for value in reversed(values)}
 
 
-def _names_another_release(normalised: str, field: Field, value: str, names: Index) -> bool:
+def _names_another_release(normalised: str, field: Field, value: str, names: NameIndex) -> bool:
     """Return whether what looks like a built-in identifier is the name of a release in a user's pack, which takes precedence."""
     for cut in range(1, len(normalised)) if added_vocabularies() else ():
-        for series in names.heads.get(normalised[:cut], ()):
+        for series in names.series_by_head.get(normalised[:cut], ()):
             if series[0] == field.name and names.releases[series].get(normalised[cut:], value) != value:
                 return True
     return False
 
 
-def find_implied(sense: Sense, names: Index) -> dict[str, Value | Absence]:
+def find_implied(sense: Sense, names: NameIndex) -> dict[str, Value | Absence]:
     """Return the facts that a value implies, without those that need a written number."""
-    return {field: FIELDS[field].parse(text) for field, text in names.also.get(sense, ()) if text[0] != SERIES}
+    return {field: FIELDS[field].parse(text) for field, text in names.implied_facts.get(sense, ()) if text[0] != SERIES}

@@ -19,7 +19,7 @@ from supportable.facts.vocabulary import SERIES as SERIES
 PACKAGE = Path(__file__).parents[2]
 
 
-class Names(NamedTuple):
+class DisplayNames(NamedTuple):
     """The short and full display names of a value."""
 
     short: str
@@ -31,7 +31,7 @@ def list_text(file: str) -> str:
     return (PACKAGE / file).read_text("utf-8")
 
 
-def lines(file: str) -> Iterator[tuple[str, str, str]]:
+def word_list_lines(file: str) -> Iterator[tuple[str, str, str]]:
     """Yield group, key and value of each line of a word list."""
     return (line[:3] for line in _parse_lines(list_text(file)))
 
@@ -39,10 +39,10 @@ def lines(file: str) -> Iterator[tuple[str, str, str]]:
 def lines_joined(file: str) -> Iterator[tuple[str, str, str, str]]:
     """Like `lines`, but also yield the normalised value. The whole file is normalised at once, which is much faster."""
     # Imported lazily for fast startup: names that are only printed are compared with nothing.
-    from supportable.evidence.names.atoms import joined
+    from supportable.evidence.names.atoms import squash_name
 
     text = list_text(file)
-    normalised_lines = joined(text).split("\n")
+    normalised_lines = squash_name(text).split("\n")
     for group, key, value, number in _parse_lines(text):
         yield group, key, value, normalised_lines[number].partition(":")[2]
 
@@ -60,10 +60,10 @@ def _parse_lines(text: str) -> Iterator[tuple[str, str, str, int]]:
 
 
 @per_catalogue
-def table() -> Mapping[str, Mapping[str, Name]]:
+def name_table() -> Mapping[str, Mapping[str, Name]]:
     """Return the names by field (or `issuer`) and by value or series. A second pack, or another revision, adds to the first one's.
 
-    >>> table()["nodes.os.release"]["ubuntu-*"].short
+    >>> name_table()["nodes.os.release"]["ubuntu-*"].short
     'Ubuntu *'
     """
     by_field: dict[str, dict[str, Name]] = {ISSUER: {}}
@@ -91,11 +91,11 @@ def _join_names(first: Name, second: Name) -> Name:
 def names_in(field: str) -> Mapping[str, Name]:
     """Return the names of a field's values, including those of its `like` field."""
     like = FIELDS[field].like if field in FIELDS else ""
-    return {**table().get(like, {}), **table().get(field, {})} if like else table().get(field, {})
+    return {**name_table().get(like, {}), **name_table().get(field, {})} if like else name_table().get(field, {})
 
 
 @partial(per_catalogue, maxsize=1024)
-def names_of(field: str, value: str) -> Names:
+def names_of(field: str, value: str) -> DisplayNames:
     """Return a value's names: its own, those built from its series, or else its identifier without hyphens.
 
     >>> names_of("nodes.os.release", "rhel-9").full
@@ -105,13 +105,13 @@ def names_of(field: str, value: str) -> Names:
     if _is_named_only_by_user(field, value):
         by_value = {key: name for key, name in by_value.items() if key != value}
     if value in by_value:
-        return Names(by_value[value].short, by_value[value].full)
+        return DisplayNames(by_value[value].short, by_value[value].full)
     all_series = (key for key in by_value if key.endswith(SERIES))
     series = [key for key in all_series if value.startswith(key.removesuffix(SERIES))]
     if series:
-        return Names(*by_value[max(series, key=len)].of_release(value))
+        return DisplayNames(*by_value[max(series, key=len)].of_release(value))
     fallback_name = value.replace("-", " ") if field in FIELDS and FIELDS[field].kind == "name" else value
-    return Names(fallback_name, fallback_name)
+    return DisplayNames(fallback_name, fallback_name)
 
 
 def _is_named_only_by_user(field: str, value: str) -> bool:

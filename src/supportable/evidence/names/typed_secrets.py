@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 
-from supportable.evidence.names import understand
+from supportable.evidence.names import parse_names
 from supportable.redaction.text import Redactor
 
 
@@ -23,9 +23,9 @@ def redact_typed(text: str, *, accounts: bool = False) -> str:
 
 def _states_fact(text: str, length: int) -> bool:
     """Return whether a whole word of the value, which has this length, is part of a known name."""
-    parsed = understand(text)
+    parsed = parse_names(text)
     names = [(name.start, name.end) for name in parsed.mentions]
-    names += [(name.start, name.end) for name in parsed.questions]
+    names += [(name.start, name.end) for name in parsed.ambiguities]
     for word in re.finditer(r"\S+", text[:length]):
         if any(start <= word.start() and word.end() <= end for start, end in names):
             return True

@@ -11,8 +11,8 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from supportable.evidence.names.atoms import Atom, fold_accents
-from supportable.evidence.names.index import index
-from supportable.evidence.names.table import list_text, table
+from supportable.evidence.names.index import name_index
+from supportable.evidence.names.table import list_text, name_table
 from supportable.facts.vocabulary import per_catalogue
 
 _WORD_LENGTH_MAX = 40
@@ -29,7 +29,7 @@ def correct_typos(
     corrections: list[tuple[str, str]] = []
     atoms = list(text_atoms)
     for position, atom in enumerate(text_atoms):
-        if atom.number or not any(start <= atom.start < end for start, end in unread_spans):
+        if atom.is_number or not any(start <= atom.start < end for start, end in unread_spans):
             continue
         word = _nearest(atom.text)
         if word is not None:
@@ -43,12 +43,12 @@ def _nearest(text: str) -> str | None:
     """Return the known word that is one typo away, if there is exactly one. An unknown feature is tried for many fields."""
     if not _SWAP_LENGTH_MIN <= len(text) <= _WORD_LENGTH_MAX or text in _vocabulary():
         return None
-    names = index()
+    names = name_index()
     # A word with another first letter is more often another name than a mistake.
     variants = (variant for variant in typo_variants(text) if variant[0] == text[0])
     candidates = set()
     for variant in variants:
-        if variant in _vocabulary() or variant in names.heads or variant in names.values:
+        if variant in _vocabulary() or variant in names.series_by_head or variant in names.values:
             candidates.add(variant)
     return candidates.pop() if len(candidates) == 1 else None
 
@@ -85,6 +85,6 @@ def typo_variants(text: str) -> Iterator[str]:
 @per_catalogue
 def _vocabulary() -> frozenset[str]:
     """Return all known words that are long enough for typo correction."""
-    names = (" ".join((name.field, name.value, *name.spellings)) for by_value in table().values() for name in by_value.values())
+    names = (" ".join((name.field, name.value, *name.spellings)) for by_value in name_table().values() for name in by_value.values())
     text = " ".join(map(fold_accents, (*names, list_text("names/words.yaml"))))
     return frozenset(word for word in re.findall(r"[a-z]+", text) if len(word) >= _SWAP_LENGTH_MIN)

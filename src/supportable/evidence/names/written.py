@@ -44,7 +44,7 @@ from supportable.evidence.names.named_values import (
     is_name_of,
     read_for_field,
     read_for_first_fitting_field,
-    without,
+    without_fields_of,
 )
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import (
@@ -311,9 +311,9 @@ def _read_short_product(text: str, field: str, known: Mapping[str, Value]) -> Wr
 
 @cache
 def _list_short_products() -> dict[str, str]:
-    from supportable.evidence.names.table import lines
+    from supportable.evidence.names.table import word_list_lines
 
-    return {key: name for group, key, name in lines("names/keys.yaml") if group == "products"}
+    return {key: name for group, key, name in word_list_lines("names/keys.yaml") if group == "products"}
 
 
 def _read_setting(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
@@ -350,4 +350,4 @@ def read_values(texts: Sequence[str], field: str) -> WrittenValue:
         implied |= value.implied
         unread += value.unread
         has_typo |= value.has_typo
-    return WrittenValue(stated, without(implied, stated), tuple(unread), has_typo)
+    return WrittenValue(stated, without_fields_of(implied, stated), tuple(unread), has_typo)

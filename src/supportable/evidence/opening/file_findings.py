@@ -15,7 +15,7 @@ from supportable.evidence.dispatch import read_file, read_oversized
 from supportable.evidence.file_text import as_evidence, text_of_beginning
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.expected_items import describe_damaged, describe_lost_archive
-from supportable.evidence.names.own_names import Named, names_in_output
+from supportable.evidence.names.own_names import OwnName, names_in_output
 from supportable.evidence.opening.integrity import ManifestVerifier
 from supportable.evidence.opening.walking import LoadedFile
 from supportable.evidence.pasted.unwrapping import unwrap_text
@@ -52,7 +52,7 @@ class FileRecords:
         self.unopened: list[UnclearInput] = []  # The fields that skipped or damaged files might have shown.
         self.written: dict[str, WrittenFile] = {}  # The deployment files.
         self.keys = KeyNotes()  # The notes on the keys of all deployment files.
-        self.names: dict[str, list[Named]] = {}  # By file, the names in it, such as those of hosts.
+        self.names: dict[str, list[OwnName]] = {}  # By file, the names in it, such as those of hosts.
         self.inventories: list[str] = []  # The files that are tables of many systems.
         self.name: str | None = None  # The first name that a deployment file gave its deployment.
 

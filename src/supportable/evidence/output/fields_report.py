@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.errors import UsageError
 from supportable.evidence.names import name_of
-from supportable.evidence.names.atoms import joined
+from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.index import ways_to_write
 from supportable.evidence.names.keys import label
 from supportable.facts.fields import FIELDS, LISTINGS, Field
@@ -23,7 +23,7 @@ _NAMES_SHOWN = 3
 
 def fields_with(words: Sequence[str]) -> list[Field]:
     """Return the fields that match all the words, best match first, or else all by name. Raise `UsageError` if none matches."""
-    search_words = [joined(word) for word in words]
+    search_words = [squash_name(word) for word in words]
     fields = list(FIELDS.values())
     for word in search_words:
         fields = [field for field in fields if word in _searchable_text(field)]
@@ -36,8 +36,8 @@ def fields_with(words: Sequence[str]) -> list[Field]:
 def _rank_match(field: Field, word: str) -> int:
     """Rank a match: a whole word before a part of one, and then the name before the meaning before anything else."""
     texts = (field.name, field.meaning, ";".join(_names_of_values(field)))
-    as_whole_word = [word in map(joined, re.split(r"[\W_]+", text)) for text in texts]
-    as_part = [word in joined(text) for text in texts]
+    as_whole_word = [word in map(squash_name, re.split(r"[\W_]+", text)) for text in texts]
+    as_part = [word in squash_name(text) for text in texts]
     matches = as_whole_word + as_part
     return matches.index(True) if any(matches) else len(matches)
 
@@ -47,7 +47,7 @@ def _names_of_values(field: Field) -> Iterator[str]:
 
 
 def _searchable_text(field: Field) -> str:
-    return joined(";".join((field.name, field.meaning, label(field.name), *field.keys, *_names_of_values(field))))
+    return squash_name(";".join((field.name, field.meaning, label(field.name), *field.keys, *_names_of_values(field))))
 
 
 def render_fields(words: Sequence[str], width: int) -> str:
@@ -123,7 +123,7 @@ def render_fields_page() -> str:
 
 def _list_values_with_common_names(field: Field) -> Iterator[str]:
     for value in field.values:
-        names = [name for name in ways_to_write(field.name, value) if joined(name) != joined(value)][:_NAMES_SHOWN]
+        names = [name for name in ways_to_write(field.name, value) if squash_name(name) != squash_name(value)][:_NAMES_SHOWN]
         yield f"`{value}`" + (f" ({', '.join(names)})" if names else "")
 
 

@@ -19,10 +19,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.phrases.context import Context, facts_of
+from supportable.evidence.phrases.context import PhraseContext, facts_of
 from supportable.evidence.phrases.idioms import named_in
 from supportable.evidence.phrases.implied import implied_by
-from supportable.evidence.phrases.matching import Fields, Match, Text
+from supportable.evidence.phrases.matching import Fields, Match, TokenText
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.evidence.phrases.usual_names import is_of_a_product
 from supportable.facts.fact import ABSENT, Absence, Value
@@ -52,11 +52,11 @@ class Statement(NamedTuple):
     last: int
     fields: Fields
     implied: Fields = {}  # noqa: RUF012 - never changed
-    differ: tuple[Fields, ...] = ()
+    node_variants: tuple[Fields, ...] = ()
     phrase: Phrase | None = None
     denied: bool = False
     component: InstalledName | None = None
-    might: Fields = {}  # noqa: RUF012 - never changed
+    possible_facts: Fields = {}  # noqa: RUF012 - never changed
 
     @property
     def span(self) -> Span:
@@ -78,7 +78,7 @@ def is_clustered(statements: Sequence[Statement], cues: Cues, known_facts: Field
     """Return whether a question is about a cluster: it says so, counts nodes, or names a part of one."""
     stated_facts = [(field, value) for statement in statements for field, value in statement.fields.items()]
     stated_facts += (known_facts or {}).items()
-    if CLUSTER in cues or any(statement.differ for statement in statements):
+    if CLUSTER in cues or any(statement.node_variants for statement in statements):
         return True
     return any(_is_of_a_cluster(field, value) for field, value in stated_facts)
 
@@ -89,7 +89,9 @@ def _is_of_a_cluster(field: str, value: Value | Absence) -> bool:
     return field.startswith(("cluster.", TOPOLOGY)) and value is not ABSENT
 
 
-def choose_phrases(text: Text, phrases: Sequence[Phrase], known_facts: Fields) -> tuple[list[tuple[Phrase, Match]], Cues, Context]:
+def choose_phrases(
+    text: TokenText, phrases: Sequence[Phrase], known_facts: Fields
+) -> tuple[list[tuple[Phrase, Match]], Cues, PhraseContext]:
     """Return the chosen phrases with their positions, the cues, and the context in which they were chosen."""
     entries, name_facts = phrases_for("implied", text.stems), list(named_in(text))
     chosen: list[tuple[Phrase, Match]] = []
@@ -156,7 +158,7 @@ def _pack_of(phrase: Phrase) -> str:
     return phrase.place.file.partition("/")[0]
 
 
-def _drop_overruled(matches: Sequence[tuple[Phrase, Match]], text: Text) -> list[tuple[Phrase, Match]]:
+def _drop_overruled(matches: Sequence[tuple[Phrase, Match]], text: TokenText) -> list[tuple[Phrase, Match]]:
     """Drop each match that needs words of another sentence, if its own sentence gives the same words another value."""
     fact_matches = [(phrase, match) for phrase, match in matches if phrase.sets]
     needing_neighbours = [(phrase, match) for phrase, match in fact_matches if phrase.near]
@@ -169,7 +171,7 @@ def _drop_overruled(matches: Sequence[tuple[Phrase, Match]], text: Text) -> list
     return [pair for pair in matches if pair not in overruled]
 
 
-def _is_within_sentence(phrase: Phrase, match: Match, text: Text) -> bool:
+def _is_within_sentence(phrase: Phrase, match: Match, text: TokenText) -> bool:
     """Return whether all that a phrase needs `near` it is in the sentence of its match."""
     return all(any(text.in_one_sentence(match.first, near.first) for near in text.matches(template)) for template in phrase.near)
 
@@ -196,7 +198,7 @@ def _states_facts(match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
     return True
 
 
-def _may_take(phrase: Phrase, match: Match, text: Text) -> bool:
+def _may_take(phrase: Phrase, match: Match, text: TokenText) -> bool:
     """Return whether a match neither lies inside a longer name nor splits a release; a cue always may."""
     if phrase.cue in (DENIES_NEXT, DENIES_PREVIOUS):
         # `fencing disabled` is a name, and says so itself.

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from math import ceil, prod
 
-from supportable.evidence.phrases.matching import Fields, Match, Slot, Text
+from supportable.evidence.phrases.matching import Fields, Match, Slot, TokenText
 from supportable.facts.derived import add_derived_facts
 from supportable.facts.fact import ABSENT, Absence, Fact, Known, Value, fact_for
 from supportable.facts.fields import FIELDS
@@ -37,10 +37,10 @@ class _NamedFacts(dict[str, Value | Absence]):
         return self[field]
 
 
-class Context:
+class PhraseContext:
     """The named facts and those derived from them. If a field has several values, a phrase may match any of them."""
 
-    def __init__(self, text: Text, named_facts: Iterable[Fields], *, clustered: bool) -> None:
+    def __init__(self, text: TokenText, named_facts: Iterable[Fields], *, clustered: bool) -> None:
         self.text, self.clustered = text, clustered
         all_pairs = (pair for fields in named_facts for pair in fields.items())
         pairs = list(dict.fromkeys(pair for pair in all_pairs if pair[0] not in COUNTS))

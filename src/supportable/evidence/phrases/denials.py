@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.evidence.phrases.choosing import Cues, Span, Statement
 from supportable.evidence.phrases.context import facts_of
-from supportable.evidence.phrases.matching import Fields, Text
+from supportable.evidence.phrases.matching import Fields, TokenText
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import VIRTUAL
 from supportable.facts.fields import FIELDS
@@ -23,7 +23,7 @@ from supportable.language.phrases import (
 _FINAL_NO = re.compile(r"(?im)[ \t]*[:=][ \t]*no[ \t\r]*(?:$|[.?!)](?!\S))")
 
 
-def turn_final_denials(typed_text: str, text: Text, cues: Cues, taken: set[int]) -> Cues:
+def turn_final_denials(typed_text: str, text: TokenText, cues: Cues, taken: set[int]) -> Cues:
     """Make the `no` of `credential guard: no` deny the phrase before it, where it ends a sentence or a line."""
     forward_denials = cues.get(DENIES_NEXT, [])
     final_denials = []
@@ -37,7 +37,7 @@ def turn_final_denials(typed_text: str, text: Text, cues: Cues, taken: set[int])
     return {**cues, DENIES_NEXT: other_denials, DENIES_PREVIOUS: [*cues.get(DENIES_PREVIOUS, ()), *final_denials]}
 
 
-def apply_denials(statements: Sequence[Statement], cues: Cues, text: Text) -> tuple[list[Statement], list[Span]]:
+def apply_denials(statements: Sequence[Statement], cues: Cues, text: TokenText) -> tuple[list[Statement], list[Span]]:
     """Invert each negated statement; also return the spans of negated statements that have no opposite."""
     # Each negation is found by the position at which it would touch a statement, and gives the position of its other end.
     denials_before = {last: first for first, last in sorted(cues.get(DENIES_NEXT, ()), reverse=True)}
@@ -48,7 +48,7 @@ def apply_denials(statements: Sequence[Statement], cues: Cues, text: Text) -> tu
         first = denials_before.get(statement.first, statement.first)
         last = denials_after.get(statement.last, statement.last)
         is_denied_before, is_denied_after = first < statement.first, last > statement.last
-        has_facts = statement.fields or statement.implied or statement.differ or statement.component
+        has_facts = statement.fields or statement.implied or statement.node_variants or statement.component
         # No negation, two that cancel each other, or nothing to negate: the facts stay as they are.
         if is_denied_before == is_denied_after or not has_facts:
             kept.append(statement._replace(first=first, last=last, denied=(first, last) != statement.span))

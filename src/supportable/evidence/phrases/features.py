@@ -17,10 +17,10 @@ from typing import NamedTuple
 from supportable.evidence.names import name_of
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.phrases.choosing import Cues, Statement, choose_phrases, places_in, statement_of
-from supportable.evidence.phrases.context import Context, facts_of
+from supportable.evidence.phrases.context import PhraseContext, facts_of
 from supportable.evidence.phrases.denials import apply_denials, turn_final_denials
-from supportable.evidence.phrases.idioms import text_of, with_plain_words
-from supportable.evidence.phrases.matching import Fields, Match, Name, Text
+from supportable.evidence.phrases.idioms import replace_idioms, text_of
+from supportable.evidence.phrases.matching import Fields, Match, TokenName, TokenText
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import ORDINARY_PARTS, SERVICE
@@ -37,12 +37,12 @@ _NOT_YET = frozenset({"can", "could", "will", "would", "one"})
 """Small words after which a thing may be only planned, or true of only one node."""
 
 
-class Meaning(NamedTuple):
+class WordsMeaning(NamedTuple):
     """What some words state and imply about a system, and those of them that gave nothing. `differ` has the facts of unlike nodes."""
 
     stated: Fields
     implied: Fields
-    differ: tuple[Fields, ...] = ()
+    node_variants: tuple[Fields, ...] = ()
     read: frozenset[str] = frozenset()
     """The words that have a meaning, in lower case."""
     unread: frozenset[str] = frozenset()
@@ -54,7 +54,7 @@ class Meaning(NamedTuple):
 class _MatchedText(NamedTuple):
     """Some words, followed by the names of the system's products, with the phrases that match. A position is the index of a token."""
 
-    text: Text
+    text: TokenText
     end: int
     """The position at which the user's words end and the added names begin."""
     tried: Sequence[Phrase]
@@ -63,16 +63,16 @@ class _MatchedText(NamedTuple):
     meaningful: Sequence[tuple[Phrase, Match]]
     cues: Cues
     """The words that state no fact but affect others, such as a negation."""
-    context: Context
+    context: PhraseContext
 
 
-def read_parts(words: str, system: Fields, *, already_read: frozenset[str] = frozenset()) -> Meaning | None:
+def read_parts(words: str, system: Fields, *, already_read: frozenset[str] = frozenset()) -> WordsMeaning | None:
     """Return the meaning of words that name an ordinary part, if none of them stays unread."""
     meaning = read_words(words, system, with_parts=True)
     return meaning if ORDINARY_PARTS in meaning.stated and meaning.unread <= already_read else None
 
 
-def read_words(words: str, system: Fields, *, with_parts: bool = False) -> Meaning:
+def read_words(words: str, system: Fields, *, with_parts: bool = False) -> WordsMeaning:
     """Return what the phrases and the names of features say in some words. A product that the system lacks stays unread.
 
     `with_parts` also reads the ordinary parts of a system, such as a storage array or a connection pooler.
@@ -101,12 +101,12 @@ def read_words(words: str, system: Fields, *, with_parts: bool = False) -> Meani
     unread = _find_unread(matched, read_positions, system) if is_consistent and len(words) <= WORDS_MAX else {words}
     implied = {field: value for statement in statements for field, value in statement.implied.items()}
     other_things = [first for first, _ in matched.cues.get(OTHER_THING, ()) if first < end]
-    differ = next((statement.differ for statement in statements if statement.differ), ())
+    differ = next((statement.node_variants for statement in statements if statement.node_variants), ())
     read = frozenset(text.tokens[position].text for position in read_positions if position < end)
-    return Meaning(
+    return WordsMeaning(
         stated=stated,
         implied={field: value for field, value in implied.items() if field not in COUNTS},
-        differ=differ,
+        node_variants=differ,
         read=read,
         unread=frozenset(unread),
         is_one_phrase=len(matched.meaningful) == 1 and phrase_positions.issuperset(range(end)),
@@ -120,7 +120,7 @@ def _match_phrases(words: str, system: Fields) -> _MatchedText:
     if system.get(SERVICE) is not ABSENT:
         extended += " cluster"
     text = text_of(extended)
-    text, _ = with_plain_words(extended, text, phrases_for("phrases", text.stems))
+    text, _ = replace_idioms(extended, text, phrases_for("phrases", text.stems))
     end = sum(token.start < len(words) for token in text.tokens)
 
     candidates = phrases_for("phrases", text.stems)
@@ -201,7 +201,7 @@ def _is_feature(facts: Fields) -> bool:
     return bool(facts) and (PRODUCT_FIELDS - {"workload.file_system"}).isdisjoint(facts)
 
 
-def _names_own_product(system: Fields, name: Name) -> bool:
+def _names_own_product(system: Fields, name: TokenName) -> bool:
     return any(meaning.items() <= system.items() for meaning in name.meanings)
 
 

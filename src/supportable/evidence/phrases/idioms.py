@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.names.parsing import mentions_in
-from supportable.evidence.phrases.context import Context, value_of
-from supportable.evidence.phrases.matching import Fields, Match, Text
+from supportable.evidence.phrases.context import PhraseContext, value_of
+from supportable.evidence.phrases.matching import Fields, Match, TokenText
 from supportable.language.phrases import Formula, Phrase
 from supportable.language.tokens import Token, stem_of, tokens_of
 
 
-def named_in(text: Text) -> Iterator[Fields]:
+def named_in(text: TokenText) -> Iterator[Fields]:
     """Yield the facts of each name. A family name, such as `RHEL`, means its newest release, unless the text names one of its releases."""
     exact_names = [name.meanings[0].items() for name in text.names if len(name.meanings) == 1]
     for name in text.names:
@@ -26,14 +26,14 @@ def named_in(text: Text) -> Iterator[Fields]:
         yield {**name.implied, **chosen_meaning}
 
 
-def text_of(typed_text: str) -> Text:
+def text_of(typed_text: str) -> TokenText:
     """Return the tokens and names of some words."""
-    return Text(tokens_of(typed_text), mentions_in(typed_text))
+    return TokenText(tokens_of(typed_text), mentions_in(typed_text))
 
 
-def with_plain_words(typed_text: str, text: Text, phrases: Sequence[Phrase]) -> tuple[Text, list[tuple[int, int]]]:
+def replace_idioms(typed_text: str, text: TokenText, phrases: Sequence[Phrase]) -> tuple[TokenText, list[tuple[int, int]]]:
     """Replace each phrase that has `reads_as` with that word; return the tokens and the replaced spans."""
-    context = Context(text, named_in(text), clustered=False)
+    context = PhraseContext(text, named_in(text), clustered=False)
     idioms = [phrase for phrase in phrases if phrase.reads_as]
     matches = [(phrase, match) for phrase in idioms for match in context.matches(phrase)]
     # An idiom's first token is replaced with the plain word, and its others with `None`. The longest idiom wins.
@@ -47,17 +47,17 @@ def with_plain_words(typed_text: str, text: Text, phrases: Sequence[Phrase]) -> 
     replaced_spans = [(text.tokens[place].start, text.tokens[place].end) for place in replacements]
     tokens = [replacements.get(place, token) for place, token in enumerate(text.tokens)]
     kept_tokens = [token for token in tokens if token is not None]
-    return Text(kept_tokens, mentions_in(blanked(typed_text, replaced_spans))), replaced_spans
+    return TokenText(kept_tokens, mentions_in(blank_spans(typed_text, replaced_spans))), replaced_spans
 
 
-def _plain_word(phrase: Phrase, match: Match, text: Text) -> Token:
+def _plain_word(phrase: Phrase, match: Match, text: TokenText) -> Token:
     """Return the token that replaces an idiom. It covers the idiom's words up to the first gap between them."""
     word = str(value_of("", phrase.reads_as, match.slots)) if isinstance(phrase.reads_as, Formula) else phrase.reads_as
     adjacent = [place for offset, place in enumerate(match.taken) if place == match.taken[0] + offset]
     return Token(stem_of(word), word, text.tokens[adjacent[0]].start, text.tokens[adjacent[-1]].end)
 
 
-def blanked(typed_text: str, spans: Sequence[tuple[int, int]]) -> str:
+def blank_spans(typed_text: str, spans: Sequence[tuple[int, int]]) -> str:
     """Replace some spans with spaces, so that all other offsets stay valid."""
     letters = list(typed_text)
     for start, end in spans:

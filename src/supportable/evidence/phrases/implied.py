@@ -11,24 +11,24 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.phrases.context import Context, facts_of
-from supportable.evidence.phrases.matching import Fields, Text
+from supportable.evidence.phrases.context import PhraseContext, facts_of
+from supportable.evidence.phrases.matching import Fields, TokenText
 from supportable.language.phrases import Phrase
 
 Candidates = Mapping[str, tuple[tuple[str, ...], ...]]
 """The possible values of each unstated field: single values, or release families from the oldest release on."""
 
 
-class Implied(NamedTuple):
+class Implications(NamedTuple):
     """The applicable `implied` entries with the facts each adds, the values to try, and the resulting context."""
 
     entries: tuple[tuple[Phrase, Fields], ...]
     candidates: Candidates
-    context: Context
+    context: PhraseContext
 
 
 def implied_by(
-    text: Text,
+    text: TokenText,
     named_facts: Sequence[Fields],
     families: Candidates,
     *,
@@ -36,7 +36,7 @@ def implied_by(
     clustered: bool,
     nodes: int | None = None,
     unreleased: Collection[str] = (),
-) -> Implied:
+) -> Implications:
     """Return the facts implied by the named facts and release families. An implied fact never replaces a named one.
 
     `families` are the candidates that the text gives itself: `RHEL` without a release is each release of RHEL. For the conditions of the
@@ -46,7 +46,7 @@ def implied_by(
     implications: list[tuple[Phrase, Fields]] = []
     while True:
         implied_facts = [facts for _, facts in implications]
-        context = Context(text, [*named_facts, *implied_facts, *_list_newest(candidates, unreleased)], clustered=clustered)
+        context = PhraseContext(text, [*named_facts, *implied_facts, *_list_newest(candidates, unreleased)], clustered=clustered)
         for entry in filter(context.allows, tuple(unused_entries)):
             unused_entries.remove(entry)
             all_facts = facts_of(entry.sets or (), nodes=nodes)
@@ -64,7 +64,7 @@ def implied_by(
                 implications.append((entry, new_facts))
         else:
             # No entry has added anything.
-            return Implied(tuple(implications), candidates, context)
+            return Implications(tuple(implications), candidates, context)
 
 
 def _list_newest(candidates: Candidates, unreleased: Collection[str]) -> Iterator[Fields]:

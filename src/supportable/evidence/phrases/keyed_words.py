@@ -18,7 +18,7 @@ from functools import partial
 
 from supportable.evidence.names.aliases import is_read_whole, truth_of, words_of
 from supportable.evidence.names.written import read_value
-from supportable.evidence.phrases.features import WORDS_MAX, Meaning, read_words
+from supportable.evidence.phrases.features import WORDS_MAX, WordsMeaning, read_words
 from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, EXTENDED_RELEASES, OS_EXTENDED_SUPPORT
@@ -32,21 +32,21 @@ _ANY_PURCHASE = "extended support"
 
 
 def list_words(text: str) -> frozenset[str]:
-    """Return the words of a key or a value, as a `Meaning` has them."""
+    """Return the words of a key or a value, as a `WordsMeaning` has them."""
     return frozenset(token.text for token in tokens_of(" ".join(words_of(text[:WORDS_MAX]))))
 
 
-def read_line(key: str, value: str, system: Fields) -> tuple[Meaning, ...]:
+def read_line(key: str, value: str, system: Fields) -> tuple[WordsMeaning, ...]:
     """Return what a line means in each order of its words, the best reading first."""
     return _read_line(" ".join(words_of(key)), value, tuple(system.items()))
 
 
 @partial(per_catalogue, maxsize=256)
-def _read_line(key: str, value: str, facts: tuple[tuple[str, Value | Absence], ...]) -> tuple[Meaning, ...]:
+def _read_line(key: str, value: str, facts: tuple[tuple[str, Value | Absence], ...]) -> tuple[WordsMeaning, ...]:
     """Do the work of `read_line`. It is cached, because many nodes of a file have the same line."""
     topic = topic_called(key)
     if topic and is_read_whole(value, topic):
-        return (Meaning(read_value(value, topic).stated, {}, read=list_words(f"{key} {value}")),)
+        return (WordsMeaning(read_value(value, topic).stated, {}, read=list_words(f"{key} {value}")),)
     if _ANY_PURCHASE in key and truth_of(value) is None:
         # Before the name of an offer, the key is only a label, although some vendors call their own offer so.
         value_meanings = _read_line(key.replace(_ANY_PURCHASE, "").strip(), value, facts)
@@ -82,14 +82,14 @@ def _insert_key(key: str, value: str) -> Iterator[str]:
             yield f"{value[: gap.start()]} {key}{value[gap.start() :]}"
 
 
-def _read_purchase(key: str, value: str) -> Iterator[Meaning]:
+def _read_purchase(key: str, value: str) -> Iterator[WordsMeaning]:
     """Read the name of an offer that no phrase gives to the application. The operating system's comes first."""
     truth = truth_of(value)
     name = value if truth is None else key
     fields = [field for field in (OS_EXTENDED_SUPPORT, APPLICATION_EXTENDED_SUPPORT) if is_read_whole(name, field)]
     understood_words = list_words(name) | list_words(value)
     if fields and truth is False:
-        yield Meaning(dict.fromkeys(fields, ABSENT), {}, read=understood_words)
+        yield WordsMeaning(dict.fromkeys(fields, ABSENT), {}, read=understood_words)
     elif fields and name.casefold() != _ANY_PURCHASE:
         # That is the name of some vendors' offer, and what people call any other.
-        yield Meaning(read_value(name, fields[0]).stated, {}, read=understood_words, unread=list_words(key) - understood_words)
+        yield WordsMeaning(read_value(name, fields[0]).stated, {}, read=understood_words, unread=list_words(key) - understood_words)

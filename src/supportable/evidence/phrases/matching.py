@@ -64,7 +64,7 @@ _AFTER_DECIMALS = frozenset({"g", "gbe", "gbit", "gbp", "gigabit", "k", "kb", "p
 """A decimal counts nothing: it is a number only before a unit, or in a ratio."""
 
 
-class Name(NamedTuple):
+class TokenName(NamedTuple):
     """A recognised name: the tokens from `first` up to `last`, and its meanings. A family name means each of its releases."""
 
     first: int
@@ -87,7 +87,7 @@ class Match(NamedTuple):
     slots: tuple[Slot, ...] = ()
 
 
-class Text:
+class TokenText:
     """The tokens of a question with the names among them."""
 
     def __init__(self, tokens: Sequence[Token], parsed: ParsedText) -> None:
@@ -95,11 +95,11 @@ class Text:
         self.stems, self._words = frozenset(token.stem for token in tokens), frozenset(token.text for token in tokens)
         mentions: list[tuple[int, int, tuple[Fields, ...], Fields]]
         mentions = [(part.start, part.end, (part.fields,), part.implied) for part in parsed.mentions]
-        mentions += [(part.start, part.end, part.meanings, {}) for part in parsed.questions]
-        self.names: list[Name] = []
+        mentions += [(part.start, part.end, part.meanings, {}) for part in parsed.ambiguities]
+        self.names: list[TokenName] = []
         for start, end, meanings, implied in mentions:
             if span := self.span(start, end):
-                self.names.append(Name(*span, meanings, implied))
+                self.names.append(TokenName(*span, meanings, implied))
         self.name_at = {place: name for name in self.names for place in range(name.first, name.last)}
         self._matches_by_template: dict[Template, list[Match]] = {}
         self._steps = 0  # The parts tried since the current start token.

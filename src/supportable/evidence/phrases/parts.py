@@ -11,9 +11,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.evidence.phrases.choosing import Statement, statement_of
-from supportable.evidence.phrases.context import Context
+from supportable.evidence.phrases.context import PhraseContext
 from supportable.evidence.phrases.idioms import text_of
-from supportable.evidence.phrases.matching import Fields, Match, Text
+from supportable.evidence.phrases.matching import Fields, Match, TokenText
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.language.phrases import AS_WITNESS, BESIDE_PARTS, NEUTRAL, Phrase
 from supportable.language.tokens import COMMA
@@ -22,7 +22,7 @@ from supportable.language.words import word_list
 DENYING = frozenset({"no", "without", "disabled", "off"})
 
 
-def add_parts(statements: Sequence[Statement], text: Text, end: int, system: Fields) -> tuple[list[Statement], set[int]]:
+def add_parts(statements: Sequence[Statement], text: TokenText, end: int, system: Fields) -> tuple[list[Statement], set[int]]:
     """Return the statements with those of the parts before `end`, and the tokens that the parts account for.
 
     The name of a part replaces what was read from only some of its words.
@@ -30,7 +30,7 @@ def add_parts(statements: Sequence[Statement], text: Text, end: int, system: Fie
     known_facts = dict(system)
     for statement in statements:
         known_facts = {**statement.fields, **known_facts}
-    context = Context(text, [known_facts], clustered=True)
+    context = PhraseContext(text, [known_facts], clustered=True)
     chosen_parts = _choose_parts(context, end)
 
     other_statements = list(statements)
@@ -62,7 +62,7 @@ def add_parts(statements: Sequence[Statement], text: Text, end: int, system: Fie
     return all_statements, places
 
 
-def _list_matches(context: Context, cue: str, end: int) -> list[tuple[Phrase, Match]]:
+def _list_matches(context: PhraseContext, cue: str, end: int) -> list[tuple[Phrase, Match]]:
     """Return the matches of the entries with this cue whose scope fits. The parts themselves have no cue."""
     matches = []
     for part in phrases_for("parts", context.text.stems):
@@ -71,7 +71,7 @@ def _list_matches(context: Context, cue: str, end: int) -> list[tuple[Phrase, Ma
     return matches
 
 
-def _choose_parts(context: Context, end: int) -> list[tuple[Phrase, Match]]:
+def _choose_parts(context: PhraseContext, end: int) -> list[tuple[Phrase, Match]]:
     """Return the parts whose scope fits. If two match the same word, the longer wins, and then the first."""
     matches = _list_matches(context, "", end)
     chosen_parts = []
@@ -88,7 +88,7 @@ def remove_details(typed_text: str, cue: str, system: Fields) -> str:
     """Return the words without the details at their end that have this cue: `qdevice` for `qdevice at another site`."""
     text = text_of(typed_text)
     end = len(text.tokens)
-    matches = _list_matches(Context(text, [system], clustered=True), cue, end)
+    matches = _list_matches(PhraseContext(text, [system], clustered=True), cue, end)
     # Cut off one detail at a time, with the comma before it, but never the first word.
     while True:
         ending_here = [match for _, match in matches if match.last == end]
@@ -105,7 +105,7 @@ def find_witness(typed_text: str, system: Fields) -> Fields:
     """Return the facts of words that name a witness only under the key for it, as `file server` does."""
     text = text_of(typed_text)
     end = len(text.tokens)
-    for part, match in _list_matches(Context(text, [system], clustered=True), AS_WITNESS, end):
+    for part, match in _list_matches(PhraseContext(text, [system], clustered=True), AS_WITNESS, end):
         if len(match.taken) == end:
             witness = statement_of(part, match)
             return witness.implied or witness.fields
@@ -116,7 +116,7 @@ def find_key_kinds(key: str, value: str, system: Fields) -> set[str]:
     """Return what may stand under a descriptive key, as `KEY_KINDS`; nothing for any other key. `unless` also sees the value."""
     text = text_of(f"{key}, {value}")
     key_positions = tuple(place for place, token in enumerate(text.tokens) if token.start < len(key))
-    context = Context(text, [system], clustered=True)
+    context = PhraseContext(text, [system], clustered=True)
     kinds = set()
     for part in phrases_for("parts", text.stems):
         if part.key_for and any(match.taken == key_positions for match in context.matches(part)):

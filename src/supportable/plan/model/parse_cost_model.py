@@ -6,7 +6,7 @@ Invalid entries are reported and skipped. An entry for a kind of work or a field
 
 from __future__ import annotations
 
-from supportable.evidence.names import understand
+from supportable.evidence.names import parse_names
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, check_keys, date_of, required_scalar, typo_hint
@@ -203,7 +203,7 @@ def _with_identifiers(node: YamlNode, field: str | None = None) -> YamlNode:
         case YamlList(items, place):
             return YamlList([_with_identifiers(item, field) for item in items], place)
         case YamlScalar(text, place) if field is not None and FIELDS[field].values and text not in (*FIELDS[field].values, "none"):
-            value = understand(text, field=field).fields.get(field)
+            value = parse_names(text, field=field).fields.get(field)
             if value is None:
                 return node
             return YamlScalar("none" if value is ABSENT else str(value), place, node.quoted)

@@ -12,7 +12,7 @@ import json
 
 from supportable.answer.answer import Answer
 from supportable.answer.output.json import plain_of
-from supportable.evidence.names.applications import OF_A_RELEASE
+from supportable.evidence.names.applications import PROGRAM_FIELDS
 from supportable.evidence.output.formatting import format_fact
 from supportable.facts.dates import next_date
 from supportable.facts.fact import ABSENT, Absence, Fact, Value
@@ -125,7 +125,7 @@ def _scheduled_step(scheduled: ScheduledStep, step_summary: StepSummary) -> Json
         "items": list(map(printable, scheduled.nodes)),
         "values": list(map(_value, scheduled.step.values)),
     }
-    if scheduled.program and scheduled.step.field in OF_A_RELEASE:
+    if scheduled.program and scheduled.step.field in PROGRAM_FIELDS:
         # `workload.release` would be taken for that of the main application.
         old, new = scheduled.program.old, scheduled.program.new
         change = {"field": "programs", "items": [printable(old.full_name)], "values": [printable(new.name)]}

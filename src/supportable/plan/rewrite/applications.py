@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.names.applications import OF_A_RELEASE, name_application
+from supportable.evidence.names.applications import PROGRAM_FIELDS, name_application
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 from supportable.facts.scopes import KnownValues
@@ -27,7 +27,7 @@ def list_fields_in_name(text: str, file: str) -> set[str]:
         if observation.field == WORKLOAD_RELEASE and _find_value(located, observation.written or "", observation.source.line)
     }
     stated_apart = {observation.field for observation in observations if observation.written not in names}
-    return set(OF_A_RELEASE) - stated_apart if names else set()
+    return set(PROGRAM_FIELDS) - stated_apart if names else set()
 
 
 def with_new_names(text: str, file: str, programs: Sequence[Program], steps: Sequence[ScheduledStep], main_facts: KnownValues) -> str:

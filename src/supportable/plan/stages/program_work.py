@@ -20,7 +20,7 @@ from supportable.answer.programs.judging import RuledProgram
 from supportable.answer.programs.placing import place_other_machines
 from supportable.answer.stack_row import StackRow
 from supportable.evidence.names import name_of
-from supportable.evidence.names.applications import OF_A_RELEASE, name_application, read_application
+from supportable.evidence.names.applications import PROGRAM_FIELDS, name_application, read_application
 from supportable.evidence.names.main_application import make_main
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
@@ -184,7 +184,7 @@ class ProgramPlanner:
         for phase in advice.phases or advice.meanwhile:
             for step in phase.steps:
                 new = program._replace(name=name_application(step.facts), version="")
-                if step.step.field in OF_A_RELEASE and new.name != name_application(read_application(program.full_name)):
+                if step.step.field in PROGRAM_FIELDS and new.name != name_application(read_application(program.full_name)):
                     reason = "" if steps else " ".join(need.reasons)
                     steps.append(step._replace(program=ProgramChange(program, new, reason, is_alone=advice.machine)))
                     program = new

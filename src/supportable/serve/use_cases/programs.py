@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from supportable.answer.programs.main_instance import list_instances
 from supportable.errors import unknown_word
-from supportable.evidence.names.applications import OF_A_RELEASE, split_list
+from supportable.evidence.names.applications import PROGRAM_FIELDS, split_list
 from supportable.evidence.names.main_application import can_be_main, is_main, make_main
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Source
@@ -98,7 +98,7 @@ def _make_main(call: Call, stored: SavedDeployment, program: Program) -> Knowled
         hint = "that is a release with rules here, such as `PostgreSQL 16`, which runs on all nodes"
         raise Refusal(422, f"`{program.full_name}` cannot be the main application", hint)
     changed = make_main(known.reading.deployment, program)
-    unknown = tuple(field for field in known.marked_unknown if field not in OF_A_RELEASE)
+    unknown = tuple(field for field in known.marked_unknown if field not in PROGRAM_FIELDS)
     known = with_deployment(known, changed)._replace(chosen_main=program, marked_unknown=unknown)
     # A live source may name the former application without what people have corrected about it.
     combined = deployments.with_live(call, stored._replace(known=known)).known

@@ -21,7 +21,7 @@ from typing import Any, ClassVar, NamedTuple
 
 import yaml
 
-from supportable.evidence.names.atoms import joined
+from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.keys import label
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.files.strict_yaml import parse_yaml_tree
@@ -278,11 +278,11 @@ def _field_options() -> dict[str, _Option]:
 
 def _fields_for(column: str, current: object, fields: Mapping[str, Any]) -> list[str]:
     """Return the field that a column is mapped to, and the fields whose label contains the column's title or is part of it."""
-    title = joined(column)
+    title = squash_name(column)
     similar = []
     if len(title) > 3:
         for name in fields:
-            field_label = joined(label(name))
+            field_label = squash_name(label(name))
             if title in field_label or field_label in title:
                 similar.append(name)
     mapped = [current] if isinstance(current, str) and current in fields else []
@@ -294,11 +294,11 @@ def _topics_for(column: str, current: object) -> list[str]:
 
     A topic is something that a system uses, such as BitLocker. Offering all of them for every column would fill most of the page.
     """
-    title = joined(column)
+    title = squash_name(column)
     similar = []
     if len(title) > 2:
         for name, topic in TOPICS.items():
-            if title in joined(name[len(TOPIC_PREFIX) :]) or title in joined(topic.meaning):
+            if title in squash_name(name[len(TOPIC_PREFIX) :]) or title in squash_name(topic.meaning):
                 similar.append(name)
     mapped = [current] if isinstance(current, str) and current in TOPICS else []
     return mapped + sorted(similar, key=len)[:TOPICS_OFFERED]

@@ -16,8 +16,8 @@ from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import (
-    DESIGN,
-    OF_A_RELEASE,
+    DESIGN_FIELDS,
+    PROGRAM_FIELDS,
     can_run_beside,
     choose_main,
     read_application,
@@ -73,7 +73,7 @@ def choose_among_nodes(lines: Sequence[KeyLine], node_lines: Sequence[KeyLine]) 
     products = {read_application(line.text)[WORKLOAD_PRODUCT] for line in release_lines}
     if len(products) < 2 or any(line.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) for line in lines):
         return []
-    main = choose_main([line.text for line in release_lines], _read_fields(lines, DESIGN))
+    main = choose_main([line.text for line in release_lines], _read_fields(lines, DESIGN_FIELDS))
     return [next(line.rewrite(WORKLOAD_PRODUCT) for line in release_lines if read_application(line.text) == main)]
 
 
@@ -87,7 +87,7 @@ def _list_other_releases(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine]
     if not release_lines:
         return []
     names = [line.text for line in applications if line.text]
-    main = _find_stated_main(file_lines, lines) or choose_main(names, _read_fields([*file_lines, *lines], DESIGN))
+    main = _find_stated_main(file_lines, lines) or choose_main(names, _read_fields([*file_lines, *lines], DESIGN_FIELDS))
     # Under two keys, two releases of one product are more likely a mistake than two instances.
     share_a_key = len({line.key for line in release_lines}) < len(release_lines)
     is_listed = share_a_key or any(line.key.text == SOFTWARE for line in release_lines)
@@ -155,7 +155,7 @@ def _find_stated_main(file_lines: Sequence[KeyLine], lines: Sequence[KeyLine]) -
         if line.text[:1].isdigit():
             facts |= read_application(f"{name_of(WORKLOAD_PRODUCT, facts[WORKLOAD_PRODUCT])} {line.text}")
     # Another instance may differ only in its service pack or edition.
-    return {**_read_fields(file_lines or lines, set(OF_A_RELEASE) - {WORKLOAD_PRODUCT, WORKLOAD_RELEASE}), **facts}
+    return {**_read_fields(file_lines or lines, set(PROGRAM_FIELDS) - {WORKLOAD_PRODUCT, WORKLOAD_RELEASE}), **facts}
 
 
 def _has_part_of_a_name(line: KeyLine) -> bool:

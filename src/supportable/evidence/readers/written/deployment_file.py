@@ -16,7 +16,7 @@ from functools import partial
 from itertools import chain
 
 from supportable.errors import DeploymentFileError, ErrorDetail
-from supportable.evidence.names.own_names import Named, names_in_file
+from supportable.evidence.names.own_names import OwnName, names_in_file
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.written.deployment_facts import Entry
@@ -82,7 +82,7 @@ def name_in(rewritten: Rewritten) -> str | None:
     return name.text if isinstance(name, YamlScalar) and not is_null(name) else None
 
 
-def own_names(evidence: Evidence) -> tuple[Named, ...]:
+def own_names(evidence: Evidence) -> tuple[OwnName, ...]:
     """Return the names of the machines, shares and the like in a file."""
     rewritten, _ = _parse(evidence)
     return rewritten.names if rewritten else ()

@@ -86,12 +86,12 @@ def _infer_from_names(known_facts: Fields, node_count: int | None) -> list[tuple
     from supportable.evidence.names.parsing import mentions_in
     from supportable.evidence.phrases.features import product_names
     from supportable.evidence.phrases.implied import implied_by
-    from supportable.evidence.phrases.matching import Text
+    from supportable.evidence.phrases.matching import TokenText
     from supportable.evidence.phrases.phrase_index import phrases_for
     from supportable.language.tokens import tokens_of
 
     sentence = f"{product_names(known_facts)}, {node_count} nodes" if node_count else product_names(known_facts)
-    text = Text(tokens_of(sentence), mentions_in(sentence))
+    text = TokenText(tokens_of(sentence), mentions_in(sentence))
     entries = filter(_sets_only_inferable_fields, phrases_for("implied", text.stems))
     implied = implied_by(text, [known_facts], {}, entries=entries, clustered=True, nodes=node_count)
     return [(entry.because, facts) for entry, facts in implied.entries if facts]

@@ -7,7 +7,7 @@ The vendors' vocabularies list the parts. Three kinds of line arrive here:
 - an unknown item of `uses`: `uses: [jumbo frames]` (`_record_use`);
 - an unknown key: `pooler: PgBouncer` beside PostgreSQL (`_record_key`).
 
-`read_parts` returns a `Meaning`, the facts that a text states and implies, or `None` unless it names a part and is wholly understood.
+`read_parts` returns a `WordsMeaning`, the facts that a text states and implies, or `None` unless it names a part and is wholly understood.
 A meaning from it always states `ORDINARY_PARTS`. `system` has the facts of the file so far, and `item` is the node that a line is under.
 
 Each `_record` function returns whether it read its line completely. That is also false if another line contradicts it.
@@ -21,7 +21,7 @@ from collections.abc import Collection
 from supportable.evidence.names.aliases import truth_of, words_of
 from supportable.evidence.names.features import feature_named
 from supportable.evidence.names.written import read_value
-from supportable.evidence.phrases.features import WORDS_MAX, Meaning, read_parts, read_words
+from supportable.evidence.phrases.features import WORDS_MAX, WordsMeaning, read_parts, read_words
 from supportable.evidence.phrases.keyed_words import list_words
 from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.parts import DENYING, find_key_kinds, find_witness, remove_details
@@ -93,7 +93,7 @@ def _record_field(leftover: LeftValue, facts: WrittenFacts) -> bool:
         witness_facts = find_witness(text[:WORDS_MAX], facts.values())
         if not witness_facts:
             return False
-        return record_meaning(Meaning(witness_facts, {}), text, line._replace(words=text), None, facts)
+        return record_meaning(WordsMeaning(witness_facts, {}), text, line._replace(words=text), None, facts)
     if field not in (*_STORAGE, *_FIELDS_WITH_PARTS):
         return False
 
@@ -107,7 +107,7 @@ def _record_field(leftover: LeftValue, facts: WrittenFacts) -> bool:
     return record_meaning(meaning, text, line._replace(words=text), item, facts)
 
 
-def _fits_key(meaning: Meaning, field: str, name_facts: Fields, system: Fields) -> bool:
+def _fits_key(meaning: WordsMeaning, field: str, name_facts: Fields, system: Fields) -> bool:
     """Return whether a value with a part in it says what its key asks for. `name_facts` has what the known names in the value state."""
     is_only_a_part = meaning.stated.keys() == {ORDINARY_PARTS}
     if field == WORKLOAD_PRODUCT:
@@ -156,7 +156,7 @@ def _record_without_details(leftover: LeftValue, facts: WrittenFacts) -> bool:
         return False
     # Then record its known names, and quote the full text. If they were found in the full text too, as `file share` is in
     # `file share at the main site`, the first pass over the file has recorded them already, and this repeats the same facts.
-    name_facts = Meaning(short_value.stated, short_value.implied)
+    name_facts = WordsMeaning(short_value.stated, short_value.implied)
     return record_meaning(name_facts, full_text, line._replace(words=full_text), item, facts)
 
 
@@ -215,7 +215,7 @@ def _record_key(key: YamlScalar, node: YamlNode, item: str | None, facts: Writte
         meaning = _read_line(whole_key, value.text, system)
         is_single = item is None and len(values) == 1 and "," not in value.text
         if meaning is None and _only_describes(whole_key, value.text, system, is_single=is_single):
-            meaning = Meaning({ORDINARY_PARTS: True}, {})
+            meaning = WordsMeaning({ORDINARY_PARTS: True}, {})
             # The value may be the name of a machine or an account, which the answer does not need.
             quotation = whole_key
         if meaning is None or not record_meaning(meaning, quotation, Line(value.place, key.text, quotation), item, facts):
@@ -223,7 +223,7 @@ def _record_key(key: YamlScalar, node: YamlNode, item: str | None, facts: Writte
     return are_all_read
 
 
-def _read_line(key: str, value: str, system: Fields) -> Meaning | None:
+def _read_line(key: str, value: str, system: Fields) -> WordsMeaning | None:
     """Return the meaning of an unknown key with one of its values, or `None`."""
     truth = truth_of(value)
     if truth is not None:
@@ -235,7 +235,7 @@ def _read_line(key: str, value: str, system: Fields) -> Meaning | None:
         return meaning
     # The key is only a heading for features, as in `tools: [BitLocker]`, so the value is read alone: as a name, a phrase or a part.
     if feature := feature_named(value):
-        return Meaning(feature.stated, feature.implied)
+        return WordsMeaning(feature.stated, feature.implied)
     from_phrases = read_words(value, system)
     if from_phrases.read and not from_phrases.unread:
         return from_phrases

@@ -9,8 +9,8 @@ from __future__ import annotations
 import re
 
 from supportable.errors import nearest
-from supportable.evidence.names import name_of, understand
-from supportable.evidence.names.atoms import joined
+from supportable.evidence.names import name_of, parse_names
+from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.descriptions import describe_choices, describe_values
 from supportable.evidence.names.written import PRODUCT_FIELDS, WrittenValue
 from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
@@ -38,7 +38,7 @@ def is_mistake(value: WrittenValue, text: str, field: str) -> bool:
     if field in PRODUCT_FIELDS or kind == "version" or stands_for_several:
         return False
     # A name that another field knows is only out of place.
-    return not understand(text).fields
+    return not parse_names(text).fields
 
 
 def list_open_variants(value: WrittenValue, text: str) -> list[str]:
@@ -46,7 +46,7 @@ def list_open_variants(value: WrittenValue, text: str) -> list[str]:
     if value.unread or TOPOLOGY not in value.stated:
         return []
     kind, _, variant = name_of(TOPOLOGY, value.stated[TOPOLOGY]).partition(", ")
-    if joined(variant) in joined(text):
+    if squash_name(variant) in squash_name(text):
         return []
     return [other for other in FIELDS[TOPOLOGY].values if name_of(TOPOLOGY, other).startswith(f"{kind}, ")]
 

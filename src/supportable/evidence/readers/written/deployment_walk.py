@@ -191,9 +191,9 @@ class Walk:
         if isinstance(node, YamlScalar) and topic_called(key.text):
             self._read_topic(key, node)
             return
-        from supportable.evidence.names.keys import misplaced
+        from supportable.evidence.names.keys import correct_misplaced_key
 
-        full_key, suggestion = prefix + key.text, misplaced(prefix, key.text)
+        full_key, suggestion = prefix + key.text, correct_misplaced_key(prefix, key.text)
         if suggestion is None:
             self.left.keys.append(LeftKey(key, node, prefix, item))
         elif not is_null(node):
@@ -405,9 +405,9 @@ def _find_product_in(table: YamlNode) -> dict[str, Value]:
         if isinstance(node, YamlScalar) and full_name("workload.", key.text) == "workload.product":
             if node.text in FIELDS["workload.product"].values:
                 return {"workload.product": node.text}
-            from supportable.evidence.names import understand
+            from supportable.evidence.names import parse_names
 
-            product = understand(node.text, field="workload.product").fields.get("workload.product")
+            product = parse_names(node.text, field="workload.product").fields.get("workload.product")
             return {"workload.product": product} if isinstance(product, str) else {}
     return {}
 

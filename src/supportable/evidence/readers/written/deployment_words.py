@@ -1,6 +1,6 @@
 """Reads the free words in a deployment file with the phrases, the word patterns that also read typed questions.
 
-This runs once the rest of the file has said what the system is. Reading gives a `Meaning`: the facts that the words state and imply,
+This runs once the rest of the file has said what the system is. Reading gives a `WordsMeaning`: the facts that the words state and imply,
 and which words were `read` and which stayed `unread`.
 
 - If all words are read, they are facts: `memory: ballooning` states dynamic memory. The `record` functions do this, and return whether
@@ -25,8 +25,8 @@ from supportable.evidence.names.features import feature_named
 from supportable.evidence.names.keys import feature_called, label
 from supportable.evidence.names.written import PRODUCT_FIELDS, WrittenValue
 from supportable.evidence.phrases.denials import find_absence
-from supportable.evidence.phrases.features import WORDS_MAX, Meaning, read_words
-from supportable.evidence.phrases.idioms import blanked
+from supportable.evidence.phrases.features import WORDS_MAX, WordsMeaning, read_words
+from supportable.evidence.phrases.idioms import blank_spans
 from supportable.evidence.phrases.keyed_words import list_words, read_line
 from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
@@ -48,7 +48,7 @@ def record_feature(name: str, line: Line, facts: WrittenFacts) -> bool:
     """Record an item of `uses`, such as `dynamic memory on all nodes`. The name of a feature wins, unless one phrase reads it all."""
     meaning = read_words(name, facts.values())
     if not meaning.is_one_phrase and (feature := feature_named(name)):
-        meaning = Meaning(feature.stated, feature.implied)
+        meaning = WordsMeaning(feature.stated, feature.implied)
     elif meaning.unread or not meaning.read:
         return False
     return record_meaning(meaning, name, line._replace(words=name), None, facts)
@@ -95,7 +95,7 @@ def _list_facts_of_key(key: str, text: str, system: Fields) -> Collection[tuple[
     return key_alone.stated.items() - value_alone.stated.items()
 
 
-def _answers_field(meaning: Meaning, field: str) -> bool:
+def _answers_field(meaning: WordsMeaning, field: str) -> bool:
     """Return whether a meaning answers the field that it was written for. If not, the field would silently get its default."""
     if field in (SERVICE, TOPOLOGY):
         # Either answers the other's key too. `topology: performance optimized` states neither.
@@ -121,7 +121,7 @@ def record_key(key: YamlScalar, value: YamlScalar, item: str | None, facts: Writ
     """
     meaning = read_line(key.text, value.text, facts.values(item))[0]
     is_key_read = not meaning.read.isdisjoint(list_words(key.text))
-    states_something = meaning.stated or meaning.differ
+    states_something = meaning.stated or meaning.node_variants
     if meaning.unread or not is_key_read or not states_something:
         return False
     quotation = f"{key.text}: {value.text}"
@@ -180,19 +180,19 @@ def _doubt_feature(name: str, quotation: str, line: Line, facts: WrittenFacts) -
     """Record a doubt if a value is the name of a feature. It is no fact, because `backup: BitLocker` may describe another machine."""
     feature = topic_called(name) or feature_called(name)
     if feature and FIELDS[feature].kind == "boolean" and feature not in facts.values():
-        _record_doubts([Meaning({feature: True}, {})], quotation, line, facts)
+        _record_doubts([WordsMeaning({feature: True}, {})], quotation, line, facts)
 
 
-def _list_absence_meanings(key: str, value: str) -> list[Meaning]:
+def _list_absence_meanings(key: str, value: str) -> list[WordsMeaning]:
     """Return the topics `no-...` that a denial may mean: `subscription: none` might be `uses.no-ha-subscription`."""
     if truth_of(value) is not False:
         return []
     ending = f"-{key.casefold().removesuffix('s')}"
     absence_topics = [topic for topic in TOPICS if topic.startswith(f"{TOPIC_PREFIX}no-")]
-    return [Meaning({topic: True}, {}) for topic in absence_topics if topic.endswith(ending)]
+    return [WordsMeaning({topic: True}, {}) for topic in absence_topics if topic.endswith(ending)]
 
 
-def _read_long_value(key: str, text: str, facts: WrittenFacts) -> Iterator[Meaning]:
+def _read_long_value(key: str, text: str, facts: WrittenFacts) -> Iterator[WordsMeaning]:
     """Read a long value in parts that overlap, so that no phrase is lost between them."""
     step = WORDS_MAX // 2
     for start in range(step, len(text) - step // 2, step):
@@ -205,7 +205,7 @@ def _read_long_value(key: str, text: str, facts: WrittenFacts) -> Iterator[Meani
 def doubt_beside_products(key: YamlScalar, node: YamlNode, facts: WrittenFacts) -> None:
     """Record what a line says besides the names of third parties' products: `backup: Acme, with VM snapshots`."""
     for _, value in list_values(node):
-        remaining_text = blanked(value.text, [(start, end) for start, end, _ in products_in(value.text)])
+        remaining_text = blank_spans(value.text, [(start, end) for start, end, _ in products_in(value.text)])
         meaning = read_words(f"{key.text}: {remaining_text}", facts.values())
         if _is_about_the_cluster(meaning, key.text, remaining_text):
             _record_doubts([meaning], _quote(f"{key.text}: {value.text}"), Line(value.place, SourceKind.REMARK.value), facts)
@@ -232,9 +232,9 @@ def record_installed(name: YamlScalar, facts: WrittenFacts) -> None:
     name_without_release = name.text.rstrip("0123456789 ")
     installed = read_words(f"install {name_without_release} on the server", system)
     if topics.keys() <= installed.stated.keys():
-        record_meaning(Meaning(topics, {}), name.text, line, None, facts)
+        record_meaning(WordsMeaning(topics, {}), name.text, line, None, facts)
     else:
-        _record_doubts([Meaning(topics, {})], _quote(name.text), line, facts)
+        _record_doubts([WordsMeaning(topics, {})], _quote(name.text), line, facts)
 
 
 def _quote(text: str) -> str:
@@ -254,12 +254,12 @@ def list_values(node: YamlNode, keys: tuple[str, ...] = ()) -> Iterator[tuple[tu
         yield keys, node
 
 
-def _is_about_the_cluster(meaning: Meaning, key: str, value: str) -> bool:
+def _is_about_the_cluster(meaning: WordsMeaning, key: str, value: str) -> bool:
     """Return whether a value, and not its key alone, states something that must be about the cluster and not about another machine."""
     # A value may only repeat its key and still name an offer of support: `extended_support: Extended Support`.
     names_offer = list_words(key) <= list_words(value) and not meaning.stated.keys().isdisjoint(EXTENDED_RELEASES)
     is_value_read = truth_of(value) is not None or bool(meaning.read - list_words(key)) or names_offer
-    if not is_value_read or not (meaning.stated or meaning.differ):
+    if not is_value_read or not (meaning.stated or meaning.node_variants):
         return False
     fields_beside_platform = meaning.stated.keys() - _PLATFORM
     if any(FIELDS[field].listing for field in fields_beside_platform):
@@ -269,13 +269,13 @@ def _is_about_the_cluster(meaning: Meaning, key: str, value: str) -> bool:
     return _ANY_MACHINE_FIELDS.isdisjoint(meaning.stated) and not meaning.names_another_thing
 
 
-def _record_doubts(meanings: Iterable[Meaning], quotation: str, line: Line, facts: WrittenFacts) -> None:
+def _record_doubts(meanings: Iterable[WordsMeaning], quotation: str, line: Line, facts: WrittenFacts) -> None:
     for meaning in meanings:
         for field, possible_facts in _list_possibilities(meaning):
             facts.add(UnclearInput((field,), NOT_UNDERSTOOD, line.source, tuple(possible_facts.items()), quotation))
 
 
-def _list_possibilities(meaning: Meaning) -> Iterator[tuple[str, Fields]]:
+def _list_possibilities(meaning: WordsMeaning) -> Iterator[tuple[str, Fields]]:
     """Yield each field with what was read, and with its opposite if an unread word may undo it: `fencing planned`."""
     may_be_undone = not meaning.unread.isdisjoint(word_list("hedging") | {"no", "not", "never", "without"})
     for field, value in meaning.stated.items():
@@ -288,18 +288,18 @@ def _list_possibilities(meaning: Meaning) -> Iterator[tuple[str, Fields]]:
             yield field, {**meaning.implied, field: not value}
 
 
-def record_meaning(meaning: Meaning, quotation: str, line: Line, item: str | None, facts: WrittenFacts) -> bool:
+def record_meaning(meaning: WordsMeaning, quotation: str, line: Line, item: str | None, facts: WrittenFacts) -> bool:
     """Record a meaning and return true. If the file contradicts any of it, record nothing and return false."""
     # `els: no` does not conflict with `eus: yes`. So an offer of extended support that was not bought is only implied.
     offers = {field: value for field, value in meaning.stated.items() if field in EXTENDED_RELEASES}
     declined_offers = {field: value for field, value in offers.items() if value is ABSENT}
     stated = [(field, item, value) for field, value in meaning.stated.items() if field not in declined_offers]
-    if meaning.differ:
+    if meaning.node_variants:
         # The words describe several kinds of node, which are dealt out to the nodes in turn.
         nodes = facts.nodes()
-        if item is not None or len(nodes) < len(meaning.differ):
+        if item is not None or len(nodes) < len(meaning.node_variants):
             return False
-        stated += [(field, node, value) for node, kind in zip(nodes, cycle(meaning.differ)) for field, value in kind.items()]
+        stated += [(field, node, value) for node, kind in zip(nodes, cycle(meaning.node_variants)) for field, value in kind.items()]
     if not all(facts.allows(*fact) for fact in stated):
         return False
     for field, owner, value in stated:

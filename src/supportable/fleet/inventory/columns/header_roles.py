@@ -11,7 +11,7 @@ import re
 from collections.abc import Mapping, Sequence
 from functools import partial
 
-from supportable.evidence.names.atoms import joined
+from supportable.evidence.names.atoms import squash_name
 from supportable.facts.vocabulary import per_catalogue
 from supportable.fleet.inventory.mapping.known_exports import expression, known_exports
 from supportable.policy.tables.exports import ROLES, Export, exports
@@ -199,7 +199,7 @@ def _aliases() -> Mapping[str, str]:
 
 
 def _fold_header(header: str) -> str:
-    return re.sub(r"\W", "", joined(header))
+    return re.sub(r"\W", "", squash_name(header))
 
 
 @per_catalogue

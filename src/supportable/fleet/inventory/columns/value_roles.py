@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 
-from supportable.evidence.names import understand
+from supportable.evidence.names import parse_names
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, indicates_virtual
 from supportable.fleet.inventory.columns.header_roles import (
     header_words,
@@ -192,9 +192,9 @@ def _is_name_in_table(role: str, text: str) -> bool:
     if role != "system":
         return False
     # Given a family such as "Windows Server", the parser of names asks which release is meant.
-    parsed = understand(text, field=main_field)
-    is_fully_read = not parsed.left and not parsed.corrections
-    return is_fully_read and bool(parsed.questions)
+    parsed = parse_names(text, field=main_field)
+    is_fully_read = not parsed.unread_spans and not parsed.corrections
+    return is_fully_read and bool(parsed.ambiguities)
 
 
 def is_flag(profile: ColumnProfile) -> bool:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
-from supportable.evidence.names.atoms import joined
+from supportable.evidence.names.atoms import squash_name
 from supportable.files.yaml_text import key_text, quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.key_columns import Row
@@ -51,7 +51,7 @@ def left_out_lines(
 
 def means_retired(status: str) -> bool:
     """Return whether a cell in a column of statuses says that the machine is no longer in use."""
-    return joined(status) in map(joined, known_exports()["retired"])
+    return squash_name(status) in map(squash_name, known_exports()["retired"])
 
 
 def _describe_row_count(values_by_column: _ExcludedValues) -> str:

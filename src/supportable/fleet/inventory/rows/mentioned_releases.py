@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
-from supportable.evidence.names.running_releases import Found, list_running
+from supportable.evidence.names.running_releases import NamedRelease, list_running
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, is_listed, is_other_thing, name_subject, subject_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
@@ -30,7 +30,7 @@ def holds_names(header: str) -> bool:
     return any(is_listed(header, role) for role in NAMING_ROLES)
 
 
-def search_cell(text: str) -> list[Found]:
+def search_cell(text: str) -> list[NamedRelease]:
     """Return the releases of servers in a cell: neither that of a vCenter, nor that of `SQL Server 2014 Browser`."""
     texts = [text]
     if text.startswith(("[", "{")):
@@ -40,7 +40,7 @@ def search_cell(text: str) -> list[Found]:
     return [mention for mention in mentions if not is_about_other_thing(mention.name)]
 
 
-def find_role(mention: Found) -> str:
+def find_role(mention: NamedRelease) -> str:
     """Return what a mention names: `product` for an application, `system` for an operating system, or `platform` for a hypervisor."""
     if WORKLOAD_RELEASE in mention.releases[0]:
         return "product"

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
-from supportable.evidence.names.applications import OF_A_RELEASE
+from supportable.evidence.names.applications import PROGRAM_FIELDS
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.fleet.inventory.cells import text_column
@@ -64,7 +64,7 @@ def _choose_main(columns: Sequence[Column], cells: Sequence[CellValue]) -> tuple
     for number in sorted(range(len(cells)), key=lambda number: (bool(columns[number].reads), rank_program(cells[number]))):
         cell = cells[number]
         facts = cell.facts or {}
-        contradicts = any(field in facts and field in main and facts[field] != main[field] for field in OF_A_RELEASE)
+        contradicts = any(field in facts and field in main and facts[field] != main[field] for field in PROGRAM_FIELDS)
         is_unknown_program = cell.facts is None and cell.has_unread and WORKLOAD_PRODUCT in main
         if columns[number].reads and (contradicts or is_unknown_program):
             side.append(number)

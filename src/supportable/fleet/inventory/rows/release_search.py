@@ -20,7 +20,7 @@ from typing import Any
 
 from supportable.evidence.names.applications import is_made_for_product, read_application, split_list
 from supportable.evidence.names.release_names import may_be_numbered, write_release_filter
-from supportable.evidence.names.running_releases import Found
+from supportable.evidence.names.running_releases import NamedRelease
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import cell_type, concatenated, is_among, is_text, list_texts, text_column
@@ -170,7 +170,7 @@ class ReleaseSearch:
         rows = is_among(texts, with_release)
         if not rows.true_count:
             return
-        rows_by_mention: dict[Found, list[int]] = {}
+        rows_by_mention: dict[NamedRelease, list[int]] = {}
         facts_by_row = self._list_mapped_facts(table.filter(rows))
         for text, row, row_facts in zip(texts.filter(rows).to_pylist(), pc.indices_nonzero(rows).to_pylist(), facts_by_row, strict=True):
             for mention in self._search_cached(name, text):
@@ -179,13 +179,13 @@ class ReleaseSearch:
         for mention, mention_rows in rows_by_mention.items():
             self._programs.add_rows([self._note_mention(mention, name)], table, keys, mention_rows)
 
-    def _note_mention(self, mention: Found, name: str) -> Program:
+    def _note_mention(self, mention: NamedRelease, name: str) -> Program:
         """Return the program for a release in the column `name`, and note that column for the report."""
         self._tally.found_in.setdefault(name, mention.name)
         self.has_found_plain_release |= mention.is_alone
         return Program(mention.name, INVENTORY, Presence.RUNNING if mention.is_alone else Presence.MENTIONED, column=name)
 
-    def _search_cell(self, name: str, text: str) -> list[Found]:
+    def _search_cell(self, name: str, text: str) -> list[NamedRelease]:
         """Return the releases in a cell of the column `name`, without those that the mapping already reads from it or explains."""
         # 1. Cut out the names that the user explained in the mapping.
         mapped_as = [column for column in self._mapping.columns if column_called(column.name, [name]) == name]
