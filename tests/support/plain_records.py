@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 import judgements
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.caveats import End, EndKind
 from supportable.answer.evaluation.context import context_for_packs
 from supportable.answer.problem import Problem
@@ -58,7 +58,7 @@ def rule(field: str, *values, **changes) -> Clause:
     return judgements.clause(field, requires=having(field, *values), caps="none")._replace(**changes)
 
 
-def assess_by(rules: list[Clause], deployment: Deployment) -> Assessment:
+def assess_by(rules: list[Clause], deployment: Deployment) -> RuleEvaluation:
     """Assess a cluster of RHEL by these rules, with the built-in defaults. Without any, it is supported."""
     answers = ("life-cycle-system", "cluster-on-system", "fencing")
     affirming = rule(OS_RELEASE, "rhel-8", "rhel-9", id="life", life_cycle=True, answers=answers)

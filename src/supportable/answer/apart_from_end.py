@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.deciding_documents import find_objection, find_table
 from supportable.answer.evaluation.context import Context
 from supportable.answer.evaluation.evaluator import Evaluator
@@ -20,7 +20,7 @@ from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.policy.engine.compile import Compiled, with_matrices
 
 
-def decide_apart_from_end(assessment: Assessment) -> PartialResult | None:
+def decide_apart_from_end(assessment: RuleEvaluation) -> PartialResult | None:
     """Return what the other rules say, or `None` if no life cycle has ended."""
     if not assessment.evaluated_with_programs.ended:
         return None
@@ -46,7 +46,7 @@ def decide_apart_from_end(assessment: Assessment) -> PartialResult | None:
     )
 
 
-def assess_apart_from_end(assessment: Assessment) -> Assessment:
+def assess_apart_from_end(assessment: RuleEvaluation) -> RuleEvaluation:
     """Return the assessment of the same system with its ended life cycles counted as passed."""
     if not assessment.evaluated_with_programs.ended:
         return assessment
@@ -60,7 +60,7 @@ def assess_apart_from_end(assessment: Assessment) -> Assessment:
     return assess(assessment.stated.with_programs(assessment.normalised.programs), context_for)
 
 
-def list_ends(assessment: Assessment) -> tuple[Problem, ...]:
+def list_ends(assessment: RuleEvaluation) -> tuple[Problem, ...]:
     """Return the problems that are an end of support."""
     return problems_in_order(assessment.evaluated.ended, Evaluator(assessment.stated))
 

@@ -6,7 +6,7 @@ is "limited". `--require limited` reads this second decision, so that the hyperv
 
 from __future__ import annotations
 
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.evaluation.context import Context
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.evaluation.judged import ClauseOutcome
@@ -14,7 +14,7 @@ from supportable.facts.deployment import Deployment
 from supportable.policy.engine.clauses import Level
 
 
-def assess_apart_from_limits(assessment: Assessment, deployment: Deployment) -> Assessment:
+def assess_apart_from_limits(assessment: RuleEvaluation, deployment: Deployment) -> RuleEvaluation:
     """Return the assessment of a deployment with the rules that limit its support counted as passed, unless a purchase may lift them."""
     ignored: dict[str, ClauseOutcome] = {}
     ignoring_limits = assessment
@@ -28,7 +28,7 @@ def assess_apart_from_limits(assessment: Assessment, deployment: Deployment) -> 
         ignoring_limits = _assess_ignoring(tuple(ignored.values()), assessment, deployment)
 
 
-def _assess_ignoring(rules: tuple[ClauseOutcome, ...], assessment: Assessment, deployment: Deployment) -> Assessment:
+def _assess_ignoring(rules: tuple[ClauseOutcome, ...], assessment: RuleEvaluation, deployment: Deployment) -> RuleEvaluation:
     # What the first assessment has cached rests on the real outcomes.
     cache = SharedCache()
 

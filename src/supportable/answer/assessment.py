@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from supportable.answer.steps.doubts import Doubt
 
 
-class Assessment:
+class RuleEvaluation:
     """The results of the three steps, and what follows from them. Most parts are computed on first use.
 
     Without `counts_partners`, the releases that send data to the system, such as the source of log shipping, are not judged.
@@ -48,7 +48,7 @@ class Assessment:
         evaluated: Evaluated,
         *,
         counts_partners: bool = True,
-        alike: Assessment | None = None,
+        alike: RuleEvaluation | None = None,
         sharing: Hashable = None,
     ) -> None:
         self.normalised = normalised
@@ -117,14 +117,14 @@ class Assessment:
         return sort_programs(self.normalised.programs, self.stated, self.context.as_of)
 
     @cached_property
-    def _assessed_programs(self) -> tuple[RuledProgram[Assessment], ...]:
+    def _assessed_programs(self) -> tuple[RuledProgram[RuleEvaluation], ...]:
         assess_alone = partial(assess, context_for=self.normalised.context_for, sharing=self._sharing)
         programs = judge_ruled_programs(self.sorted_programs.ruled, self, assess_alone)
         partners = [program for program in programs if program.is_on_other_machine and program.field != OS_RELEASE]
         return tuple(program for program in programs if self._counts_partners or program not in partners)
 
     @cached_property
-    def ruled_programs(self) -> tuple[RuledProgram[Assessment], ...]:
+    def ruled_programs(self) -> tuple[RuledProgram[RuleEvaluation], ...]:
         """The programs that a pack knows, each judged alone. A distribution's package is among them only if it breaks a rule."""
         return tuple(ruled for ruled in self._assessed_programs if ruled.failures or not ruled.assessment.normalised.main_package)
 
@@ -215,7 +215,7 @@ class Assessment:
         return self.normalised.context
 
 
-def assess(deployment: Deployment, context_for: ContextFor, sharing: Hashable = None) -> Assessment:
+def assess(deployment: Deployment, context_for: ContextFor, sharing: Hashable = None) -> RuleEvaluation:
     """Return the assessment of a deployment as it was read.
 
     With `sharing`, the rules run once for systems that differ only in their programs, and once for a program that many of them have.
@@ -224,7 +224,7 @@ def assess(deployment: Deployment, context_for: ContextFor, sharing: Hashable = 
     normalised = normalise(deployment, context_for)
     cache = normalised.context.memory
     if sharing is None or cache is None:
-        return Assessment(normalised, evaluate(normalised))
+        return RuleEvaluation(normalised, evaluate(normalised))
     # Imported lazily for fast startup: only fleets share.
     from supportable.answer.evaluation.same_facts import identify_facts
 
@@ -233,12 +233,12 @@ def assess(deployment: Deployment, context_for: ContextFor, sharing: Hashable = 
     key = (sharing, identify_facts(deployment), identify_facts(normalised.stated), normalised.context.os_elsewhere)
     if key not in cache.assessments:
         without_programs = normalised._replace(programs=())
-        cache.assessments[key] = Assessment(without_programs, evaluate(without_programs))
+        cache.assessments[key] = RuleEvaluation(without_programs, evaluate(without_programs))
     alike = cache.assessments[key]
-    return Assessment(normalised, alike.evaluated, alike=alike, sharing=sharing)
+    return RuleEvaluation(normalised, alike.evaluated, alike=alike, sharing=sharing)
 
 
-def assessment_of(judgement: Judgement, cache: SharedCache | None = None) -> Assessment:
+def assessment_of(judgement: Judgement, cache: SharedCache | None = None) -> RuleEvaluation:
     """Return the assessment by a judgement's packs and waivers. A `cache` saves work where the same packs assess similar deployments."""
 
     def context_for(deployment: Deployment) -> Context:

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from supportable.answer.answer import Answer
 from supportable.answer.apart_from_end import list_ends
 from supportable.answer.asides import drop_quoted_keys
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.assumptions import assumptions
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults
 from supportable.answer.caveats import Caveats
@@ -31,7 +31,7 @@ from supportable.policy.engine.compile import CODE_TRUE
 from supportable.verdict.waivers import waive
 
 
-def answer_by_documents(judgement: Judgement, documents: Sequence[str], full_assessment: Assessment, keys: KeyNotes) -> Answer:
+def answer_by_documents(judgement: Judgement, documents: Sequence[str], full_assessment: RuleEvaluation, keys: KeyNotes) -> Answer:
     """Return the answer for a judgement by some documents. `full_assessment` is the assessment by all, for the life cycles.
 
     `keys` has the lines of a deployment file that were not read.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.traps import find_traps
 from supportable.answer.caveats import ClusterState, EndKind, InvalidWaiver
 from supportable.answer.coverage.completeness import passed_checks_of
@@ -33,7 +33,7 @@ from supportable.policy.engine.clauses import Level
 _VERSION = "nodes.cluster_stack_version"
 
 
-def add_details(decision: Decision, assessment: Assessment, judgement: Judgement) -> Decision:
+def add_details(decision: Decision, assessment: RuleEvaluation, judgement: Judgement) -> Decision:
     """Return the decision with its details."""
     review = assessment.assumed.review
     passed_checks = decision.fine
@@ -80,7 +80,7 @@ def _show_expiry(stack: tuple[StackRow, ...], expiry: EndDate) -> tuple[StackRow
     return tuple(rows)
 
 
-def _count_installed(assessment: Assessment) -> InstalledPrograms:
+def _count_installed(assessment: RuleEvaluation) -> InstalledPrograms:
     undated = [program for program in assessment.sorted_programs.undated if program.presence is Presence.INSTALLED]
     dated = sum(judged_program.program.presence is Presence.INSTALLED for judged_program in assessment.programs)
     if not undated:
@@ -92,7 +92,7 @@ def _count_installed(assessment: Assessment) -> InstalledPrograms:
     return InstalledPrograms(dated, tuple(names), is_whole_list=not all(find_package(program.name, program.version) for program in undated))
 
 
-def _find_details(assessment: Assessment, judgement: Judgement, decision: Decision, passed_checks: Sequence[PassedCheck]) -> Details:
+def _find_details(assessment: RuleEvaluation, judgement: Judgement, decision: Decision, passed_checks: Sequence[PassedCheck]) -> Details:
     status = decision.status
     context, known = assessment.context, assessment.context.known
     evaluated, review = assessment.evaluated, assessment.assumed.review
@@ -128,7 +128,7 @@ def _find_details(assessment: Assessment, judgement: Judgement, decision: Decisi
     )
 
 
-def _list_unjudged_fields(assessment: Assessment, decision: Decision, outcomes: Sequence[ClauseOutcome]) -> tuple[str, ...]:
+def _list_unjudged_fields(assessment: RuleEvaluation, decision: Decision, outcomes: Sequence[ClauseOutcome]) -> tuple[str, ...]:
     """Return the stated fields that made no difference, because no rule for this system reads them."""
     unjudged_fields = not_judged(assessment.stated, reads_of(assessment.context, outcomes))
     # No rule applies to extended support before it begins, but it has moved an end date.

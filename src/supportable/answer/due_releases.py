@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.caveats import EndKind
 from supportable.answer.decision import Decision
@@ -73,7 +73,7 @@ def may_have_next_steps(decision: Decision) -> bool:
 
 
 def find_next_steps(
-    decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus] = (), *, among_many: bool = False
+    decision: Decision, assessment: RuleEvaluation, waivers: Sequence[WaiverStatus] = (), *, among_many: bool = False
 ) -> tuple[NextStep, ...]:
     """Return a step for each release that has ended, and for each end within a year.
 
@@ -87,7 +87,7 @@ def find_next_steps(
     return tuple(sorted((*steps, *_find_steps_of_programs(decision, assessment, waivers)), key=_order_step))
 
 
-def _find_steps_of_programs(decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus]) -> Iterator[NextStep]:
+def _find_steps_of_programs(decision: Decision, assessment: RuleEvaluation, waivers: Sequence[WaiverStatus]) -> Iterator[NextStep]:
     """Yield the step for each program whose release is due. A program is upgraded by itself, not as part of the cluster."""
     for program in assessment.ruled_programs:
         own_decision = decision._replace(findings=decision.problems_of(program.name))
@@ -103,7 +103,7 @@ def _order_step(step: NextStep) -> str:
     return step.day or ""
 
 
-def _find_fixes(assessment: Assessment, moves: Sequence[tuple[str, NextStep]], as_of: str) -> Iterator[NextStep]:
+def _find_fixes(assessment: RuleEvaluation, moves: Sequence[tuple[str, NextStep]], as_of: str) -> Iterator[NextStep]:
     """Yield a step for each end of an update stream or of a dated table, unless what it is about is replaced by then."""
     # One update of the minor release is enough, and a problem may ask for it already.
     is_update_named = any(failure.judged.is_about_minor_updates for failure in assessment.failures)
@@ -138,7 +138,7 @@ def _choose_fix(clause: Clause) -> str:
 
 
 def _find_moves(
-    decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus], *, among_many: bool
+    decision: Decision, assessment: RuleEvaluation, waivers: Sequence[WaiverStatus], *, among_many: bool
 ) -> list[tuple[str, NextStep]]:
     """Return the field and the step for each release that is due. Each step has the later releases that fit the system."""
     as_of = decision.as_of
@@ -221,7 +221,7 @@ def _is_shown_in_fleet(step: NextStep, as_of: str) -> bool:
     return not step.on_hosts or step.ended or is_soon(step.day, as_of)
 
 
-def _describe_due(due: _DueRelease, assessment: Assessment, as_of: str) -> NextStep:
+def _describe_due(due: _DueRelease, assessment: RuleEvaluation, as_of: str) -> NextStep:
     """Return the step for a release that is due, still without its targets."""
     known, numbered = assessment.context.known, releases_for(due.field, due.nodes[0])
     extension = None if due.is_extended else _find_extension(due, known, as_of)
@@ -237,7 +237,7 @@ def _describe_due(due: _DueRelease, assessment: Assessment, as_of: str) -> NextS
     )
 
 
-def _finish_upgrade(step: NextStep, due: _DueRelease, target_chooser: Targets, assessment: Assessment, as_of: str) -> NextStep | None:
+def _finish_upgrade(step: NextStep, due: _DueRelease, target_chooser: Targets, assessment: RuleEvaluation, as_of: str) -> NextStep | None:
     """Return the step with the release that other nodes have already, if that will do."""
     catch_up = find_catch_up(due.field, with_derived(assessment.stated))
     if catch_up is None or catch_up.target is None:
@@ -251,7 +251,7 @@ def _finish_upgrade(step: NextStep, due: _DueRelease, target_chooser: Targets, a
     )
 
 
-def _list_failed_rules(due: _DueRelease, assessment: Assessment) -> tuple[str, ...]:
+def _list_failed_rules(due: _DueRelease, assessment: RuleEvaluation) -> tuple[str, ...]:
     """Return the life-cycle rules of its vendor that an ended release fails."""
     if not due.ended:
         return ()
@@ -259,7 +259,7 @@ def _list_failed_rules(due: _DueRelease, assessment: Assessment) -> tuple[str, .
     return tuple(rule.clause.id for rule in vendor_rules if dated_field(rule) == due.field)
 
 
-def _find_ended(decision: Decision, assessment: Assessment) -> Iterator[_DueRelease]:
+def _find_ended(decision: Decision, assessment: RuleEvaluation) -> Iterator[_DueRelease]:
     """Yield the releases whose support has ended, unless an extension was bought or an update is enough."""
     for failure in assessment.evaluated.counting:
         rule = failure.judged
@@ -276,7 +276,7 @@ def _find_ended(decision: Decision, assessment: Assessment) -> Iterator[_DueRele
         yield _DueRelease(field, release_name(rule, one_node), last_day, ended=True, nodes=nodes, rule=rule)
 
 
-def _find_ending(assessment: Assessment, as_of: str) -> Iterator[_DueRelease]:
+def _find_ending(assessment: RuleEvaluation, as_of: str) -> Iterator[_DueRelease]:
     """Yield the releases whose support, or its extension, ends within a year."""
     known = assessment.context.known
     for end in assessment.end_dates:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.caveats import End, EndKind
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.life_cycle.dated_tables import release_field
@@ -28,7 +28,7 @@ def name_deadline(text: str) -> str:
     return "an update is due" if text.startswith(TIME_TO_UPDATE) else "support ends"
 
 
-def coming_ends(assessment: Assessment) -> tuple[Ending, ...]:
+def coming_ends(assessment: RuleEvaluation) -> tuple[Ending, ...]:
     """Return the next end of each release that is in full or limited support, and the end of extended support that was bought."""
     limited_fields = _fields_with_limited_support(assessment) if any(end.is_later_phase for end in assessment.end_dates) else set()
     first_days: dict[str, str] = {}
@@ -45,7 +45,7 @@ def list_system_ends(answer: Answer) -> list[End]:
     return [end for end in ends if end.kind is EndKind.STREAM or (end.kind is EndKind.RULE and end.day not in explained_days)]
 
 
-def _fields_with_limited_support(assessment: Assessment) -> set[str | None]:
+def _fields_with_limited_support(assessment: RuleEvaluation) -> set[str | None]:
     """Return the fields of the releases that have limited support for certain, and no extended support."""
     evaluator = Evaluator(assessment.stated, assessment.context.memory)
     limited_fields, other_fields = set(), set()
@@ -59,7 +59,7 @@ def _fields_with_limited_support(assessment: Assessment) -> set[str | None]:
     return limited_fields - other_fields
 
 
-def past_ends(assessment: Assessment) -> tuple[Problem, ...]:
+def past_ends(assessment: RuleEvaluation) -> tuple[Problem, ...]:
     """Return a problem for each release whose support has ended."""
     evaluator = Evaluator(assessment.stated, assessment.context.memory)
     by_text: dict[str, Problem] = {}

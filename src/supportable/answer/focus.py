@@ -12,7 +12,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.answer.assessment import Assessment, assessment_of
+from supportable.answer.assessment import RuleEvaluation, assessment_of
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults, assumed_fields
 from supportable.answer.coverage.topics import open_condition
 from supportable.answer.evaluation.judged import ClauseOutcome
@@ -84,7 +84,7 @@ class Focus(NamedTuple):
 class Inspection:
     """Looks into the rules behind one answer, evaluated with the answer's assumptions."""
 
-    def __init__(self, judgement: Judgement, answer: Answer, assessment: Assessment | None = None) -> None:
+    def __init__(self, judgement: Judgement, answer: Answer, assessment: RuleEvaluation | None = None) -> None:
         self._answer, self._judgement = answer, judgement
         self._assessment = assessment or assessment_of(judgement)
         self._context = self._assessment.context

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Hashable, Sequence
 
 from supportable.answer.answer import Answer
-from supportable.answer.assessment import Assessment, assess, assessment_of
+from supportable.answer.assessment import RuleEvaluation, assess, assessment_of
 from supportable.answer.decision import Decision
 from supportable.answer.details import add_details
 from supportable.answer.due_releases import find_next_steps
@@ -44,7 +44,7 @@ def judge_strictly(reading: Reading, packs: Sequence[Compiled], query: PolicyQue
     return judgement._replace(read=reading.read, unread=reading.unread, silent=reading.silent, has_mentions=has_mentions)
 
 
-def complete_decision(decision: Decision, assessment: Assessment, judgement: Judgement, asides: EvidenceExtras = NO_EXTRAS) -> Decision:
+def complete_decision(decision: Decision, assessment: RuleEvaluation, judgement: Judgement, asides: EvidenceExtras = NO_EXTRAS) -> Decision:
     """Add all that `check` shows for a single system.
 
     `asides` are what the evidence holds besides facts, such as a release that is only mentioned. Of all that is added here, only they can
@@ -74,7 +74,7 @@ def with_asides(decision: Decision, asides: EvidenceExtras, deployment: Deployme
     return add_asides(decision, asides, deployment, context_for)
 
 
-def add_outlook(decision: Decision, assessment: Assessment, judgement: Judgement) -> Decision:
+def add_outlook(decision: Decision, assessment: RuleEvaluation, judgement: Judgement) -> Decision:
     """Add what needs further runs of the rules: the releases to move to, and the result apart from an end of support."""
     decision = decision._replace(next_steps=find_next_steps(decision, assessment, judgement.waivers))
     if not assessment.evaluated_with_programs.ended:

@@ -9,7 +9,7 @@ product that has to change, and its companions are those of other products. A co
 
 from collections.abc import Sequence
 
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.next_step import BY_EFFORT, Leg, Target
@@ -39,7 +39,7 @@ _RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *UPDATES_OF, "workload.version", W
 
 
 def describe_target(
-    trial: Trial, nodes: Sequence[KnownValues], *, today: Assessment, application_first: Move | None, on_present_hosts: Trials | None
+    trial: Trial, nodes: Sequence[KnownValues], *, today: RuleEvaluation, application_first: Move | None, on_present_hosts: Trials | None
 ) -> Target:
     """Describe a trial as the target of some nodes.
 
@@ -109,7 +109,7 @@ def _choose_method(trial: Trial, paths: Sequence[Way], node: KnownValues, applic
     return hardest
 
 
-def _passes_omitted_pair(path: Way, node: KnownValues, before: Assessment) -> bool:
+def _passes_omitted_pair(path: Way, node: KnownValues, before: RuleEvaluation) -> bool:
     """Return whether an upgrade path leads through an operating system that the application's table omits."""
     stops = [{**node, **hop.change} for hop in path.through if OS_RELEASE in hop.change]
     if WORKLOAD_RELEASE not in node:
@@ -118,7 +118,7 @@ def _passes_omitted_pair(path: Way, node: KnownValues, before: Assessment) -> bo
     return any(look_up_pair(stop, before.context.packs) is Pair.OMITTED for stop in stops)
 
 
-def _is_fixed_anyway(conflict: Failure, before: Assessment) -> bool:
+def _is_fixed_anyway(conflict: Failure, before: RuleEvaluation) -> bool:
     """Return whether the fix of a present failure makes the settings that a later release's rule asks for."""
     settings = conflict.judged.clause.general_fix.effects.sets
     return bool(settings) and any(settings == old.judged.clause.general_fix.effects.sets for old in before.failures)
@@ -135,7 +135,7 @@ def _list_legs(path: Way, node: KnownValues) -> list[Leg]:
     return legs
 
 
-def _list_fixed_rules(trial: Trial, today: Assessment) -> tuple[str, ...]:
+def _list_fixed_rules(trial: Trial, today: RuleEvaluation) -> tuple[str, ...]:
     """Return the ids of the rules that fail today, and that the new releases fix."""
     if trial.conflicts or trial.is_omitted:
         return ()
@@ -180,7 +180,7 @@ def _list_further_work(conflicts: Sequence[Failure], paths: Sequence[Way], after
     return tuple(dict.fromkeys(work))
 
 
-def _rejects_release(before: Assessment, field: str) -> bool:
+def _rejects_release(before: RuleEvaluation, field: str) -> bool:
     """Return whether a rule other than a life cycle fails and requires another value of a field. A trial that fits meets it."""
     failed = (failure.judged for failure in before.evaluated.counting)
     return any(field in rule.required and not rule.gives_end_date for rule in failed)

@@ -8,7 +8,7 @@ of the moves, and a gap is a question that they raise and no rule answers. A tri
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.assuming.consistent_defaults import list_undecided
 from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.evaluation.evaluator import Evaluator
@@ -70,8 +70,8 @@ class Trial(NamedTuple):
     """A system `before` and `after` the moves of a proposal, and the obstacles to them."""
 
     proposal: Proposal
-    before: Assessment
-    after: Assessment
+    before: RuleEvaluation
+    after: RuleEvaluation
     until: str
     """The last day on which all new releases are supported, or `_ALREADY_ENDED`."""
     conflicts: list[Failure]
@@ -109,7 +109,7 @@ class Trial(NamedTuple):
 class Trials:
     """Tries proposals on the system `start`, and remembers the results. The releases in the `due` fields have to change anyway."""
 
-    def __init__(self, start: Assessment, context_for: ContextFor, due: Collection[str]) -> None:
+    def __init__(self, start: RuleEvaluation, context_for: ContextFor, due: Collection[str]) -> None:
         self.start = start
         self.due = frozenset(due)
         self._context_for = context_for
@@ -136,7 +136,7 @@ class Trials:
         new_gaps, gap_fields = self._count_new_gaps(proposal, after)
         return trial._replace(until=until, new_gaps=new_gaps, gap_fields=gap_fields)
 
-    def _count_new_gaps(self, proposal: Proposal, after: Assessment) -> tuple[int, Collection[str]]:
+    def _count_new_gaps(self, proposal: Proposal, after: RuleEvaluation) -> tuple[int, Collection[str]]:
         """Return the number of gaps that count against a proposal, and the fields that they are about."""
         assumed = after.assumed
         if assumed.review is None:
@@ -163,7 +163,7 @@ def facts_of(moves: Sequence[Move]) -> dict[str, Value]:
     return {field: value for move in moves for field, value in move.successor.facts}
 
 
-def find_way(start: Assessment, nodes: Sequence[KnownValues], proposal: Proposal, *, new_cluster: bool = False) -> Way:
+def find_way(start: RuleEvaluation, nodes: Sequence[KnownValues], proposal: Proposal, *, new_cluster: bool = False) -> Way:
     """Return the chain of upgrades (hops) that takes nodes to the release of the main move, with the companions as its goal."""
     node_list = start.stated.node_list
     node_count = len(node_list.items) if node_list.complete else 0
@@ -173,7 +173,7 @@ def find_way(start: Assessment, nodes: Sequence[KnownValues], proposal: Proposal
     return way_between(nodes, change, goal=goal, new_cluster=new_cluster, node_count=node_count, any_source=has_begun)
 
 
-def _find_cluster_software_needed(start: Assessment, proposal: Proposal) -> KnownValues:
+def _find_cluster_software_needed(start: RuleEvaluation, proposal: Proposal) -> KnownValues:
     """Return the version of the cluster software that the upgrade path to a new application installs first, if it does."""
     known = start.context.known
     application = next((move for move in proposal.moves if move.field == WORKLOAD_RELEASE), None)
@@ -184,7 +184,7 @@ def _find_cluster_software_needed(start: Assessment, proposal: Proposal) -> Know
     return {CLUSTER_VERSION: versions[-1]} if versions else {}
 
 
-def _find_conflicts(proposal: Proposal, before: Assessment, after: Assessment) -> list[Failure]:
+def _find_conflicts(proposal: Proposal, before: RuleEvaluation, after: RuleEvaluation) -> list[Failure]:
     """Return the failures that are about the new releases or come with them. An end of support is no conflict."""
     conflicts = []
     for failure in after.evaluated.counting:
@@ -197,7 +197,7 @@ def _find_conflicts(proposal: Proposal, before: Assessment, after: Assessment) -
     return conflicts
 
 
-def _fails_already(clause: Clause, before: Assessment) -> bool:
+def _fails_already(clause: Clause, before: RuleEvaluation) -> bool:
     """Return whether a rule fails before any move, perhaps as that of an older release's guide, with the same problem and fix."""
     for failure in before.failures:
         old = failure.judged.clause
@@ -208,7 +208,7 @@ def _fails_already(clause: Clause, before: Assessment) -> bool:
     return False
 
 
-def _find_last_day(proposal: Proposal, after: Assessment, end_dates: Sequence[EndDate]) -> str:
+def _find_last_day(proposal: Proposal, after: RuleEvaluation, end_dates: Sequence[EndDate]) -> str:
     """Return until when all new releases are supported: by the `end_dates` of the rules, or else by the list of releases."""
     for failure in after.failures:
         if failure.judged.gives_end_date and release_field(failure.judged) in proposal.fields and not failure.included:
@@ -217,7 +217,7 @@ def _find_last_day(proposal: Proposal, after: Assessment, end_dates: Sequence[En
     return min(first_end_by_field.get(move.field, move.successor.until) for move in proposal.moves)
 
 
-def _makes_omitted_pair(proposal: Proposal, after: Assessment) -> bool:
+def _makes_omitted_pair(proposal: Proposal, after: RuleEvaluation) -> bool:
     """Return whether the application's table omits the operating system after the moves, and no failed rule says so already."""
     pair = {OS_RELEASE, WORKLOAD_RELEASE}
     if pair.isdisjoint(proposal.facts) or any(pair <= failure.judged.required for failure in after.failures):
@@ -225,7 +225,7 @@ def _makes_omitted_pair(proposal: Proposal, after: Assessment) -> bool:
     return any(look_up_pair(node, after.context.packs) is Pair.OMITTED for node in after.context.known.node_views())
 
 
-def _find_silent_rules(assessment: Assessment, proposal: Proposal) -> set[str]:
+def _find_silent_rules(assessment: RuleEvaluation, proposal: Proposal) -> set[str]:
     """Return the ids of the rules on the moved releases that no further fact can decide."""
     new_facts = proposal.facts
     release_rules = [rule for rule in assessment.evaluated.strict if not rule.required.isdisjoint(new_facts)]

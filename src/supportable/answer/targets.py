@@ -11,7 +11,7 @@ This is no search for a plan: it changes only releases, and passes on the fix of
 
 from collections.abc import Collection, Sequence
 
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.moved_deployment import moved
 from supportable.answer.next_step import Target
@@ -35,7 +35,7 @@ class Targets:
     3. `choose` for the application, then for the operating system, then for the rest.
     """
 
-    def __init__(self, today: Assessment, context_for: ContextFor, *, due: Collection[str], as_of: str) -> None:
+    def __init__(self, today: RuleEvaluation, context_for: ContextFor, *, due: Collection[str], as_of: str) -> None:
         self._today = today
         self._context_for = context_for
         self._as_of = as_of
@@ -54,7 +54,7 @@ class Targets:
         """The application's move, if it can be made in place before any other."""
 
     @property
-    def start(self) -> Assessment:
+    def start(self) -> RuleEvaluation:
         """The system from which the next targets are reached."""
         return self._trials.start
 

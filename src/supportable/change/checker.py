@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from supportable.answer.assessment import Assessment, assessment_of
+from supportable.answer.assessment import RuleEvaluation, assessment_of
 from supportable.answer.decision import Decision
 from supportable.answer.details import add_details
 from supportable.answer.evaluation.evaluator import SharedCache
@@ -29,7 +29,7 @@ PacksFor = Callable[[PolicyQuery, Deployment], list[Compiled]]
 class Checked:
     """What `check` says about one state of the system."""
 
-    def __init__(self, judgement: Judgement, assessment: Assessment, decision: Decision) -> None:
+    def __init__(self, judgement: Judgement, assessment: RuleEvaluation, decision: Decision) -> None:
         self.answer = put_into_words(decision)
         self.judgement = judgement._replace(answer=self.answer)
         self.assessment = assessment
@@ -89,7 +89,7 @@ class Checker:
         _, judgement, assessment = self._assess(deployment)
         return Checked(judgement, assessment, decide(assessment, as_of=judgement.as_of))
 
-    def _assess(self, deployment: Deployment) -> tuple[Reading, Judgement, Assessment]:
+    def _assess(self, deployment: Deployment) -> tuple[Reading, Judgement, RuleEvaluation]:
         reading = interpreted(self.reading._replace(deployment=deployment))
         judgement = judge_strictly(reading, self.packs_for(self.question, deployment), self.question, self.issuers)
         return reading, judgement, assessment_of(judgement, self._cache)

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.change.checker import Checker
 from supportable.change.parts import Change, Facts
 from supportable.errors import UsageError
@@ -82,7 +82,7 @@ def _buy_for_named_product(product: str, offer_values: Facts) -> Facts:
     return {}
 
 
-def _buy_for_products_in_need(typed_text: str, offer_values: Facts, assessment: Assessment, today: str) -> Change:
+def _buy_for_products_in_need(typed_text: str, offer_values: Facts, assessment: RuleEvaluation, today: str) -> Change:
     needed_from = _find_first_days_of_need(offer_values, assessment, today)
     if not needed_from:
         raise NotOffered(
@@ -97,7 +97,7 @@ def _buy_for_products_in_need(typed_text: str, offer_values: Facts, assessment: 
     return Change(typed_text, facts, meaning=f"for {joined(list(dict.fromkeys(products)))}" if products else "")
 
 
-def _find_first_days_of_need(offer_values: Facts, assessment: Assessment, today: str) -> dict[str, str]:
+def _find_first_days_of_need(offer_values: Facts, assessment: RuleEvaluation, today: str) -> dict[str, str]:
     """Return the fields in which the system's vendors know the offer, each with the day from which it is needed."""
     # Reversed, so that the earliest end of each rule wins.
     end_by_rule = {end.rule.clause.id: end.day for end in reversed(assessment.end_dates)}

@@ -41,7 +41,7 @@ from supportable.facts.programs import Presence, Program
 
 
 class _Assessed(Protocol):
-    """What this module reads of an `Assessment`, which imports it."""
+    """What this module reads of an `RuleEvaluation`, which imports it."""
 
     @property
     def stated(self) -> Deployment: ...

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.groups import is_soon
 from supportable.answer.locations import location_of
@@ -30,7 +30,7 @@ from supportable.pages.words import day_in_words
 _LAYER_BY_FIELD = {WORKLOAD_RELEASE: Layer.APPLICATION, OS_RELEASE: Layer.OPERATING_SYSTEM}
 
 
-def judge_mentions(mentions: Iterable[Program], system: Assessment, *, as_of: str) -> Iterator[DoubtfulProgram]:
+def judge_mentions(mentions: Iterable[Program], system: RuleEvaluation, *, as_of: str) -> Iterator[DoubtfulProgram]:
     """Yield each mention that matters. One that only repeats a release of the system does not."""
     assessments = [system, *(program.assessment for program in system.ruled_programs)]
     stated_facts = [fact for assessment in assessments for view in assessment.stated.node_views() for fact in view.items()]
@@ -52,7 +52,7 @@ def find_mentions(texts: Iterable[tuple[str, Source]]) -> list[Program]:
     return mentions
 
 
-def _judge_mention(mention: Program, system: Assessment, as_of: str) -> Iterator[DoubtfulProgram]:
+def _judge_mention(mention: Program, system: RuleEvaluation, as_of: str) -> Iterator[DoubtfulProgram]:
     row = StackRow(
         Layer.APPLICATION, mention.full_name, vendor=None, status=RowStatus.OPEN, where=(location_of(mention.source),), program=mention
     )
@@ -81,7 +81,7 @@ def _find_layer(release: Facts) -> Layer:
     return next((layer for field, layer in _LAYER_BY_FIELD.items() if field in release), Layer.PLATFORM)
 
 
-def _complete_row(row: StackRow, release: Facts, assessment: Assessment) -> StackRow:
+def _complete_row(row: StackRow, release: Facts, assessment: RuleEvaluation) -> StackRow:
     """Return the row of a mention with the layer, the vendor and the end that the release has alone."""
     layer = _find_layer(release)
     problems = problems_in_order(assessment.evaluated.ended, Evaluator(assessment.stated))

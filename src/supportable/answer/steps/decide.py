@@ -10,7 +10,7 @@ from collections.abc import Collection, Sequence
 from typing import TYPE_CHECKING
 
 from supportable.answer.answer import PolicyDataAge
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.caveats import HalfUpgraded
 from supportable.answer.decision import Decision, Guess
 from supportable.answer.evaluation.evaluator import Evaluator
@@ -71,7 +71,7 @@ def status_by_known_facts(evaluated: Evaluated) -> Status | None:
     return None
 
 
-def decide_status(assessment: Assessment) -> Status:
+def decide_status(assessment: RuleEvaluation) -> Status:
     """Return the status: by the known facts if they decide, and otherwise with the defaults."""
     if status := status_by_known_facts(assessment.evaluated_with_programs):
         return status
@@ -102,7 +102,7 @@ def decide_status(assessment: Assessment) -> Status:
     return Status.SUPPORTED
 
 
-def _is_supported_apart_from(software: Collection[str], assessment: Assessment, *, as_of: str) -> bool:
+def _is_supported_apart_from(software: Collection[str], assessment: RuleEvaluation, *, as_of: str) -> bool:
     """Return whether the system would be supported, and certain to get fixes, without this `software`, which no pack knows."""
     if not software or status_by_known_facts(assessment.evaluated_with_programs) or assessment.statuses.gaps:
         return False
@@ -118,7 +118,7 @@ def _is_supported_apart_from(software: Collection[str], assessment: Assessment, 
     return not find_caveats(assessment, Status.SUPPORTED, problems=(), machine=None, as_of=as_of).may_lack_fixes
 
 
-def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> Decision:
+def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -> Decision:
     """Return the decision with all that a fleet shows. For a single system, `make.complete_decision` adds the rest.
 
     The decision has a row for each product. Without `needs_rows`, a system that is not supported and has an ended release gets only the
@@ -190,7 +190,7 @@ def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> De
     )
 
 
-def _list_doubtful_programs(assessment: Assessment) -> tuple[DoubtfulProgram, ...]:
+def _list_doubtful_programs(assessment: RuleEvaluation) -> tuple[DoubtfulProgram, ...]:
     if not assessment.sorted_programs.doubtful:
         return ()
     # Imported lazily for fast startup: most names say which date counts.
@@ -199,7 +199,7 @@ def _list_doubtful_programs(assessment: Assessment) -> tuple[DoubtfulProgram, ..
     return tuple(list_doubtful_programs(assessment.sorted_programs.doubtful, assessment.stated))
 
 
-def _judge_mentions(assessment: Assessment, *, as_of: str) -> tuple[DoubtfulProgram, ...]:
+def _judge_mentions(assessment: RuleEvaluation, *, as_of: str) -> tuple[DoubtfulProgram, ...]:
     """Return the releases that the input only mentions, and that matter. Releases in unread text count, even if it was accepted."""
     normalised = assessment.normalised
     mentioned = [program for program in normalised.programs if program.presence is Presence.MENTIONED]
@@ -213,7 +213,7 @@ def _judge_mentions(assessment: Assessment, *, as_of: str) -> tuple[DoubtfulProg
 
 
 def _list_rows(
-    own_rows: Sequence[StackRow], assessment: Assessment, problems: Sequence[Problem], mentions: Sequence[DoubtfulProgram]
+    own_rows: Sequence[StackRow], assessment: RuleEvaluation, problems: Sequence[Problem], mentions: Sequence[DoubtfulProgram]
 ) -> tuple[StackRow, ...]:
     """Return the rows of the system's own products and of all programs, each with the day on which its support ended."""
     own_problems = [problem for problem in problems if not problem.application]
@@ -238,7 +238,7 @@ def _choose_main_row(by_rules: StackRow, by_package: StackRow) -> StackRow:
     return row._replace(vendor=by_package.vendor, until=by_rules.until and by_package.until)
 
 
-def _list_waived_checks(assessment: Assessment) -> tuple[PassedCheck, ...]:
+def _list_waived_checks(assessment: RuleEvaluation) -> tuple[PassedCheck, ...]:
     checks = list(waived_checks(assessment.context, assessment.evaluated.strict))
     for program in assessment.ruled_programs:
         own_rules = [outcome for outcome in program.assessment.evaluated.strict if outcome.clause.id in program.row.clauses]
@@ -246,7 +246,7 @@ def _list_waived_checks(assessment: Assessment) -> tuple[PassedCheck, ...]:
     return tuple(dict.fromkeys(checks))
 
 
-def _find_knowledge(assessment: Assessment) -> PolicyDataAge:
+def _find_knowledge(assessment: RuleEvaluation) -> PolicyDataAge:
     knowledge = find_knowledge(assessment.context, assessment.evaluated.strict)
     for ruled_program in assessment.ruled_programs:
         program_assessment = ruled_program.assessment
@@ -256,7 +256,7 @@ def _find_knowledge(assessment: Assessment) -> PolicyDataAge:
     return knowledge
 
 
-def _list_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]:
+def _list_problems(assessment: RuleEvaluation, *, as_of: str) -> tuple[Problem, ...]:
     """Return the problems of all applications and of what they run on, first those that decide the status."""
     problems = list(_list_own_problems(assessment, as_of=as_of))
     if not assessment.programs:
@@ -273,7 +273,7 @@ def _list_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]
     return tuple(problems)
 
 
-def _list_own_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]:
+def _list_own_problems(assessment: RuleEvaluation, *, as_of: str) -> tuple[Problem, ...]:
     """Return the failures, without those of programs, in words and with their fixes. The worst comes first."""
     if as_of in assessment.own_problems:
         return assessment.own_problems[as_of]
@@ -293,7 +293,7 @@ def _list_own_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, 
     return assessment.own_problems[as_of]
 
 
-def _add_other_packages(problems: tuple[Problem, ...], assessment: Assessment) -> tuple[Problem, ...]:
+def _add_other_packages(problems: tuple[Problem, ...], assessment: RuleEvaluation) -> tuple[Problem, ...]:
     """Add to each problem about the end of the main application what holds for the distribution's package of it."""
     ended_clauses = {
         failure.judged.clause.id for failure in assessment.evaluated.ended if release_field(failure.judged) == WORKLOAD_RELEASE
@@ -307,7 +307,7 @@ def _add_other_packages(problems: tuple[Problem, ...], assessment: Assessment) -
     return tuple(add_other_package(problem, stated, as_of) if problem.clause in ended_clauses else problem for problem in problems)
 
 
-def _find_half_upgraded(assessment: Assessment, problems: Sequence[Problem], questions: Sequence[OpenQuestion]) -> HalfUpgraded | None:
+def _find_half_upgraded(assessment: RuleEvaluation, problems: Sequence[Problem], questions: Sequence[OpenQuestion]) -> HalfUpgraded | None:
     """Return the rolling upgrade that was stated or for which the status waits, or else one that stops the cluster."""
     is_awaited = any(question.fields == (ROLLING_UPGRADE,) and not question.is_disputed for question in questions)
     may_be_upgrading = ROLLING_UPGRADE in assessment.stated.values or bool(assessment.normalised.kinds)
@@ -338,7 +338,7 @@ def _take_likely_fixes(problems: tuple[Problem, ...], guess: Guess) -> tuple[Pro
     return tuple(setting_problems) or problems
 
 
-def _guess_os(assessment: Assessment, *, as_of: str) -> Guess | None:
+def _guess_os(assessment: RuleEvaluation, *, as_of: str) -> Guess | None:
     """Return the operating system that the evidence suggests, as a question, with the decision that a yes would bring."""
     if not assessment.evaluated.asks_for_os:
         return None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.problem import Problem
@@ -14,7 +14,7 @@ from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import CODE_FALSE
 
 
-def add_day_of_end(row: StackRow, problems: Sequence[Problem], assessment: Assessment) -> StackRow:
+def add_day_of_end(row: StackRow, problems: Sequence[Problem], assessment: RuleEvaluation) -> StackRow:
     """Return the row with the day on which support ended on the row's nodes, even if a waiver lifts that end."""
     # Other dated rules are about another product, or about a minor release, which the row outlasts.
     life_cycles = {failure.judged.clause.id for failure in assessment.failures if failure.judged.gives_end_date}
@@ -39,7 +39,7 @@ def add_day_of_end(row: StackRow, problems: Sequence[Problem], assessment: Asses
     return row._replace(has_ended=True, dates_page=undated_problems[0].address) if undated_problems else row
 
 
-def _list_waived_ends(row: StackRow, assessment: Assessment) -> list[Problem]:
+def _list_waived_ends(row: StackRow, assessment: RuleEvaluation) -> list[Problem]:
     """Return the problems that the row's life cycle would have without its waiver."""
     waived = assessment.context.waived.keys() & row.clauses
     if not waived:

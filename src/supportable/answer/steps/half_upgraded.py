@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.caveats import HalfUpgraded, Lag
 from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.evaluation.required_questions import passage_of
@@ -24,14 +24,14 @@ from supportable.upgrades.releases import name_level
 from supportable.upgrades.unfinished import differ_in, find_unfinished_upgrade
 
 
-def suppose_upgrade(assessment: Assessment) -> Assessment:
+def suppose_upgrade(assessment: RuleEvaluation) -> RuleEvaluation:
     """Return the assessment with an upgrade in progress of whatever differs between the nodes."""
     stated = assessment.stated
     layers = list_differing_layers(stated.values, [node.values for node in stated.nodes])
     return assess(supposing(stated, {ROLLING_UPGRADE: value_for_layers(layers)}), assessment.normalised.context_for)
 
 
-def find_half_upgraded(during_upgrade: Assessment) -> HalfUpgraded | None:
+def find_half_upgraded(during_upgrade: RuleEvaluation) -> HalfUpgraded | None:
     """Return what is left of the upgrade that an assessment takes to be in progress; `None` if the nodes do not differ in it."""
     if not find_unfinished_upgrade(during_upgrade.stated):
         return HalfUpgraded(lags=(), allowed_by=(), limits=(), is_level=True) if _have_nodes_same_releases(during_upgrade.stated) else None

@@ -93,7 +93,7 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
         # If sources disagree on a release, and all that they name have ended, it does not matter which is right.
         stated = settle_ended_disputes(stated, context_for)
 
-    # The later steps are about the main application. `Assessment.programs` judges each of the others alone.
+    # The later steps are about the main application. `RuleEvaluation.programs` judges each of the others alone.
     programs = stated.programs
     stated = stated.with_programs(())
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.caveats import PossibleEdition
 from supportable.answer.coverage.products import Product
 from supportable.answer.decision import Guess
@@ -38,7 +38,7 @@ _VALIDATED_ON = "cluster.validated_on"
 
 
 def list_assumptions(
-    assessment: Assessment, status: Status, editions: Sequence[PossibleEdition], updates: Sequence[Assumption] = ()
+    assessment: RuleEvaluation, status: Status, editions: Sequence[PossibleEdition], updates: Sequence[Assumption] = ()
 ) -> tuple[Assumption, ...]:
     """Return the assumptions, first those about evidence that is old or missing. `updates` are those about update streams."""
     if status == NOT_SUPPORTED:
@@ -61,7 +61,7 @@ def list_assumptions(
 
 
 def list_questions(
-    assessment: Assessment, status: Status, editions: Sequence[PossibleEdition], guess: Guess | None
+    assessment: RuleEvaluation, status: Status, editions: Sequence[PossibleEdition], guess: Guess | None
 ) -> tuple[OpenQuestion, ...]:
     """Return the questions, the most useful first, and last those about nodes without evidence."""
     known, evaluated = assessment.context.known, assessment.evaluated_with_programs
@@ -79,7 +79,7 @@ def list_questions(
     return of_the_machine or tuple(open_question(question_of(field), (field,), known) for field in purchases)
 
 
-def _list_most_useful(assessment: Assessment, guess: Guess | None) -> list[OpenQuestion]:
+def _list_most_useful(assessment: RuleEvaluation, guess: Guess | None) -> list[OpenQuestion]:
     """Return the most useful questions, followed by those about nodes without evidence, within the limit of `QUESTIONS_MAX`."""
     if assessment.takes_defaults:
         questions = _put_doubts_first(_ask_for_facts(assessment), assessment)
@@ -99,7 +99,7 @@ def _put_edition_first(questions: list[OpenQuestion], editions: Sequence[Possibl
     return [open_question(f"Is it {lifting_editions[-1].name}?", (OS_EDITION,), known), *others]
 
 
-def _put_doubts_first(questions: Sequence[OpenQuestion], assessment: Assessment) -> list[OpenQuestion]:
+def _put_doubts_first(questions: Sequence[OpenQuestion], assessment: RuleEvaluation) -> list[OpenQuestion]:
     """Return the questions with one for each doubt, in place of the others about its fields.
 
     A doubt comes from words that were only half read, such as "fencing is planned".
@@ -115,7 +115,7 @@ def _put_doubts_first(questions: Sequence[OpenQuestion], assessment: Assessment)
     return [*doubt_questions, *(question for question in questions if asked_fields.isdisjoint(question.fields))]
 
 
-def _ask_about(record: UnclearInput, assessment: Assessment) -> OpenQuestion:
+def _ask_about(record: UnclearInput, assessment: RuleEvaluation) -> OpenQuestion:
     """Return the question for a doubt. The suggested reply is "yes", or else the value that was read."""
     field, context = record.field, assessment.context
     question = open_question(question_of(field), (field,), context.known, read_by=context.read_by)
@@ -125,7 +125,7 @@ def _ask_about(record: UnclearInput, assessment: Assessment) -> OpenQuestion:
     return question._replace(suggested=value) if isinstance(value, str) else question
 
 
-def _ask_for_identity(assessment: Assessment, guess: Guess | None) -> list[OpenQuestion]:
+def _ask_for_identity(assessment: RuleEvaluation, guess: Guess | None) -> list[OpenQuestion]:
     context = assessment.context
     questions = []
     for identity in assessment.evaluated.first_questions:
@@ -135,7 +135,7 @@ def _ask_for_identity(assessment: Assessment, guess: Guess | None) -> list[OpenQ
     return questions
 
 
-def _ask_for_facts(assessment: Assessment) -> list[OpenQuestion]:
+def _ask_for_facts(assessment: RuleEvaluation) -> list[OpenQuestion]:
     evaluated, review = assessment.evaluated_with_programs, assessment.assumed.review
     assert review is not None
     questions = ranked_questions(
@@ -149,13 +149,13 @@ def _ask_for_facts(assessment: Assessment) -> list[OpenQuestion]:
     return [question for question in questions if evaluated.unknown_product_fields.isdisjoint(question.fields)]
 
 
-def list_unchecked_products(assessment: Assessment) -> tuple[StackRow, ...]:
+def list_unchecked_products(assessment: RuleEvaluation) -> tuple[StackRow, ...]:
     """Return the main products that no rule affirms, unless a gap already names them."""
     products = [product for product in assessment.statuses.unchecked if _needs_its_own_question(product, assessment)]
     return tuple(StackRow(product.layer, product.name, product.vendor) for product in products)
 
 
-def _needs_its_own_question(product: Product, assessment: Assessment) -> bool:
+def _needs_its_own_question(product: Product, assessment: RuleEvaluation) -> bool:
     if not product.values:
         # No pack knows its name, so no other question is about it.
         return True

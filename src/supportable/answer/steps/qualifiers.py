@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.unreleased import is_only_announced
 from supportable.answer.caveats import Caveats, End, Machine, OpenRelease, SupersededUpdate
 from supportable.answer.coverage.other_systems import find_system_without_release
@@ -35,7 +35,7 @@ from supportable.policy.tables.defaults import defaults_of
 from supportable.policy.tables.release_dates import dated_releases
 
 
-def find_lone_machine(assessment: Assessment, status: Status, problems: Sequence[Problem]) -> Machine | None:
+def find_lone_machine(assessment: RuleEvaluation, status: Status, problems: Sequence[Problem]) -> Machine | None:
     """Return the life cycles of a machine in support that is not known to be in a cluster. Its headline gives them first."""
     # Such a headline reassures the user, so all evidence must have been read.
     if problems or assessment.evaluated.lost or assessment.doubts:
@@ -48,13 +48,13 @@ def find_lone_machine(assessment: Assessment, status: Status, problems: Sequence
     return machine
 
 
-def _is_too_new(assessment: Assessment, status: Status) -> bool:
+def _is_too_new(assessment: RuleEvaluation, status: Status) -> bool:
     """Return whether there is no verdict because a release is newer than the packs."""
     return bool(assessment.evaluated.newer) and status is NOT_COVERED
 
 
 def choose_expiry(
-    assessment: Assessment, status: Status, problems: Sequence[Problem], machine: Machine | None, *, as_of: str
+    assessment: RuleEvaluation, status: Status, problems: Sequence[Problem], machine: Machine | None, *, as_of: str
 ) -> End | None:
     """Return the end after which the status gets worse. Support that may have ended already has none ahead."""
     if status == NOT_SUPPORTED or depends_on_purchase(status, problems) or _is_too_new(assessment, status):
@@ -67,7 +67,9 @@ def choose_expiry(
     return deadlines[0].as_end() if deadlines else None
 
 
-def find_caveats(assessment: Assessment, status: Status, problems: Sequence[Problem], machine: Machine | None, *, as_of: str) -> Caveats:
+def find_caveats(
+    assessment: RuleEvaluation, status: Status, problems: Sequence[Problem], machine: Machine | None, *, as_of: str
+) -> Caveats:
     """Return the conditions and notes that belong beside the status."""
     context, strict_outcomes = assessment.context, assessment.evaluated.strict
     is_identified = assessment.takes_defaults
@@ -104,7 +106,7 @@ def find_caveats(assessment: Assessment, status: Status, problems: Sequence[Prob
     )
 
 
-def _list_open_releases(assessment: Assessment, as_of: str) -> tuple[OpenRelease, ...]:
+def _list_open_releases(assessment: RuleEvaluation, as_of: str) -> tuple[OpenRelease, ...]:
     """Return the words that could stand for several releases, each with those that have ended and the next end."""
     open_releases = []
     for release_set in assessment.normalised.release_sets:
@@ -116,7 +118,7 @@ def _list_open_releases(assessment: Assessment, as_of: str) -> tuple[OpenRelease
     return tuple(open_releases)
 
 
-def _find_superseded_update(assessment: Assessment, as_of: str) -> SupersededUpdate | None:
+def _find_superseded_update(assessment: RuleEvaluation, as_of: str) -> SupersededUpdate | None:
     contexts = (assessment.context, *(kind.context for kind in assessment.normalised.kinds))
     for context, evaluated in zip(contexts, (assessment.evaluated, *assessment.evaluated.of_kinds), strict=True):
         if update := find_superseded_update(context.known, evaluated.strict, as_of):
@@ -148,7 +150,7 @@ def _lacks_fence_device(known: Deployment) -> bool:
     return values.get("cluster.watchdog_fencing") is not True
 
 
-def find_forbidden_elsewhere(assessment: Assessment) -> tuple[tuple[Problem, ...], ...]:
+def find_forbidden_elsewhere(assessment: RuleEvaluation) -> tuple[tuple[Problem, ...], ...]:
     """Return the warnings on settings that only other vendors, or the guide for an earlier release, have a rule against."""
     context, evaluated = assessment.context, assessment.evaluated
     if evaluated.certain or evaluated.runs_unknown_system or is_known(OS_RELEASE, context.known):

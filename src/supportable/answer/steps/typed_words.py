@@ -7,7 +7,7 @@ so it is not understood. It also counts as undated software: an application that
 from __future__ import annotations
 
 from supportable.answer.answer import TypedWords
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.parts import Understood
 from supportable.answer.status import NOT_COVERED, Status
 from supportable.answer.steps.normalise import Normalised
@@ -19,7 +19,7 @@ _USUALLY_INFERRED = frozenset({SERVICE, "workload.replicas"})
 """Inferring these needs no warning in the headline. The row of the cluster software says that it is assumed."""
 
 
-def review_typed_words(assessment: Assessment, status: Status) -> TypedWords:
+def review_typed_words(assessment: RuleEvaluation, status: Status) -> TypedWords:
     """Return how the typed words were read, with what the status leaves out and what else the user could accept."""
     stated = assessment.stated
     typed_words = sort_typed_words(stated)
@@ -55,7 +55,7 @@ def list_unread_texts(normalised: Normalised) -> list[tuple[str, Source]]:
     return texts
 
 
-def list_vague_programs(assessment: Assessment) -> list[str]:
+def list_vague_programs(assessment: RuleEvaluation) -> list[str]:
     """Return the names of the programs that are not specific enough for a date."""
     names = [program.name for program in assessment.programs if program.is_undecided]
     return names + [program.name for program in assessment.undated_programs if program.lacks_release]

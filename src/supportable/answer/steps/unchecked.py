@@ -1,14 +1,14 @@
 """Part of step 4: lists what the status leaves out, and what else the user could accept without a check."""
 
 from supportable.answer.answer import TypedWords
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.parts import NotChecked
 from supportable.answer.status import NOT_COVERED, OPEN, Status
 from supportable.evidence.names.acceptance import can_accept, is_among, name_statement, spell_name
 from supportable.facts.deployment import Deployment
 
 
-def list_not_checked(assessment: Assessment) -> tuple[NotChecked, ...]:
+def list_not_checked(assessment: RuleEvaluation) -> tuple[NotChecked, ...]:
     """Return the accepted statements and features."""
     if not assessment.stated.accepted:
         return ()
@@ -19,7 +19,7 @@ def list_not_checked(assessment: Assessment) -> tuple[NotChecked, ...]:
     return tuple(NotChecked(name, accepted=True) for name in dict.fromkeys(names))
 
 
-def list_acceptable(assessment: Assessment, status: Status) -> tuple[str, ...]:
+def list_acceptable(assessment: RuleEvaluation, status: Status) -> tuple[str, ...]:
     """Return the names of the things that rule out the status "supported", and that the user can accept without a check."""
     # Accepting something removes no doubt, so it would not lead to a verdict.
     if status not in (OPEN, NOT_COVERED) or assessment.doubts:

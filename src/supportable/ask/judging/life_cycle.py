@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 
-from supportable.answer.assessment import Assessment
+from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.caveats import Caveats, EndKind
 from supportable.answer.coverage.products import shipped_with_system
 from supportable.answer.decision import Decision
@@ -172,7 +172,7 @@ def _list_releases(fields: Iterable[str]) -> set[str]:
     return {field for field in fields if field.endswith(_RELEASES)}.difference(_UPDATES)
 
 
-def _find_life_cycles(assessment: Assessment) -> list[ClauseOutcome]:
+def _find_life_cycles(assessment: RuleEvaluation) -> list[ClauseOutcome]:
     """Return the life-cycle rules that decide on a known release, the failed ones first."""
     failed = [failure.judged for failure in assessment.failures]
     passed = [rule for rule in assessment.assumed.rules.judged if rule.code == CODE_TRUE]
@@ -182,12 +182,12 @@ def _find_life_cycles(assessment: Assessment) -> list[ClauseOutcome]:
     return [rule for rule in life_cycles if dated_tables.release_field(rule) in node]
 
 
-def _find_end(rules: Sequence[ClauseOutcome], assessment: Assessment) -> EndDate | None:
+def _find_end(rules: Sequence[ClauseOutcome], assessment: RuleEvaluation) -> EndDate | None:
     """Return the coming end of regular support, or of the extension that was bought."""
     return first_end([end for end in assessment.end_dates if end.ends_support], rules, None)
 
 
-def _narrow_to_life_cycles(full_decision: Decision, rules: Sequence[ClauseOutcome], assessment: Assessment) -> Decision:
+def _narrow_to_life_cycles(full_decision: Decision, rules: Sequence[ClauseOutcome], assessment: RuleEvaluation) -> Decision:
     """Keep what the life cycles decide, without the questions and assumptions about a system."""
     end = _find_end(rules, assessment)
     clauses = {rule.clause.id for rule in rules}
@@ -217,7 +217,7 @@ def _narrow_to_life_cycles(full_decision: Decision, rules: Sequence[ClauseOutcom
     )
 
 
-def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: Assessment, full_decision: Decision) -> LifeCycle:
+def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: RuleEvaluation, full_decision: Decision) -> LifeCycle:
     """Return the life cycle of a major release: its phases, the condition on them, and a successor that lasts longer."""
     deployment = assessment.context.known
     rules_by_id = {rule.clause.id: rule for rule in rules}
@@ -298,7 +298,7 @@ def _describe_needed_update(cell: object, node: Values) -> str:
     return ""
 
 
-def _narrow_to_minor(decision: Decision, major: LifeCycle, streams: Streams, assessment: Assessment) -> tuple[Decision, LifeCycle]:
+def _narrow_to_minor(decision: Decision, major: LifeCycle, streams: Streams, assessment: RuleEvaluation) -> tuple[Decision, LifeCycle]:
     """Put the update streams of a minor release before the life cycle of its major release."""
     updated = [phase._replace(name=f"{major.release}, kept up to date") for phase in major.phases[:1] if phase.until]
     target = choose_update(assessment.context, as_of=decision.as_of)

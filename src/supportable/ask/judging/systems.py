@@ -17,7 +17,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import cached_property
 
-from supportable.answer.assessment import Assessment, assessment_of
+from supportable.answer.assessment import RuleEvaluation, assessment_of
 from supportable.answer.assuming.unreleased import find_early_fields
 from supportable.answer.combining import REFUSED, keep_shared
 from supportable.answer.coverage.products import shipped_with_system
@@ -77,10 +77,10 @@ class Engine:
         """Return each vendor's strict verdict, in which an unknown fact counts neither way."""
         return make_judgement(deployment, self.packs, as_of=self.question.as_of, known=self.question.known)
 
-    def assess(self, judgement: Judgement) -> Assessment:
+    def assess(self, judgement: Judgement) -> RuleEvaluation:
         """Run the rules."""
         assessment = assessment_of(judgement, self._memory)
-        return Assessment(assessment.normalised, assessment.evaluated, counts_partners=self._counts_partners)
+        return RuleEvaluation(assessment.normalised, assessment.evaluated, counts_partners=self._counts_partners)
 
     def decide(self, deployment: Deployment) -> Decision:
         """Return what `check` decides."""

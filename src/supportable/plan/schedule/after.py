@@ -6,7 +6,7 @@ from collections.abc import Hashable, Sequence
 from functools import partial
 
 from supportable.answer.answer import Answer
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.answer.caveats import EndKind
 from supportable.answer.details import add_details
@@ -84,7 +84,7 @@ class ResultEvaluator:
         self._cache.make_room()
         self._issuers = frozenset(compiled.pack.issuer for compiled in packs)
         self._is_brief = self._cache.brief and not waivers
-        self._assessments: dict[Hashable, Assessment] = {}
+        self._assessments: dict[Hashable, RuleEvaluation] = {}
 
     def failures(self, deployment: Deployment) -> tuple[Failure, ...]:
         key, failures = self._key(deployment), self._cache.failures
@@ -140,7 +140,7 @@ class ResultEvaluator:
     def _key(self, deployment: Deployment) -> Hashable:
         return self._issuers, self.documents, state_of(deployment)
 
-    def _assess(self, deployment: Deployment, key: Hashable) -> Assessment:
+    def _assess(self, deployment: Deployment, key: Hashable) -> RuleEvaluation:
         if key not in self._assessments:
             judgement = None if self._is_brief else self._judge(deployment)
             in_effect = with_active_contracts(deployment, self.as_of)
@@ -159,7 +159,7 @@ class ResultEvaluator:
     def _judge(self, deployment: Deployment) -> Judgement:
         return make_judgement(deployment, self.packs, as_of=self.as_of, known=self.published, waivers=self.waivers)
 
-    def _build_answer(self, deployment: Deployment, assessment: Assessment) -> Answer:
+    def _build_answer(self, deployment: Deployment, assessment: RuleEvaluation) -> Answer:
         decision = decide(assessment, as_of=self.as_of)
         if not self._is_brief:
             decision = add_details(decision, assessment, self._judge(deployment))

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.answer.assessment import Assessment, assessment_of
+from supportable.answer.assessment import RuleEvaluation, assessment_of
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.evaluation.context import Context, are_hosts
@@ -75,7 +75,7 @@ class Baseline(NamedTuple):
     is the starting point of the same deployment on the operating system that replaces a discontinued one.
     """
 
-    assessment: Assessment
+    assessment: RuleEvaluation
     context: Context
     failures: tuple[Failure, ...]
     deployment: Deployment
@@ -165,7 +165,7 @@ def _without_rolling_upgrade(deployment: Deployment, failures: Sequence[Failure]
     return deployment.with_facts({ROLLING_UPGRADE: fact_for(remaining_layer, INFERRED)})
 
 
-def _find_derived_faults(assessment: Assessment) -> Iterator[str]:
+def _find_derived_faults(assessment: RuleEvaluation) -> Iterator[str]:
     """Yield the fields that break a rule, and are derived from a yes/no fact or an absent one. No upgrade changes them."""
     failing_fields = {field for failure in assessment.failures for field in failure.judged.required}
     nodes = assessment.context.known.node_views()

@@ -11,7 +11,7 @@ from functools import partial
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.due_releases import find_next_steps
 from supportable.answer.evaluation.context import context_for_packs, on_day, own_issuers_applying
 from supportable.answer.evaluation.evaluator import SharedCache
@@ -32,7 +32,7 @@ class QuickCheck(NamedTuple):
     """An answer without the details of a full check, and what it rests on."""
 
     answer: Answer
-    assessment: Assessment
+    assessment: RuleEvaluation
     waivers: tuple[WaiverStatus, ...]
 
 
