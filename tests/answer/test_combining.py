@@ -26,9 +26,9 @@ GOOD = Decision(SUPPORTED, DAY, supporting=("acme",), stack=(ROW,), ends=(LATE,)
 SHORTER = GOOD._replace(ends=(EARLY, LATE), expiry=EARLY)
 ASKING = GOOD._replace(status=OPEN, questions=(OpenQuestion("Fencing?", (FENCING,), ""),))
 UNCOVERED = GOOD._replace(status=NOT_COVERED, gaps=("Two sites?",))
-FAULTY = GOOD._replace(status=LIMITED, findings=(FAULT,))
-MAYBE_ENDED = Decision(OPEN, DAY, findings=(EXTENDABLE,))
-LOST = Decision(NOT_SUPPORTED, DAY, findings=(ENDED,))
+FAULTY = GOOD._replace(status=LIMITED, problems=(FAULT,))
+MAYBE_ENDED = Decision(OPEN, DAY, problems=(EXTENDABLE,))
+LOST = Decision(NOT_SUPPORTED, DAY, problems=(ENDED,))
 
 
 def in_both_orders(combine, a, b):
@@ -40,7 +40,7 @@ CANDIDATES = {
     "they share no end": (GOOD, SHORTER._replace(ends=(EARLY,)), SUPPORTED, None, False),
     "one is supported": (GOOD, FAULTY, OPEN, None, True),
     "both fail alike": (LOST, LOST, NOT_SUPPORTED, None, False),
-    "both fail for different reasons": (LOST, LOST._replace(findings=(FAULT,)), NOT_SUPPORTED, None, True),
+    "both fail for different reasons": (LOST, LOST._replace(problems=(FAULT,)), NOT_SUPPORTED, None, True),
     "at best limited": (LOST, FAULTY, LIMITED, None, True),
     "one may be extended": (LOST, MAYBE_ENDED, OPEN, None, True),
     "the same gap": (UNCOVERED, UNCOVERED, NOT_COVERED, LATE, False),
@@ -78,7 +78,7 @@ def test_of_several_systems_the_worst_decides_and_is_named():
     for worse, better in combinations([LOST, FAULTY, MAYBE_ENDED, UNCOVERED, ASKING, GOOD], 2):
         for whole in in_both_orders(all_of, worse, better):
             assert (whole.status, whole.point, whole.supporting) == (worse.status, Worst(("a",)), ())
-            assert whole.findings == worse.findings + better.findings
+            assert whole.findings == worse.problems + better.problems
             assert bool(whole.assumed) == (worse is not LOST)
 
 

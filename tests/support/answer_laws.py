@@ -44,7 +44,7 @@ def problems_to_confirm(answer: Answer) -> Iterator[str]:
 
 def denied_problems(answer: Answer) -> Iterator[str]:
     apart = answer.apart_from_end
-    if apart is None or apart.status != "supported" or len({problem.text for problem in answer.shown_findings}) < 2:
+    if apart is None or apart.status != "supported" or len({problem.text for problem in answer.shown_problems}) < 2:
         return
     if (
         any(note.startswith(apart.headline) and note not in answer.remarks.side_notes for note in answer.notes)

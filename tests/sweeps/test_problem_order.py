@@ -17,7 +17,7 @@ def test_the_laws_hold(sweep):
     guests = sweep.of(list_guests_of_ended_hosts(), sample=60, key=lambda stack: stack.name, kind=lambda stack: stack.design)
     for stack in guests:
         answer = advisor.check(read_files({"stack.yaml": stack.text}), as_of=DAY, known=DAY).answer
-        with_several += len(answer.problems) > 1
+        with_several += len(answer.problem_groups) > 1
         if violations := list_order_violations(answer):
             found[stack.name] = violations
 

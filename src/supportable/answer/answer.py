@@ -277,7 +277,7 @@ class Answer(NamedTuple):
         return not (self.status == SUPPORTED or self.in_headline.upgrade or self.in_headline.asked_date)
 
     @property
-    def shown_findings(self) -> tuple[Problem, ...]:
+    def shown_problems(self) -> tuple[Problem, ...]:
         """The findings of the short answer. The earlier ends of a release stand in its row, or below a date that was asked for."""
         if self.in_headline.asked_date:
             return self.findings[:1]
@@ -378,6 +378,6 @@ class Answer(NamedTuple):
         return "".join(f", {word} {' and '.join(texts)}" for word, texts in lists if texts)
 
     @property
-    def problems(self) -> tuple[tuple[Problem, ...], ...]:
+    def problem_groups(self) -> tuple[tuple[Problem, ...], ...]:
         """The distinct problems; findings with the same text are grouped."""
         return group_alike(self.findings)

@@ -153,7 +153,7 @@ def _find_ended_outsiders(
         machine = _assemble_alone(field, release)
         clauses = [clause for compiled in context_for(machine).packs for clause in compiled.pack.clauses]
         life_cycles = {clause.id for clause in clauses if clause.life_cycle}
-        problems = decide(assess(machine, context_for), as_of=as_of).findings
+        problems = decide(assess(machine, context_for), as_of=as_of).problems
         ends = [problem for problem in problems if problem.clause in life_cycles]
         if ends:
             yield Outsiders(tuple(names), name_of(field, release), ends[0], are_outside=deployment.node_list.complete)

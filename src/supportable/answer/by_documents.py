@@ -71,7 +71,7 @@ def answer_by_documents(judgement: Judgement, documents: Sequence[str], full_ass
         # The status gives only the colour, which must not be green for an ended system.
         status=ends[0].status if ends else result.status,
         as_of=judgement.as_of,
-        findings=problems,
+        problems=problems,
         questions=questions,
         lost=full_assessment.evaluated.lost,
         doubts=doubts,

@@ -108,9 +108,9 @@ def _agree(decisions: Sequence[Decision]) -> bool:
 
 
 def _list_shared_problems(decisions: Sequence[Decision]) -> tuple[str, ...]:
-    shared = [problem.text for problem in decisions[0].findings]
+    shared = [problem.text for problem in decisions[0].problems]
     for decision in decisions[1:]:
-        its_texts = {problem.text for problem in decision.findings}
+        its_texts = {problem.text for problem in decision.problems}
         shared = [text for text in shared if text in its_texts]
     return tuple(shared)
 
@@ -121,8 +121,8 @@ def _identify_reason(decision: Decision) -> tuple[object, ...]:
         return decision.status, [(name, candidate.status) for name, candidate in decision.point.candidates]
     if decision.point is not None or decision.status == SUPPORTED:
         return decision.status, decision.point
-    if decision.findings:
-        first = decision.findings[0]
+    if decision.problems:
+        first = decision.problems[0]
         return decision.status, first.issuer, first.text, first.unless
     if decision.status == NOT_COVERED:
         return decision.status, decision.newer, decision.unchecked, decision.gaps
@@ -163,9 +163,9 @@ def _join(decisions: Sequence[Decision]) -> Decision:
         about=SEVERAL,
         involved=_union(decision.involved for decision in decisions),
         supporting=_union(decision.supporting for decision in decisions),
-        findings=_union(decision.findings for decision in decisions),
+        problems=_union(decision.problems for decision in decisions),
         forbidden_elsewhere=_union(decision.forbidden_elsewhere for decision in decisions),
-        fine=_union(decision.fine for decision in decisions),
+        passed_checks=_union(decision.passed_checks for decision in decisions),
         assumed=_unite_assumptions(decisions),
         gaps=_union(decision.gaps for decision in decisions),
         unchecked=_union(decision.unchecked for decision in decisions),

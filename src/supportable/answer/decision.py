@@ -83,10 +83,10 @@ class Decision(NamedTuple):
     supporting: tuple[str, ...] = ()
     """Of a supported system, the issuers whose rules make a row supported."""
     stack: tuple[StackRow, ...] = ()
-    findings: tuple[Problem, ...] = ()
+    problems: tuple[Problem, ...] = ()
     """Those that decide the status come first. They are sorted again for display."""
     forbidden_elsewhere: tuple[tuple[Problem, ...], ...] = ()
-    fine: tuple[PassedCheck, ...] = ()
+    passed_checks: tuple[PassedCheck, ...] = ()
     ends: tuple[End, ...] = ()
     """The ends that lie ahead, the earliest first."""
     expiry: End | None = None
@@ -135,22 +135,22 @@ class Decision(NamedTuple):
 
     def problems_of(self, application: str) -> tuple[Problem, ...]:
         """Return the problems of the further application with this name, or without a name all others."""
-        return tuple(problem for problem in self.findings if problem.application == application)
+        return tuple(problem for problem in self.problems if problem.application == application)
 
     @property
     def depends_on_purchase(self) -> bool:
         """Whether the status is open because nobody said whether extended support was bought."""
-        return depends_on_purchase(self.status, self.findings)
+        return depends_on_purchase(self.status, self.problems)
 
     @property
     def needs_action(self) -> bool:
         """Whether support is lost or limited, or has ended unless an extension was bought."""
-        return needs_action(self.status, self.findings)
+        return needs_action(self.status, self.problems)
 
     @property
     def shows_traps(self) -> bool:
         """Whether the system is supported, or would be without its unrecognised words."""
-        waits_for_words = self.status == OPEN and bool(self.words.not_understood) and not self.findings
+        waits_for_words = self.status == OPEN and bool(self.words.not_understood) and not self.problems
         return self.status == SUPPORTED or waits_for_words
 
     @property

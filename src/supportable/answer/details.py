@@ -36,7 +36,7 @@ _VERSION = "nodes.cluster_stack_version"
 def add_details(decision: Decision, assessment: RuleEvaluation, judgement: Judgement) -> Decision:
     """Return the decision with its details."""
     review = assessment.assumed.review
-    passed_checks = decision.fine
+    passed_checks = decision.passed_checks
     if review is not None:
         passed_checks += tuple(passed_checks_of(review.completeness, review.with_defaults, assessment.end_dates))
     details = _find_details(assessment, judgement, decision, passed_checks)
@@ -55,7 +55,7 @@ def add_details(decision: Decision, assessment: RuleEvaluation, judgement: Judge
         stack = _show_expiry(stack, deadlines[0])
     return decision._replace(
         stack=stack,
-        fine=passed_checks,
+        passed_checks=passed_checks,
         ends=tuple(end.as_end() for end in deadlines),
         caveats=decision.caveats._replace(invalid_waivers=tuple(invalid_waivers), states=states),
         evidence=evidence_notes(decision, judgement.deployment, judgement.unread, judgement.silent),
@@ -124,7 +124,7 @@ def _find_details(assessment: RuleEvaluation, judgement: Judgement, decision: De
         unjudged_values={field: _name_values(field, assessment.stated) for field in unjudged},
         not_judged=written_by_the_user(unjudged, judgement.deployment, collected),
         advice=() if fatal_rules else advice_of(with_defaults.judged, known),
-        contradictions=find_contradictions(decision.findings, passed_checks, context, with_defaults),
+        contradictions=find_contradictions(decision.problems, passed_checks, context, with_defaults),
     )
 
 

@@ -69,7 +69,7 @@ class _Product(NamedTuple):
 def may_have_next_steps(decision: Decision) -> bool:
     """Return whether a decision has a problem, or an end within a year. If not, the system need not be assessed again."""
     last_notice_day = add_days(decision.as_of, NOTICE_DAYS)
-    return bool(decision.findings) or any(end.day <= last_notice_day for end in decision.ends)
+    return bool(decision.problems) or any(end.day <= last_notice_day for end in decision.ends)
 
 
 def find_next_steps(
@@ -80,7 +80,7 @@ def find_next_steps(
     Fleets pass `among_many`. Hosts then get a step only once their end is soon; until then, a fleet's plan has one task for all their
     guests.
     """
-    own_decision = decision._replace(findings=decision.problems_of(application=""))
+    own_decision = decision._replace(problems=decision.problems_of(application=""))
     moves = _find_moves(own_decision, assessment, waivers, among_many=among_many)
     fixes = _find_fixes(assessment, moves, decision.as_of)
     steps = recommend(sorted((*(step for _, step in moves), *fixes), key=_order_step), decision.as_of)
@@ -90,7 +90,7 @@ def find_next_steps(
 def _find_steps_of_programs(decision: Decision, assessment: RuleEvaluation, waivers: Sequence[WaiverStatus]) -> Iterator[NextStep]:
     """Yield the step for each program whose release is due. A program is upgraded by itself, not as part of the cluster."""
     for program in assessment.ruled_programs:
-        own_decision = decision._replace(findings=decision.problems_of(program.name))
+        own_decision = decision._replace(problems=decision.problems_of(program.name))
         moves = _find_moves(own_decision, program.assessment, waivers, among_many=True)
         steps = [step._replace(application=program.name, is_cluster=False) for field, step in moves if field == WORKLOAD_RELEASE]
         yield from recommend(steps, decision.as_of)
@@ -269,7 +269,7 @@ def _find_ended(decision: Decision, assessment: RuleEvaluation) -> Iterator[_Due
         nodes = nodes_behind(failure, field, assessment.context)
         if not nodes or needs_only_an_update(field, nodes[0], decision.as_of):
             continue
-        problems = [problem for problem in decision.findings if problem.clause == rule.clause.id]
+        problems = [problem for problem in decision.problems if problem.clause == rule.clause.id]
         last_day = min((problem.last_day for problem in problems if problem.last_day), default=None)
         values = dict(nodes[0])
         one_node = assessment.stated.with_nodes([Item("", {}, values)])._replace(values=values)

@@ -58,7 +58,7 @@ def combine_instances(by_name: Mapping[str, Decision]) -> Decision:
         point=Worst((f"{names[0][0].upper()}{names[0][1:]}",)),
         caveats=worst.caveats,
         waiting_rule=worst.waiting_rule,
-        leading_problems=tuple(problem.text for problem in worst.findings),
+        leading_problems=tuple(problem.text for problem in worst.problems),
     )
 
 

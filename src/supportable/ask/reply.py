@@ -143,17 +143,17 @@ def _is_settled(chosen_reply: Reply, parsed: Parsed) -> bool:
     decision = chosen_reply.decision
     if chosen_reply.frame.kind != VERDICT or decision.words.not_understood or parsed.left_out:
         return False
-    return decision.status == SUPPORTED or bool(decision.findings)
+    return decision.status == SUPPORTED or bool(decision.problems)
 
 
 def _without_repeated_checks(decision: Decision) -> Decision:
     """Keep one passed check for each sentence, with its condition. The rules on a release and on its service pack share theirs."""
     by_text: dict[tuple[str, str], PassedCheck] = {}
-    for check in decision.fine:
+    for check in decision.passed_checks:
         key = (check.issuer, check.plain_text or check.text)
         if key not in by_text or check.plain_text:
             by_text[key] = check
-    return decision._replace(fine=tuple(by_text.values()))
+    return decision._replace(passed_checks=tuple(by_text.values()))
 
 
 def _name_unsigned(chosen_reply: Reply, compiled: Sequence[Compiled]) -> Decision:

@@ -48,7 +48,7 @@ _BEST_HITS = LEADING - 1
 def choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
     """Return the first kind of reply that fits a question. `verdict` is the engine's reply, which may not be what was asked."""
     doubt = doubt_about(asked)  # A reason not to trust the verdict, or None.
-    failures = asked.decision.findings if doubt is None else trusted_findings(asked)
+    failures = asked.decision.problems if doubt is None else trusted_findings(asked)
     has_rows = has_valid_rows(asked, doubt, failures)
     is_system_with_unread_words = has_rows and doubt is Doubt.UNREAD_WORDS and is_about_system(asked)
 
@@ -77,7 +77,7 @@ def choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
         # 4. What is still known of the system, and then the closest rules: "RHEL 9 cluster, the SID is PRD".
         frame = verdict.frame._replace(passages=closest_rules.frame.passages, ask_without=ask_without)
         # No passed check is shown, because the unread words may undo it.
-        decision = verdict.decision._replace(fine=(), assumed=_list_undisputed(verdict.decision, asked))
+        decision = verdict.decision._replace(passed_checks=(), assumed=_list_undisputed(verdict.decision, asked))
         return Reply(verdict.judgement, decision, frame)
     if has_rows:
         # 5. The closest rules, with the system's rows: "Does RHEL 9 need the blorf buffer?"
@@ -110,9 +110,9 @@ def _fails_on_what_is_asked(asked: Asked, failures: Sequence[Problem]) -> bool:
     "Can Exchange SE use a cloud witness for its blorf?" is not supported, whatever a blorf is.
     """
     decision, search_result = asked.decision, asked.found
-    if search_result.query.is_long_post or decision.status not in (NOT_SUPPORTED, LIMITED) or failures != decision.findings:
+    if search_result.query.is_long_post or decision.status not in (NOT_SUPPORTED, LIMITED) or failures != decision.problems:
         return False
-    return decision.findings[0].rule in {rule.clause for rule in search_result.rules[:LEADING]}
+    return decision.problems[0].rule in {rule.clause for rule in search_result.rules[:LEADING]}
 
 
 def _add_closest_rules(frame: Frame, asked: Asked) -> Frame:
@@ -121,7 +121,7 @@ def _add_closest_rules(frame: Frame, asked: Asked) -> Frame:
     if (unused := unused_rule_asked(asked)) is not None:
         # The question is about a rule that the verdict neither passed nor failed.
         return frame._replace(passages=_merge_passages([unused], closest), asked_about=unused.clause)
-    allowing_rules, problems = _find_allowing_rule(asked), asked.decision.findings
+    allowing_rules, problems = _find_allowing_rule(asked), asked.decision.problems
     fails_only_by_age = problems and all(is_end_of_support(problem, asked.compiled) for problem in problems)
     if allowing_rules and fails_only_by_age:
         # "Can Exchange 2016 use BitLocker?" is about BitLocker, not about the end of support. A description gets the failure first.
@@ -203,7 +203,7 @@ def _find_allowing_rule(asked: Asked) -> list[Rule]:
     for compiled_pack in asked.compiled:
         if is_about_topics(compiled_pack.pack):
             rule_id_by_check.update({check.id: check.part_of for check in compiled_pack.pack.clauses})
-    passed_rule_ids = [rule_id_by_check.get(check.clause) for check in asked.decision.fine]
+    passed_rule_ids = [rule_id_by_check.get(check.clause) for check in asked.decision.passed_checks]
     rule_ids = [rule_id for rule_id in passed_rule_ids if rule_id]
     return look_up_rules(rule_ids[:1], asked)
 

@@ -69,7 +69,7 @@ def _list_fixes_of_problems(answer: Answer) -> Iterator[str]:
     yield worst.fix or ""
     # The row's cause names only the worst problem, and the reader has nothing but this sheet. So the others are listed here.
     moves = [worst.move]
-    for similar_problems in answer.problems:
+    for similar_problems in answer.problem_groups:
         if worst in similar_problems:
             continue
         problem = similar_problems[0]

@@ -151,7 +151,7 @@ def list_entries(answer: Answer) -> list[Entry]:
     """Return an entry for each product, and for each problem, waiver and deadline that no product's entry shows already."""
     entries = [_make_entry(row, answer) for row in answer.stack if not _repeats_dates(row, answer.stack)]
     shown_problems = {entry.problem for entry in entries}
-    for problem in answer.shown_findings:
+    for problem in answer.shown_problems:
         if problem.text not in shown_problems:
             shown_problems.add(problem.text)
             note = f"{problem.text.removesuffix('.')}, unless {problem.unless}." if problem.unless else problem.text
@@ -192,7 +192,7 @@ def _make_entry(row: StackRow, answer: Answer) -> Entry:
     # The waivers and the extended support that lift its end.
     notes = [check.text for check in answer.other_checks if check.clause in row.clauses]
     if row.has_ended:
-        problem = next((problem for problem in answer.shown_findings if _is_end_of(row, problem)), None)
+        problem = next((problem for problem in answer.shown_problems if _is_end_of(row, problem)), None)
         if row.status is RowStatus.LIMITED:
             notes.append(_describe_status(row, answer))
         elif problem and problem.unless:

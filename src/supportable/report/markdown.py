@@ -158,7 +158,7 @@ def _write_found_rules(answer: Answer) -> Iterator[str]:
 
 def _write_problems(answer: Answer) -> Iterator[str]:
     """Yield each problem once, with its fix and a quotation from every rule that finds it."""
-    for same_problem in answer.problems:
+    for same_problem in answer.problem_groups:
         first = same_problem[0]
         unless = f" Unless {prose(first.unless)}." if first.unless else ""
         yield f"- {prose(printable(first.text))}{unless}"

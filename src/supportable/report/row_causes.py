@@ -64,7 +64,7 @@ def find_causes(answer: Answer) -> Causes:
     alarm = warning_of(answer) or answer.remarks.fault_warning
     alarms = tuple(filter(None, (alarm, answer.list_remarks.os_dispute)))
     if problem := worst_finding(answer):
-        more = len(answer.problems) - 1
+        more = len(answer.problem_groups) - 1
         text = f"{problem.brief_text}, unless extended" if problem.unless else problem.brief_text
         return causes._replace(problem=text, ended_on=problem.last_day, more_problems=more, warnings=alarms)
     doubt = ""

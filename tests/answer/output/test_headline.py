@@ -47,7 +47,7 @@ def test_a_pack_sentence_that_brings_a_second_conditional_moves_below_the_headli
     """The headline keeps the status, and no text is lost."""
     allowed = supported_if("the cluster stops if a node fails")
     problem = Problem("suse", "a.b", "not-supported", "It ends if it is old.", None, "you bought LTSS", "", "", "", ())
-    ended = put_into_words(Decision("open", DAY, findings=(problem,)))
+    ended = put_into_words(Decision("open", DAY, problems=(problem,)))
 
     assert (allowed.headline, *allowed.details) == (
         "Supported by SUSE, with 1 point to confirm",

@@ -72,7 +72,7 @@ class Gap(NamedTuple):
 class Completeness(NamedTuple):
     """The result of checking the required questions."""
 
-    fine: tuple[PassedCheck, ...]
+    passed_checks: tuple[PassedCheck, ...]
     """The passed checks of the topics, that is, of the named features that the system uses."""
     conditions: tuple[Assumption, ...]
     """The conditions under which they are allowed."""
@@ -214,7 +214,7 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict_
     if about_agent := question_foreign_agent(known):
         gaps = (Gap(about_agent, frozenset({FENCE_AGENT}), compares_nodes=True), *gaps)
     return Completeness(
-        fine=topics.fine,
+        passed_checks=topics.passed_checks,
         conditions=topics.conditions,
         answered=tuple(questions.answered),
         gaps=gaps,
@@ -289,7 +289,7 @@ def _distinct_gaps(uncovered: Iterable[tuple[str, Iterable[str]]]) -> tuple[Gap,
 
 def passed_checks_of(completeness: Completeness, with_defaults: WithDefaults, end_dates: Sequence[EndDate]) -> tuple[PassedCheck, ...]:
     """Return the allowed topics, and the required questions whose answer no missing or assumed fact could change."""
-    checks = list(completeness.fine)
+    checks = list(completeness.passed_checks)
     for question, clauses, is_awaited in completeness.answered:
         if not question.fine:
             continue

@@ -37,7 +37,7 @@ from supportable.policy.tables.defaults import is_ordinary, is_part_of_the_desig
 class TopicResults(NamedTuple):
     """What the rules say about the topics that a deployment uses."""
 
-    fine: tuple[PassedCheck, ...] = ()
+    passed_checks: tuple[PassedCheck, ...] = ()
     """The rules that allow a topic."""
     conditions: tuple[Assumption, ...] = ()
     """Their conditions, as far as the facts do not settle them."""
@@ -72,7 +72,7 @@ def topic_results(with_defaults: WithDefaults, known: Deployment, *, read: Colle
     handled_topics = stated_topics & (decided_topics | undecided_topics)
     accounted_for = frozenset(field for topic in handled_topics for field in fields_saying(topic, known))
     return TopicResults(
-        fine=tuple(passed_check_of(outcome, provided=open_condition(outcome, known)) for outcome in allowing_rules),
+        passed_checks=tuple(passed_check_of(outcome, provided=open_condition(outcome, known)) for outcome in allowing_rules),
         conditions=conditions_of(allowing_rules, known),
         lacking=lacking,
         not_covered=tuple(_ask_about_topic(topic, with_defaults) for topic in uncovered_topics),

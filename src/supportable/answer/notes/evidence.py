@@ -73,7 +73,7 @@ def _find_dates(reports: Sequence[NodeReport]) -> set[str]:
 
 def _find_doubtful_sources(decision: Decision, reports: Sequence[NodeReport]) -> tuple[NodeReport, ...]:
     """Return the reports that a problem cites and that may be outdated: partly replaced, or damaged among several dates."""
-    problems = [*decision.findings, *(problem for group in decision.forbidden_elsewhere for problem in group)]
+    problems = [*decision.problems, *(problem for group in decision.forbidden_elsewhere for problem in group)]
     locations = [location for problem in problems for location in problem.where]
     files = {location.file for location in locations if location.file}
     has_several_dates = len(_find_dates(reports)) > 1

@@ -118,7 +118,7 @@ def describe_expiry(answer: Answer) -> str:
 
 def has_several_problems(answer: Answer) -> bool:
     """Return whether the short answer prints more than one, each as a section of its own."""
-    return len(answer.problems) > 1 and len(answer.shown_findings) > 1
+    return len(answer.problem_groups) > 1 and len(answer.shown_problems) > 1
 
 
 def urgent_entry(answer: Answer) -> Entry:

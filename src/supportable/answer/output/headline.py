@@ -140,14 +140,14 @@ def word_questions(decision: Decision) -> tuple[OpenQuestion, ...]:
 
 def _find_leading_guess(decision: Decision) -> Guess | None:
     """Return the likely operating system, if the first problem is its vendor's."""
-    if not decision.guesses or not decision.findings or decision.depends_on_purchase:
+    if not decision.guesses or not decision.problems or decision.depends_on_purchase:
         return None
     guess = decision.guesses[0]
-    return guess if guess.system and decision.findings[0] in guess.then.findings else None
+    return guess if guess.system and decision.problems[0] in guess.then.problems else None
 
 
 def _say_what_follows(if_confirmed: Decision) -> str:
-    only_asks = if_confirmed.status == OPEN and not if_confirmed.findings and not if_confirmed.machine
+    only_asks = if_confirmed.status == OPEN and not if_confirmed.problems and not if_confirmed.machine
     if only_asks and if_confirmed.questions:
         return f"If so, the next question is: {word_questions(if_confirmed)[0].text}"
     return as_sentence(f"If so: {write_headline(order_problems(if_confirmed)).text}")
@@ -229,8 +229,8 @@ def _draft_by_status(decision: Decision) -> _Draft:
 
 def _draft_failed(decision: Decision) -> _Draft:
     """Name the first problem beside its own vendors. The notes name the others whose rules give the status."""
-    first = decision.findings[0]
-    certain_problems = [problem for problem in decision.findings if problem.unless is None]
+    first = decision.problems[0]
+    certain_problems = [problem for problem in decision.problems if problem.unless is None]
     deciding_problems = [problem for problem in certain_problems if problem.status == decision.status]
     if first.unless:
         status = f"{verdict_on([first])} unless {first.unless}"
@@ -281,7 +281,7 @@ def _draft_open(decision: Decision) -> _Draft:
     if decision.machine:
         return _Draft(describe_machine(decision), MORE_INFORMATION)
     if decision.depends_on_purchase:
-        first = next(problem for problem in decision.findings if problem.unless)
+        first = next(problem for problem in decision.problems if problem.unless)
         label = label_of(first.status, [first])
         return _Draft(first.text_with_unless, f"{label}, unless {first.unless}", says=InHeadline(problem=first.clause))
     upgrade = decision.caveats.unfinished_upgrade
@@ -300,7 +300,7 @@ def _draft_open(decision: Decision) -> _Draft:
     if not decision.questions or (typed_words.warnings and only_confirms):
         return _Draft(MORE_INFORMATION, MORE_INFORMATION)
     if guess := _find_leading_guess(decision):
-        first = decision.findings[0]
+        first = decision.problems[0]
         status = f"{verdict_on([first])}, if the nodes run {guess.system}"
         return _Draft(f"{status}: {first.text.rstrip('.')}", status, says=InHeadline(problem=first.clause))
     return _ask_first_question(decision)
@@ -313,9 +313,9 @@ def _ask_first_question(decision: Decision) -> _Draft:
     first = others[0] if others and decision.caveats.unfinished_upgrade else questions[0]
     says = InHeadline(question=first.fields)
     version_dependent = [release.words for release in decision.caveats.open_releases if release.in_support]
-    if decision.findings:
-        opening = f"A problem on every operating system with a rule for it: {as_sentence(decision.findings[0].text)}"
-        says = says._replace(problem=decision.findings[0].clause)
+    if decision.problems:
+        opening = f"A problem on every operating system with a rule for it: {as_sentence(decision.problems[0].text)}"
+        says = says._replace(problem=decision.problems[0].clause)
     elif version_dependent and first.fields == (OS_RELEASE,):
         opening = f"{MORE_INFORMATION}: support for `{version_dependent[0]}` depends on the exact version."
     elif decision.words.not_understood:
@@ -400,7 +400,7 @@ def _say_who_supports(decision: Decision, *, is_last: bool) -> str:
     status = f"Supported by {join_vendors(decision.supporting)}" if decision.supporting else "Supported"
     if decision.caveats.bought:
         status += f" only through {joined(decision.caveats.bought)}"
-    by_waiver = any(check.by_waiver for check in decision.fine)
+    by_waiver = any(check.by_waiver for check in decision.passed_checks)
     if by_waiver:
         status += ", by waiver"
     if end := _say_until(decision, is_last=is_last):

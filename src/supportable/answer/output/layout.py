@@ -65,7 +65,7 @@ def problem_lines(answer: Answer, width: int, paint: Paint, *, said: str = "") -
 
     `said` is the rule of the problem that the headline gives. If that problem comes first, its text is not repeated.
     """
-    problems = list_problems(answer._replace(findings=answer.shown_findings))
+    problems = list_problems(answer._replace(findings=answer.shown_problems))
     entries_by_problem = [list(problem_entries(same_problems)) for same_problems in problems[:PROBLEMS_MAX]]
     if problems and any(problem.clause == said for problem in problems[0]):
         del entries_by_problem[0][0]

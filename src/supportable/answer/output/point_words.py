@@ -67,7 +67,7 @@ def _describe_point(point: Point | None, decision: Decision) -> Headline:
         case None:
             return describe_status(decision)
         case LifeCycle():
-            says = InHeadline(life_cycle=True, asked_date=point.is_asked, problem=decision.findings[0].clause if decision.findings else "")
+            says = InHeadline(life_cycle=True, asked_date=point.is_asked, problem=decision.problems[0].clause if decision.problems else "")
             return Headline(describe_end(point, decision.as_of), tuple(_describe_other_dates(point, decision)), says=says)
         case NodeLimit():
             if point.is_stated:
@@ -110,9 +110,9 @@ def _describe_other_dates(life_cycle: LifeCycle, decision: Decision) -> Iterator
             yield as_sentence(f"{name}: {'ended on' if day < decision.as_of else 'until'} {end_in_words(day, is_planned=phase.is_planned)}")
     if life_cycle.part_of:
         yield f"{life_cycle.part_of} contains this release, and may itself end earlier."
-    if life_cycle.successor and not decision.next_steps and not decision.findings:
+    if life_cycle.successor and not decision.next_steps and not decision.problems:
         yield f"Next release to move to: {life_cycle.successor}."
-    if life_cycle.source and not decision.ends and not decision.findings:
+    if life_cycle.source and not decision.ends and not decision.problems:
         yield f"Source: {life_cycle.source}"
 
 
@@ -172,7 +172,7 @@ def _describe_candidate(name: str, candidate: Decision) -> str:
 def _list_by_status(comparison: Comparison, preposition: str) -> str:
     names: dict[str, list[str]] = {}
     for name, candidate in comparison.candidates:
-        label = "undecided" if candidate.status in _UNDECIDED else label_of(candidate.status, candidate.findings).lower()
+        label = "undecided" if candidate.status in _UNDECIDED else label_of(candidate.status, candidate.problems).lower()
         names.setdefault(label, []).append(name)
     return "; ".join(f"{label} {preposition} {joined(group)}" for label, group in names.items())
 
@@ -181,7 +181,7 @@ def describe_present_system(present: Decision, upgrade_first: Sequence[str], *, 
     """Describe the status of the system before a pending move, and which products must be upgraded first."""
     opening = "That is after the move. " if is_after_move else ""
     if present.needs_action:
-        return f"{opening}What you run today has a problem: {order_problems(present).findings[0].text}"
+        return f"{opening}What you run today has a problem: {order_problems(present).problems[0].text}"
     if present.status != SUPPORTED or (is_after_move and present.group is Group.UNKNOWN):
         return f"{opening}What you run today is undecided: ask about it on its own."
     advice = f"Upgrade {joined(upgrade_first)} first. " if upgrade_first else ""

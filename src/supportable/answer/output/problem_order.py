@@ -18,7 +18,7 @@ Alike = tuple[Problem, ...]
 
 def order_problems(decision: Decision) -> Decision:
     """Return the decision with the worst problem first, and with problems and next steps in an order that can be followed."""
-    if len(decision.findings) < 2:
+    if len(decision.problems) < 2:
         return decision
 
     def weigh(group: Alike) -> tuple[bool, ...]:
@@ -29,7 +29,7 @@ def order_problems(decision: Decision) -> Decision:
         return not is_leading, first.is_on_every_system, has_limited_hosts, first.status != NOT_SUPPORTED, first.unless is not None
 
     # Among equals, an end of support comes first, because no other fix helps against it.
-    by_weight = sorted(group_alike(decision.findings), key=lambda group: (weigh(group), not group[0].last_day))
+    by_weight = sorted(group_alike(decision.problems), key=lambda group: (weigh(group), not group[0].last_day))
     ordered = _put_prerequisites_first(by_weight)
     worst = by_weight[0]
     if weigh(ordered[0]) != weigh(worst):
@@ -40,7 +40,7 @@ def order_problems(decision: Decision) -> Decision:
 
     problems = tuple(problem for group in ordered for problem in group)
     steps = sorted(decision.next_steps, key=lambda step: _find_index(step, problems))
-    return decision._replace(findings=problems, next_steps=tuple(steps))
+    return decision._replace(problems=problems, next_steps=tuple(steps))
 
 
 def _put_prerequisites_first(problems: Sequence[Alike]) -> list[Alike]:

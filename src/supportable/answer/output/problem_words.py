@@ -21,7 +21,7 @@ def list_problems(answer: Answer) -> list[tuple[Problem, ...]]:
     problems: list[tuple[Problem, ...]] = []
     number_by_fix: dict[str, int] = {}
     moves = list_moves(answer.next_steps)
-    for number, (worst, *duplicates) in enumerate(answer.problems, 1):
+    for number, (worst, *duplicates) in enumerate(answer.problem_groups, 1):
         is_route_printed = any(worst.second_route == earlier.second_route for earlier, *_ in problems)
         first = worst.with_second_route("") if is_route_printed else worst
         # Only a move to named releases is the same move for two products.

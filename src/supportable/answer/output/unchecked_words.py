@@ -60,7 +60,7 @@ def name_unchecked(decision: Decision, already_said: Collection[str], skipped: I
 
 def _caused_a_problem(clause: str, decision: Decision) -> bool:
     """Return whether a clause that was read in part has the words from which a problem follows."""
-    for problem in decision.findings:
+    for problem in decision.problems:
         if problem.unless:
             continue
         causes = [location.words for location in problem.where if location.words]

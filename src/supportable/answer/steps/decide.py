@@ -167,9 +167,9 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
         machine=lone_machine,
         no_cluster_found=no_cluster_found(context.known) and not evaluated.lacks_evidence,
         # What is wrong, and what a purchase or a waiver has lifted.
-        findings=tuple(name_lifting_edition(problem, caveats.editions) for problem in problems),
+        problems=tuple(name_lifting_edition(problem, caveats.editions) for problem in problems),
         forbidden_elsewhere=find_forbidden_elsewhere(assessment),
-        fine=(*bought_checks(assessment.evaluated_with_programs.failures), *_list_waived_checks(assessment)),
+        passed_checks=(*bought_checks(assessment.evaluated_with_programs.failures), *_list_waived_checks(assessment)),
         # How long the status holds.
         ends=tuple(deadline.as_end() for deadline in deadlines),
         expiry=choose_expiry(assessment, status, problems, lone_machine, as_of=as_of),
@@ -331,7 +331,7 @@ def _find_half_upgraded(assessment: RuleEvaluation, problems: Sequence[Problem],
 def _take_likely_fixes(problems: tuple[Problem, ...], guess: Guess) -> tuple[Problem, ...]:
     """Return the problems in the wording of the likely operating system's vendor, because that vendor's fixes fit."""
     setting_problems = []
-    for problem in guess.then.findings:
+    for problem in guess.then.problems:
         # An end of support would rest on the guess alone, and is left out.
         if not problem.last_day and not problem.unless:
             setting_problems.append(problem)

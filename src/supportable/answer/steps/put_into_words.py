@@ -54,11 +54,11 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
     headline = _choose_headline(decision, frame)
     text = headline.text[0].lower() + headline.text[1:] if frame.runs_on else headline.text
     details = decision.details
-    findings = [name_targets(problem, decision.next_steps) for problem in decision.findings]
+    findings = [name_targets(problem, decision.next_steps) for problem in decision.problems]
     apart = decision.apart_from_end
     traps = details.traps if decision.shows_traps else {}
     # An interview also looks for faults where something unrelated withholds the yes.
-    asked_traps = traps if decision.findings else details.traps
+    asked_traps = traps if decision.problems else details.traps
     return Answer(
         status=decision.status,
         decided_group=decision.group,
@@ -89,7 +89,7 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         # What the rules found.
         findings=tuple(warn_of_faults(problem, decision.caveats.faults) for problem in findings),
         forbidden_elsewhere=decision.forbidden_elsewhere,
-        fine=decision.fine,
+        fine=decision.passed_checks,
         third_party=details.third_party,
         advice=details.advice,
         contradictions=details.contradictions,

@@ -107,8 +107,8 @@ def _choose_commonest_problem(field: str, by_release: Mapping[str, Decision], *,
     """Return the decision for the newest release whose first problem most releases share."""
     releases_with_problem: Counter[str] = Counter()
     for decision in by_release.values():
-        releases_with_problem.update({problem.clause for problem in decision.findings})
-    sharing = {release: releases_with_problem[decision.findings[0].clause] for release, decision in by_release.items()}
+        releases_with_problem.update({problem.clause for problem in decision.problems})
+    sharing = {release: releases_with_problem[decision.problems[0].clause] for release, decision in by_release.items()}
     release = max(reversed(sharing), key=lambda release: sharing[release])
     combined = keep_shared(by_release[release], list(by_release.values()))
     is_whole_family = in_support > 1 and sharing[release] == in_support
@@ -161,7 +161,7 @@ def _example_in(decision: Decision, field: str) -> Value | None:
 def _widen_to_family(decision: Decision, field: str, release: str) -> Decision:
     """Write "RHEL" for "RHEL 9" in the problems and gaps. This is for a decision that all releases share."""
     name, family = name_of(field, release), family_name(field, family_of(release, field))
-    problems = tuple(problem._replace(text=problem.text.replace(name, family)) for problem in decision.findings)
+    problems = tuple(problem._replace(text=problem.text.replace(name, family)) for problem in decision.problems)
     gaps = tuple(gap.replace(name, family) for gap in decision.gaps)
     unchecked = tuple(row._replace(product=family) if row.product == name else row for row in decision.unchecked)
-    return decision._replace(findings=problems, gaps=gaps, unchecked=unchecked)
+    return decision._replace(problems=problems, gaps=gaps, unchecked=unchecked)

@@ -197,4 +197,4 @@ def _decide(
     if not listed:
         return Decision(NOT_COVERED, as_of, gaps=(f"Which releases are supported with {given_name}?",), about=POINT, point=point)
     issuers = tuple(dict.fromkeys(pair_outcome.pack.issuer for pair_outcome in outcome_by_release.values()))
-    return Decision(SUPPORTED, as_of, involved=issuers, fine=tuple(passed), about=POINT, point=point)
+    return Decision(SUPPORTED, as_of, involved=issuers, passed_checks=tuple(passed), about=POINT, point=point)

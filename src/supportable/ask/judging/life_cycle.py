@@ -92,13 +92,13 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
     has_unclear_words = full_decision.doubts or full_decision.words.not_understood
     if has_unclear_words or full_decision.newer or unjudged_topics:
         return None
-    if full_decision.findings and full_decision.findings[0].clause not in {rule.clause.id for rule in rules}:
+    if full_decision.problems and full_decision.problems[0].clause not in {rule.clause.id for rule in rules}:
         return None
 
     release_rules = [rule for rule in rules if not rule.clause.part_of and not rule.is_about_minor_updates]
     if not release_rules:
         # Other rules may still say whether it is supported.
-        if full_decision.findings or asks_if_supported(question):
+        if full_decision.problems or asks_if_supported(question):
             return None
         # "No end of support is known for Pacemaker 2.1".
         return Decision(OPEN, full_decision.as_of, involved=full_decision.involved, about=POINT, point=LifeCycle(release_phrase.typed))
@@ -119,7 +119,7 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
         return decision._replace(point=cycle)
     clause = decision.expiry.clause if decision.expiry else rules[0].clause.id
     passed = PassedCheck(decision.involved[0], clause, f"{describe_end(cycle, full_decision.as_of)}.", in_stack=True)
-    return decision._replace(point=cycle, supporting=decision.involved, fine=(passed,))
+    return decision._replace(point=cycle, supporting=decision.involved, passed_checks=(passed,))
 
 
 def decide_lone_program(deployment: Deployment, engine: Engine) -> Decision | None:
@@ -193,22 +193,22 @@ def _narrow_to_life_cycles(full_decision: Decision, rules: Sequence[ClauseOutcom
     clauses = {rule.clause.id for rule in rules}
     # The stack is the answer's table, with a row for each product.
     rows = [row for row in full_decision.stack if clauses.intersection(row.clauses)]
-    if not full_decision.findings:
+    if not full_decision.problems:
         rows = [row for row in rows if row.status is RowStatus.SUPPORTED]
     # Prefer the product's own row to the rows of what ships with it.
     own_rows = [row for row in rows if row.product == end.product] if end else []
     # The worst end, and that of a phase which the question names.
-    problems = (*full_decision.findings[:1], *(problem for problem in full_decision.findings[1:] if problem.part_of))
-    expiry = end.as_end() if end and not full_decision.findings else full_decision.expiry
+    problems = (*full_decision.problems[:1], *(problem for problem in full_decision.problems[1:] if problem.part_of))
+    expiry = end.as_end() if end and not full_decision.problems else full_decision.expiry
     # Only the dates were used, so the age of the other rules does not matter.
     knowledge = full_decision.knowledge._replace(read_on="") if full_decision.knowledge.dates_as_of else full_decision.knowledge
-    status = full_decision.status if full_decision.findings else SUPPORTED
+    status = full_decision.status if full_decision.problems else SUPPORTED
     return Decision(
         status=status,
         as_of=full_decision.as_of,
         involved=(rules[0].pack.issuer,),
         stack=tuple(own_rows or rows[-1:]),
-        findings=problems,
+        problems=problems,
         ends=(end.as_end(),) if end else (),
         expiry=expiry,
         caveats=Caveats(superseded_update=full_decision.caveats.superseded_update),
@@ -221,7 +221,7 @@ def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: RuleEval
     """Return the life cycle of a major release: its phases, the condition on them, and a successor that lasts longer."""
     deployment = assessment.context.known
     rules_by_id = {rule.clause.id: rule for rule in rules}
-    past_ends = [problem for problem in full_decision.findings if problem.clause in rules_by_id]
+    past_ends = [problem for problem in full_decision.problems if problem.clause in rules_by_id]
     past_end = min(past_ends, key=lambda problem: problem.last_day, default=None)
     coming_end = _find_end(rules, assessment)
     if past_end:
@@ -303,7 +303,7 @@ def _narrow_to_minor(decision: Decision, major: LifeCycle, streams: Streams, ass
     updated = [phase._replace(name=f"{major.release}, kept up to date") for phase in major.phases[:1] if phase.until]
     target = choose_update(assessment.context, as_of=decision.as_of)
     cycle = LifeCycle(streams.release, (*list_streams(streams), *updated), successor=target.release if target else "", source=major.source)
-    if decision.findings:
+    if decision.problems:
         # "When does EUS for RHEL 9.4 end?": a rule has already found that it is over.
         return decision, cycle
     end = make_stream_end(streams, streams.own or streams.minors.table, assessment.context)

@@ -55,12 +55,12 @@ def most_nodes(system: System, engine: Engine) -> Decision | None:
     within, beyond = decide_size(bounds[index]), decide_size(bounds[index] + 1)
     if (within.status, beyond.status) == (SUPPORTED, NOT_COVERED):
         # No rule forbids more nodes, but no document covers them either.
-        return beyond._replace(point=NodeLimit(bounds[index], is_stated=False), fine=within.fine, stack=(), about=POINT)
-    if within.status != SUPPORTED or beyond.status not in REFUSED or beyond.findings[0].clause not in clauses:
+        return beyond._replace(point=NodeLimit(bounds[index], is_stated=False), passed_checks=within.passed_checks, stack=(), about=POINT)
+    if within.status != SUPPORTED or beyond.status not in REFUSED or beyond.problems[0].clause not in clauses:
         return None
-    rule = beyond.findings[0]
+    rule = beyond.problems[0]
     limit = PassedCheck(rule.issuer, rule.clause, f"{clauses[rule.clause].says} ({rule.document})")
-    return within._replace(point=NodeLimit(bounds[index], is_stated=True), fine=(limit, *within.fine), about=POINT)
+    return within._replace(point=NodeLimit(bounds[index], is_stated=True), passed_checks=(limit, *within.passed_checks), about=POINT)
 
 
 def _list_upper_bounds(clauses: Iterable[Clause]) -> list[int]:
@@ -119,7 +119,7 @@ def product_alone(system: System, initial: Decision, engine: Engine) -> Decision
         involved=issuers,
         supporting=issuers,
         stack=tuple(row for row in initial.stack if row.status is RowStatus.SUPPORTED),
-        fine=tuple(map(passed_check_of, met_rules)),
+        passed_checks=tuple(map(passed_check_of, met_rules)),
         ends=initial.ends,
         expiry=next(iter(initial.ends), None),
         assumed=(*conditions_of(met_rules, context.known), _REST_IS_SUPPORTED),

@@ -108,7 +108,7 @@ class Engine:
     def decide_as_meant(self, deployment: Deployment, candidates: Candidates) -> Decision:
         """Return the decision for a deployment; if that is open, combine those for everything it may mean."""
         initial = self.decide(deployment)
-        if initial.findings:
+        if initial.problems:
             return initial
 
         # "Is SQL Server supported on RHEL 9?" depends on the release of SQL Server.
@@ -158,7 +158,7 @@ class Engine:
         return combine_values(field, by_name, initial, values=value_by_name)
 
     def _has_ended(self, field: str, decision: Decision) -> bool:
-        return any(field in self.life_cycles.get(problem.clause, ()) for problem in decision.findings)
+        return any(field in self.life_cycles.get(problem.clause, ()) for problem in decision.problems)
 
     def _try_releases(self, deployment: Deployment, field: str, releases: Sequence[str], candidates: Candidates) -> Decision:
         """Return one decision for the releases in support, or for those current during the product's lifetime."""
@@ -168,7 +168,7 @@ class Engine:
         # "supported, if it runs on RHEL 8", and not "it depends".
         compatible = {}
         for release, decision in by_release.items():
-            if field != OS_RELEASE or self.pairings.isdisjoint(problem.clause for problem in decision.findings):
+            if field != OS_RELEASE or self.pairings.isdisjoint(problem.clause for problem in decision.problems):
                 compatible[release] = decision
 
         oldest_tried = next(iter(by_release))
@@ -177,15 +177,15 @@ class Engine:
         may_have_ended = is_supported and self._fits_ended_application(deployment, field, older)
         combined = combine_releases(field, compatible or by_release, in_support=len(by_release), may_have_ended=may_have_ended)
 
-        is_paired = any(check.clause in self.pairings for decision in by_release.values() for check in decision.fine)
+        is_paired = any(check.clause in self.pairings for decision in by_release.values() for check in decision.passed_checks)
         lacks_pairing = field == OS_RELEASE and WORKLOAD_RELEASE in deployment.values and not is_paired
         if combined.status == NOT_COVERED and lacks_pairing:
             # No document lists the application on the operating systems that were tried. Nobody named these, so ask which it is.
             combined = combined._replace(questions=(OpenQuestion(question_of(field), (field,), ""),))
         if len(by_release) > 1:
             # That one of the tried releases is still in support says nothing about the user's.
-            other_checks = tuple(check for check in combined.fine if field not in self.life_cycles.get(check.clause, ()))
-            combined = combined._replace(fine=other_checks)
+            other_checks = tuple(check for check in combined.passed_checks if field not in self.life_cycles.get(check.clause, ()))
+            combined = combined._replace(passed_checks=other_checks)
         return combined
 
     def _fits_ended_application(self, deployment: Deployment, field: str, releases: Sequence[str]) -> bool:
@@ -199,7 +199,7 @@ class Engine:
             # An operating system's release counts only if the application ships with it, and so has the same release.
             if field != WORKLOAD_RELEASE and WORKLOAD_PRODUCT not in shipped_with_system(derive(supposed, for_answer=True)):
                 return False
-            problems = decide(self.assess(self.judged(supposed)), as_of=self.question.as_of).findings
+            problems = decide(self.assess(self.judged(supposed)), as_of=self.question.as_of).problems
             if any(field in self.life_cycles.get(problem.clause, ()) for problem in problems):
                 # A pairing that fails with a last day was listed until then, so it did fit.
                 return all(problem.last_day for problem in problems if problem.clause in self.pairings)
@@ -246,12 +246,12 @@ class Engine:
             # "Windows Server 2022 cluster without a witness" fails only with two nodes, so the reply asks for their number.
             if by_size[-1].status not in REFUSED:
                 return initial
-        certain_by_size = ({problem.clause for problem in decision.findings if problem.unless is None} for decision in by_size)
+        certain_by_size = ({problem.clause for problem in decision.problems if problem.unless is None} for decision in by_size)
         shared = set.intersection(*certain_by_size)
-        if by_size[0].findings[0].clause not in shared:
+        if by_size[0].problems[0].clause not in shared:
             return initial
-        problems = tuple(problem for problem in by_size[0].findings if problem.clause in shared)
-        return keep_shared(by_size[0], by_size)._replace(findings=problems)
+        problems = tuple(problem for problem in by_size[0].problems if problem.clause in shared)
+        return keep_shared(by_size[0], by_size)._replace(problems=problems)
 
     def compare_sizes(self, deployment: Deployment, candidates: Candidates) -> Comparison | None:
         """Return the decisions for the sizes that are tried, if a cluster is supported at one and not at another.
@@ -287,7 +287,7 @@ def without_special_application(deployment: Deployment) -> Deployment:
 
 def _is_more_informative(tried: Decision, initial: Decision) -> bool:
     """Return whether the decision for all releases says more than that without a release."""
-    if tried.status not in (OPEN, NOT_COVERED) or tried.findings:
+    if tried.status not in (OPEN, NOT_COVERED) or tried.problems:
         return True
     if not _asks_for_release(tried):
         return False

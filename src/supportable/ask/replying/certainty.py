@@ -119,7 +119,7 @@ def has_valid_rows(asked: Asked, doubt: Doubt | None, failures: Sequence[Problem
         return False
     if asked.parsed.unreadable_dates or asked.parsed.is_cut or asked.decision.newer:
         return False
-    return bool(asked.decision.stack) and failures == asked.decision.findings
+    return bool(asked.decision.stack) and failures == asked.decision.problems
 
 
 def is_about_system(asked: Asked) -> bool:
@@ -173,10 +173,10 @@ def _has_other_point(asked: Asked) -> bool:
 
     phrases_with_facts = [phrase.typed for phrase in parsed.deployment.parsed_phrases if phrase.values]
     typed_phrases = [phrase for phrase in phrases_with_facts if phrase in parsed.text]
-    describes_a_system = typed_phrases or decision.findings or decision.fine
+    describes_a_system = typed_phrases or decision.problems or decision.passed_checks
     if not describes_a_system:
         return True
-    if any(_is_misread(problem, asked) for problem in decision.findings):
+    if any(_is_misread(problem, asked) for problem in decision.problems):
         return True
     if decision.status == SUPPORTED and _yes_misses_the_question(decision, parsed):
         return True  # "How do I install a RHEL 9 cluster?"
@@ -319,7 +319,7 @@ def unused_rule_asked(asked: Asked) -> Rule | None:
         # The words that gave no fact asked for the date.
         return None
     # A first match that only confirms the products is shown as a passed check anyway.
-    in_stack = {check.clause for check in decision.fine if check.in_stack}
+    in_stack = {check.clause for check in decision.passed_checks if check.in_stack}
     if search_result.hits and search_result.hits[0].rule.clause in in_stack:
         search_result = search_result._replace(hits=search_result.hits[1:])
     best = _best_for_the_products(search_result)
@@ -341,8 +341,8 @@ def is_end_of_support(problem: Problem, compiled: Sequence[Compiled]) -> bool:
 
 def _rules_used(decision: Decision) -> set[str]:
     """Return the rules that an answer fails or passes, and those that they are part of."""
-    used = {problem.rule for problem in decision.findings}
-    for check in decision.fine:
+    used = {problem.rule for problem in decision.problems}
+    for check in decision.passed_checks:
         parent = check.clause.rpartition(".")[0]
         used.update((check.clause, parent))
     return used
@@ -367,7 +367,7 @@ def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
     clauses = {clause.id: (clause, pack.pack) for pack in asked.compiled for clause in pack.pack.clauses}
     unread = set(words_of(" ".join((*asked.decision.words.not_understood, *parsed.passed_over))))
     trusted = []
-    for problem in asked.decision.findings:
+    for problem in asked.decision.problems:
         if problem.clause not in clauses or _may_be_of_two_things(problem, asked):
             continue
         clause, pack = clauses[problem.clause]

@@ -82,25 +82,25 @@ def with_asked_rule(verdict: Reply) -> Reply:
     judgement, decision, frame = verdict
     if isinstance(decision.point, LifeCycle):
         return verdict
-    if not frame.passages or any(problem.rule == frame.passages[0].clause for problem in decision.findings):
+    if not frame.passages or any(problem.rule == frame.passages[0].clause for problem in decision.problems):
         return verdict
     rule = frame.passages[0]
     passed = _list_passed_checks(rule, verdict)
     if not passed:
         return verdict
     # Without problems, the passed checks come first anyway.
-    asked_about = rule.clause if decision.findings else None
-    passed_checks = tuple(dict.fromkeys((*passed, *decision.fine)))
-    return Reply(judgement, decision._replace(fine=passed_checks), frame._replace(asked_about=asked_about))
+    asked_about = rule.clause if decision.problems else None
+    passed_checks = tuple(dict.fromkeys((*passed, *decision.passed_checks)))
+    return Reply(judgement, decision._replace(passed_checks=passed_checks), frame._replace(asked_about=asked_about))
 
 
 def _list_passed_checks(rule: Rule, verdict: Reply) -> list[PassedCheck]:
     """Return the passed checks to show for the closest rule. The rule is run again where the decision does not settle that."""
     judgement, decision = verdict.judgement, verdict.decision
     stated = {field for phrase in judgement.deployment.parsed_phrases for field, _ in phrase.values}.difference(IDENTIFYING_FIELDS)
-    passed = [check for check in decision.fine if check.clause == rule.clause]
+    passed = [check for check in decision.passed_checks if check.clause == rule.clause]
     may_be_missing = stated and not passed
-    would_precede_problems = passed and decision.findings
+    would_precede_problems = passed and decision.problems
     if not (may_be_missing or would_precede_problems):
         return passed
 
@@ -173,7 +173,7 @@ def _decide_rule(
     if code != CODE_FALSE:
         condition = ", if it applies" if code == UNKNOWN_BUT_HARMLESS else ""
         met = f"Your system meets this rule of {issuer_name(pack.issuer)}{condition}; other rules were not checked"
-        return Decision(SUPPORTED, as_of, fine=(PassedCheck(pack.issuer, clause.id, clause.says),)), met
+        return Decision(SUPPORTED, as_of, passed_checks=(PassedCheck(pack.issuer, clause.id, clause.says),)), met
     if not outcome.can_lower_status:
         remark = describe_failure(clause, pack, deployment).removesuffix(".")
         return Decision(SUPPORTED, as_of), f"This rule does not lower the support of your system: {remark}"
@@ -181,7 +181,7 @@ def _decide_rule(
     if failure.bought and failure.offer is not None:
         return Decision(SUPPORTED, as_of), f"Your system meets this rule through {failure.offer.name}; other rules were not checked"
     problem = problem_of(failure, Evaluator(deployment))
-    return Decision(problem.status if failure.is_certain else OPEN, as_of, findings=(problem,)), ""
+    return Decision(problem.status if failure.is_certain else OPEN, as_of, problems=(problem,)), ""
 
 
 def _list_questions(outcome: ClauseOutcome, deployment: Deployment) -> tuple[OpenQuestion, ...]:

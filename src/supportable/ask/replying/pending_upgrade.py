@@ -55,7 +55,7 @@ def asks_about_partner(text: str, deployment: Deployment) -> bool:
 
 def add_end_of_partner(reply: Reply, full_decision: Decision) -> Reply:
     """Add to the reply to such a question that the other release has ended. `full_decision` is the decision with that release."""
-    ends = [problem.text for problem in full_decision.findings if problem.application and problem not in reply.decision.findings]
+    ends = [problem.text for problem in full_decision.problems if problem.application and problem not in reply.decision.problems]
     if not ends:
         return reply
     decision = reply.decision._replace(about=POINT, present_group=full_decision.group)

@@ -53,7 +53,7 @@ def withhold_verdict(decision: Decision, failures: Sequence[Problem]) -> Decisio
         status=next((status for status in (NOT_SUPPORTED, LIMITED) if status in certain), OPEN),
         as_of=decision.as_of,
         involved=decision.involved,
-        findings=tuple(failures),
+        problems=tuple(failures),
         words=decision.words,
         knowledge=decision.knowledge,
     )
@@ -67,7 +67,7 @@ def head_closest_rules(withheld: Decision, shown: Decision, *, has_rules: bool) 
         return "Closest rules for your question (not a verdict)" if has_rules else "No rule matches your question"
     if shown.status == NOT_SUPPORTED:
         result = "is not supported"
-    elif any(failure.basis is Basis.GRADE and failure.unless is None for failure in shown.findings):
+    elif any(failure.basis is Basis.GRADE and failure.unless is None for failure in shown.problems):
         result = "has limited support"
     else:
         result = "does not meet the requirements"

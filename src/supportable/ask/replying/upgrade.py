@@ -49,7 +49,7 @@ def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
         is_yes = None  # "postgres 12 to 13" can be done in place, but 13 has ended.
     first_word = say_yes_or_no(is_yes if find_what_is_asked(text) is Asks.ALLOWED else None)
     summary, notes = summarise_upgrade(upgrade), tuple(list_upgrade_notes(upgrade))
-    if is_yes or decision.findings or decision.status == NOT_COVERED:
+    if is_yes or decision.problems or decision.status == NOT_COVERED:
         frame = Frame(opening=f"{first_word}{summary}. Afterwards: ", notes=notes)
     else:
         # "ubuntu 20.04 to 24.04" cannot be done directly. That 24.04 is supported must not become the status.

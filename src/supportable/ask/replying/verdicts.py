@@ -69,7 +69,7 @@ def judge_question(parsed: Parsed, engine: Engine, given: Answers) -> Reply:
         notes.append(f"{joined([system.label for system in systems])} were checked as separate systems, not mixed in one.")
     if decision.doubts:
         # A check may have passed by the very words that are in doubt.
-        decision = decision._replace(fine=())
+        decision = decision._replace(passed_checks=())
     deployment = systems[0].deployment
     if NO_APPLICATION in decision.assumed:
         deployment = without_special_application(deployment)
@@ -125,7 +125,7 @@ def _ask_the_named_vendor(overall: Decision, systems: Sequence[System], parsed: 
         if vendor_decision.status in REFUSED or (vendor_decision.status == SUPPORTED and _affirms_the_software(vendor_decision)):
             note = f"Not covered by the other vendors' documents: {describe_gaps(overall)[0]}"
             return vendor_decision._replace(about=POINT, stack=()), [note]
-    others_accept = overall.status in (SUPPORTED, OPEN) and not overall.findings and bool(overall.involved)
+    others_accept = overall.status in (SUPPORTED, OPEN) and not overall.problems and bool(overall.involved)
     vendor = _find_addressed_vendor(parsed.text, (compiled.pack.issuer for compiled in engine.packs)) if others_accept else None
     if vendor and vendor not in overall.involved:
         # The other vendors' yes must not pass for that of the vendor who was asked.
@@ -181,9 +181,9 @@ def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
     if looked_up := _look_up(system, parsed, engine):
         return looked_up
     decision = engine.decide_as_meant(system.deployment, system.candidates)
-    if decision.status == OPEN and not decision.findings and asks_for_identity(decision.questions):
+    if decision.status == OPEN and not decision.problems and asks_for_identity(decision.questions):
         decision = _decide_without_platform(decision, system, parsed, engine)
-    is_undecided = decision.status == OPEN and not decision.findings and decision.point is None
+    is_undecided = decision.status == OPEN and not decision.problems and decision.point is None
     waits_for_size = is_undecided and any(question.fields == (NODES,) for question in decision.questions[:1])
     if waits_for_size and point_of(system.deployment) and opens_a_question(parsed.text):
         # "Do I need a witness on Windows 2022?" gets the results for two and three nodes, instead of "How many nodes?".
@@ -223,7 +223,7 @@ def _add_reason(decision: Decision, system: System, engine: Engine) -> Decision:
     """Add to an open decision the rule behind its first question, which is often all that the user wants to know."""
     if decision.status != OPEN or not decision.questions:
         return decision
-    if decision.findings or decision.words.not_understood:
+    if decision.problems or decision.words.not_understood:
         return decision
     field = decision.questions[0].fields[0]
     if field == ROLLING_UPGRADE and decision.caveats.unfinished_upgrade:

@@ -180,7 +180,7 @@ def _find_need(text: str) -> Need | None:
 def _decide_need(verdict: Reply, need: Need, meaning: Asks) -> DirectAnswer:
     """Answer "Is it required?" from the decision on the system that lacks it."""
     decision = verdict.decision
-    refusals = _list_refusals(decision.findings)
+    refusals = _list_refusals(decision.problems)
     problems = tuple(problem for problem in refusals if _is_about(problem, need))
     if problems and decision.status in REFUSED:
         is_yes = meaning is Asks.REQUIRED
@@ -249,7 +249,7 @@ def _is_judged(need: Need, verdict: Reply) -> bool:
 
 def _is_refused(decision: Decision, asked: Asked) -> bool:
     """Return whether a rule forbids what the question names."""
-    refusals = _list_refusals(decision.findings)
+    refusals = _list_refusals(decision.problems)
     if decision.status not in REFUSED or not refusals:
         return False
     if not all(is_end_of_support(problem, asked.compiled) for problem in refusals):

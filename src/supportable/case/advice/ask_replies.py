@@ -61,7 +61,7 @@ def with_advice(reply: Reply, typed_text: str, demand: Demand, question: PolicyQ
     # A status is shown only if the whole question was read as a system. Its names alone may describe another one.
     decision = withhold_verdict(reply.decision, ())
     if system.is_read_whole:
-        decision = decision._replace(status=reply.decision.status, findings=reply.decision.findings, assumed=reply.decision.assumed)
+        decision = decision._replace(status=reply.decision.status, problems=reply.decision.problems, assumed=reply.decision.assumed)
 
     kind = SUGGESTION if advice.act == SUGGESTION else demand
     # The printed command needs `--component` only to choose among several.

@@ -55,5 +55,5 @@ def list_other_offers(advice: Advice, *, near: str = "") -> Iterator[str]:
         if offer.bought:
             yield offer_words(offer)
         elif not (near and offer.ends and offer.ends > add_days(near, _NEAR_DAYS)):
-            rest = " The other problems remain." if offer.ends is None and len(advice.before.problems) > 1 else ""
+            rest = " The other problems remain." if offer.ends is None and len(advice.before.problem_groups) > 1 else ""
             yield f"If you need more time, {offer_words(offer)}{rest}"

@@ -144,7 +144,7 @@ class StepWords:
         if answer.status == NOT_COVERED:
             return f"{no_problem}{until}; ask the vendor to confirm support"
         if answer.status == OPEN and answer.findings:
-            return f"{apart}one problem remains: {answer.headline}" if len(answer.problems) == 1 else answer.headline
+            return f"{apart}one problem remains: {answer.headline}" if len(answer.problem_groups) == 1 else answer.headline
         if answer.status == OPEN:
             return f"{no_problem}{until}" + ("" if apart and not answer.questions else ", depending on the questions below")
         return self._describe_remaining_problem(answer)

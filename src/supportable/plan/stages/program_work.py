@@ -122,7 +122,7 @@ class ProgramPlanner:
         return self._select_problems(program, self._answers.answer_for(self._state_with_programs([program], position)))
 
     def _select_problems(self, program: Program, answer: Answer) -> list[Problem]:
-        program_problems = [problem for problem in answer.shown_findings if problem.application == program.full_name]
+        program_problems = [problem for problem in answer.shown_problems if problem.application == program.full_name]
         return [problem for problem in program_problems if is_below(problem, self._shared.request.level)]
 
     def _state_with_programs(self, programs: Sequence[Program], position: int) -> Deployment:

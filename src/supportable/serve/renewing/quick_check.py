@@ -54,7 +54,7 @@ def check_quickly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuer
     assessment = assess(deployment, on_day(context_for, query.as_of))
     decision = decide(assessment, as_of=query.as_of)
     decision = decision._replace(evidence=evidence_notes(decision, reading.deployment, reading.unread, reading.silent))
-    if decision.findings:
+    if decision.problems:
         decision = decision._replace(next_steps=find_next_steps(decision, assessment, waivers))
     decision = with_asides(decision, interpreted(reading).asides, deployment, context_for)
     return QuickCheck(put_into_words(decision), assessment, waivers)
