@@ -127,7 +127,7 @@ def test_the_value_of_an_unknown_key_is_never_printed_or_stored(line):
 
 
 def test_words_that_nobody_accepted_are_quoted_and_not_fine():
-    answer = put_into_words(Decision(SUPPORTED, DAY, words=TypedWords(not_checked=(NotChecked("it hums", accepted=False),))))
+    answer = put_into_words(Decision(SUPPORTED, DAY, typed_words=TypedWords(not_checked=(NotChecked("it hums", accepted=False),))))
     assert (answer.headline, answer.group) == ("Supported (not checked: `it hums`)", "unknown")
 
 

@@ -107,7 +107,7 @@ def _suggest_rule(decision: Decision, deployment: Deployment, query: PolicyQuery
     for phrase in deployment.parsed_phrases:
         # It was written under a key, but gave no fact.
         is_unrecognised = phrase.field and phrase.is_unread
-        is_accepted = NotChecked(phrase.typed, accepted=True) in decision.words.not_checked
+        is_accepted = NotChecked(phrase.typed, accepted=True) in decision.typed_words.not_checked
         # No rule is close to a product that no pack knows.
         if not is_unrecognised or is_accepted or phrase.field in PRODUCT_FIELDS:
             continue

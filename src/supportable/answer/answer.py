@@ -209,7 +209,7 @@ class Answer(NamedTuple):
     assumed: tuple[Assumption, ...] = ()
     traps: tuple[str, ...] = ()
     """Of a supported system, what was assumed about the things that most often end support."""
-    trap_faults: tuple[Choice, ...] = ()
+    pitfall_faults: tuple[Choice, ...] = ()
     """The bad cases of the `traps`, which an interview offers."""
     not_covered: tuple[str, ...] = ()
     silent: tuple[Passage, ...] = ()

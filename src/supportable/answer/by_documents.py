@@ -51,7 +51,9 @@ def answer_by_documents(judgement: Judgement, documents: Sequence[str], full_ass
         status=_choose_status(
             problems,
             with_defaults,
-            lacks_facts=bool(questions or typed_words.not_understood or full_assessment.evaluated.lost or full_assessment.doubts),
+            lacks_facts=bool(
+                questions or typed_words.not_understood or full_assessment.evaluated.missing_evidence or full_assessment.doubts
+            ),
         ),
         objection=find_objection(problems, failed),
         table=find_table(with_defaults.judged, assumed, context.known),
@@ -73,9 +75,9 @@ def answer_by_documents(judgement: Judgement, documents: Sequence[str], full_ass
         as_of=judgement.as_of,
         problems=problems,
         questions=questions,
-        lost=full_assessment.evaluated.lost,
+        missing_evidence=full_assessment.evaluated.missing_evidence,
         doubts=doubts,
-        words=typed_words,
+        typed_words=typed_words,
         caveats=Caveats(keys=drop_quoted_keys(keys, doubts)),
         about=POINT,
     )

@@ -92,7 +92,7 @@ def all_of(by_name: Mapping[str, Decision]) -> Decision:
 
     worst_names = tuple(name for name, decision in by_name.items() if rank(decision) == rank(worst))
     if len(worst_names) < len(by_name):
-        return combined._replace(point=Worst(worst_names), supporting=(), leading_problems=_list_shared_problems([worst]))
+        return combined._replace(headline_subject=Worst(worst_names), supporting=(), leading_problems=_list_shared_problems([worst]))
     return combined if _agree(decisions) else _compare(combined, by_name)
 
 
@@ -117,10 +117,10 @@ def _list_shared_problems(decisions: Sequence[Decision]) -> tuple[str, ...]:
 
 def _identify_reason(decision: Decision) -> tuple[object, ...]:
     """Return a value that is equal for decisions with the same status and the same leading reason."""
-    if isinstance(decision.point, Comparison):
-        return decision.status, [(name, candidate.status) for name, candidate in decision.point.candidates]
-    if decision.point is not None or decision.status == SUPPORTED:
-        return decision.status, decision.point
+    if isinstance(decision.headline_subject, Comparison):
+        return decision.status, [(name, candidate.status) for name, candidate in decision.headline_subject.candidates]
+    if decision.headline_subject is not None or decision.status == SUPPORTED:
+        return decision.status, decision.headline_subject
     if decision.problems:
         first = decision.problems[0]
         return decision.status, first.issuer, first.text, first.unless
@@ -132,7 +132,7 @@ def _identify_reason(decision: Decision) -> tuple[object, ...]:
 def _compare(combined: Decision, by_name: Mapping[str, Decision]) -> Decision:
     """Return the decision as a comparison, without the remarks that are true only of the first system."""
     comparison = Comparison(tuple(by_name.items()))
-    return combined._replace(point=comparison, caveats=Caveats(), waiting_rule="")
+    return combined._replace(headline_subject=comparison, caveats=Caveats(), waiting_rule="")
 
 
 def _identify_result(row: StackRow) -> Hashable:
@@ -169,14 +169,14 @@ def _join(decisions: Sequence[Decision]) -> Decision:
         assumed=_unite_assumptions(decisions),
         gaps=_union(decision.gaps for decision in decisions),
         unchecked=_union(decision.unchecked for decision in decisions),
-        lost=_union(decision.lost for decision in decisions),
+        missing_evidence=_union(decision.missing_evidence for decision in decisions),
         doubts=_union(decision.doubts for decision in decisions),
         caveats=decisions[0].caveats._replace(
             bought=_union(decision.caveats.bought for decision in decisions),
             bought_ahead=_union(decision.caveats.bought_ahead for decision in decisions),
             ended_fixes=_union(decision.caveats.ended_fixes for decision in decisions),
         ),
-        words=_join_words([decision.words for decision in decisions]),
+        typed_words=_join_words([decision.typed_words for decision in decisions]),
         details=_join_details([decision.details for decision in decisions]),
     )
 
@@ -195,14 +195,14 @@ def _join_words(parts: Sequence[TypedWords]) -> TypedWords:
 
 def _join_details(parts: Sequence[Details]) -> Details:
     third_party = {note.text: note for part in parts for note in part.third_party}
-    traps = {says: fault for part in parts for says, fault in part.traps.items()}
+    traps = {says: fault for part in parts for says, fault in part.pitfalls.items()}
     return parts[0]._replace(
         third_party=tuple(third_party.values()),
         advice=_union(part.advice for part in parts),
         not_judged=_union(part.not_judged for part in parts),
-        traps=dict(list(traps.items())[:TRAPS_MAX]),
+        pitfalls=dict(list(traps.items())[:TRAPS_MAX]),
         contradictions=_union(part.contradictions for part in parts),
-        silent=_union(part.silent for part in parts),
+        inconclusive_clauses=_union(part.inconclusive_clauses for part in parts),
         looked_for=_union(part.looked_for for part in parts),
     )
 

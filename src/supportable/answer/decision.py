@@ -40,10 +40,10 @@ class Details(NamedTuple):
     third_party: tuple[ComponentNote, ...] = ()
     advice: tuple[Passage, ...] = ()
     not_judged: tuple[str, ...] = ()
-    traps: Mapping[str, Choice | None] = {}
+    pitfalls: Mapping[str, Choice | None] = {}
     """For each common mistake: the text that assumes it was not made, and the choice that says it was."""
     contradictions: tuple[Precedence, ...] = ()
-    silent: tuple[Passage, ...] = ()
+    inconclusive_clauses: tuple[Passage, ...] = ()
     looked_for: tuple[str, ...] = ()
     found: str = ""
     update_level: UpdateLevel | None = None
@@ -71,7 +71,7 @@ class Comparison(NamedTuple):
     field: str = ""
 
 
-Point: TypeAlias = "LifeCycle | NodeLimit | Pairings | Comparison | Worst"
+HeadlineSubject: TypeAlias = "LifeCycle | NodeLimit | Pairings | Comparison | Worst"
 
 
 class Decision(NamedTuple):
@@ -104,7 +104,7 @@ class Decision(NamedTuple):
     unchecked: tuple[StackRow, ...] = ()
     """The application, cluster software or operating systems that no rule covers."""
     newer: tuple[NewerRelease, ...] = ()
-    lost: tuple[ArchiveLoss, ...] = ()
+    missing_evidence: tuple[ArchiveLoss, ...] = ()
     """The evidence that could not be read. Without it, the system is not called supported."""
     doubts: tuple[UnclearInput, ...] = ()
     """The unclear input that could make the status worse."""
@@ -113,12 +113,12 @@ class Decision(NamedTuple):
     no_cluster_found: bool = False
     caveats: Caveats = Caveats()
     evidence: EvidenceNotes = EvidenceNotes()
-    words: TypedWords = TypedWords()
-    knowledge: PolicyDataAge = PolicyDataAge()
+    typed_words: TypedWords = TypedWords()
+    policy_data: PolicyDataAge = PolicyDataAge()
     details: Details = Details()
 
     about: Subject = ONE_SYSTEM
-    point: "Point | None" = None
+    headline_subject: "HeadlineSubject | None" = None
     """What the headline is about, where that is not simply the status of one system."""
     asked_advice: Passage | None = None
     """An unmet recommendation on what a question is about."""
@@ -148,9 +148,9 @@ class Decision(NamedTuple):
         return needs_action(self.status, self.problems)
 
     @property
-    def shows_traps(self) -> bool:
+    def shows_pitfalls(self) -> bool:
         """Whether the system is supported, or would be without its unrecognised words."""
-        waits_for_words = self.status == OPEN and bool(self.words.not_understood) and not self.problems
+        waits_for_words = self.status == OPEN and bool(self.typed_words.not_understood) and not self.problems
         return self.status == SUPPORTED or waits_for_words
 
     @property
@@ -175,14 +175,14 @@ class Decision(NamedTuple):
             return not self._has_alarm
         if self.status != OPEN or self.machine is None:
             return False
-        return not self.machine.unknown and not self.words.not_understood
+        return not self.machine.unknown and not self.typed_words.not_understood
 
     @property
     def is_unknown_only_for_software(self) -> bool:
         """Whether it is Unknown, and would be Fine if the user accepted its software without dates."""
-        if self.group is not Group.UNKNOWN or not self.words.undated_software:
+        if self.group is not Group.UNKNOWN or not self.typed_words.undated_software:
             return False
-        if self.words.other_unread or self._has_reservation:
+        if self.typed_words.other_unread or self._has_reservation:
             return False
         if self.status == OPEN and self.machine is not None:
             return set(self.machine.unknown) <= {WORKLOAD_PRODUCT}
@@ -191,7 +191,7 @@ class Decision(NamedTuple):
     @property
     def _has_reservation(self) -> bool:
         is_release_assumed = any(entry.is_release_choice for entry in self.assumed)
-        return bool(self.words.quoted) or is_release_assumed or self.caveats.may_lack_fixes
+        return bool(self.typed_words.quoted) or is_release_assumed or self.caveats.may_lack_fixes
 
     @property
     def _has_alarm(self) -> bool:

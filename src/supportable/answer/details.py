@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.assessment import RuleEvaluation
-from supportable.answer.assuming.traps import find_traps
+from supportable.answer.assuming.traps import find_pitfalls
 from supportable.answer.caveats import ClusterState, EndKind, InvalidWaiver
 from supportable.answer.coverage.completeness import passed_checks_of
 from supportable.answer.coverage.other_systems import what_runs
@@ -40,7 +40,7 @@ def add_details(decision: Decision, assessment: RuleEvaluation, judgement: Judge
     if review is not None:
         passed_checks += tuple(passed_checks_of(review.completeness, review.with_defaults, assessment.end_dates))
     details = _find_details(assessment, judgement, decision, passed_checks)
-    if decision.words.not_understood:
+    if decision.typed_words.not_understood:
         # Imported lazily for fast startup: most input is understood.
         from supportable.answer.notes.unknown_cluster import try_as_cluster_software
 
@@ -111,14 +111,14 @@ def _find_details(assessment: RuleEvaluation, judgement: Judgement, decision: De
         # Imported lazily for fast startup: rules cover most systems.
         from supportable.answer.notes.missing_documents import cite_silent_documents, find_missing_documents
 
-        missing = find_missing_documents(context.looked_for, known, fields=completeness.about, silent=completeness.silent)
-        details = details._replace(silent=cite_silent_documents(completeness.silent), looked_for=missing)
+        missing = find_missing_documents(context.looked_for, known, fields=completeness.about, silent=completeness.inconclusive_clauses)
+        details = details._replace(inconclusive_clauses=cite_silent_documents(completeness.inconclusive_clauses), looked_for=missing)
     fatal_rules = [failure.judged for failure in evaluated.certain if failure.level is Level.UNSUPPORTED]
     unjudged = _list_unjudged_fields(assessment, decision, with_defaults.judged)
     if status in (SUPPORTED, OPEN, NOT_COVERED):
         # These statuses may hide a fault. A trap is an assumption about one of the things that most often end support.
         in_doubt = [doubt.record.field for doubt in assessment.doubts]
-        details = details._replace(traps=find_traps(known, with_defaults.deployment, assessment.assumptions, in_doubt))
+        details = details._replace(pitfalls=find_pitfalls(known, with_defaults.deployment, assessment.assumptions, in_doubt))
     return details._replace(
         third_party=component_notes(known, with_defaults.judged, fatal_rules),
         unjudged_values={field: _name_values(field, assessment.stated) for field in unjudged},

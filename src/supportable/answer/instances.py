@@ -51,11 +51,11 @@ def combine_instances(by_name: Mapping[str, Decision]) -> Decision:
     worst = by_name[names[0]]
     combined = all_of({name: _name_rows(by_name[name], name) for name in names})
     combined = combined._replace(about=ONE_SYSTEM, next_steps=_choose_next_steps(by_name.values()))
-    if combined.point is None:
+    if combined.headline_subject is None:
         return combined
     # The headline gives the reason of one instance, even if others have the same status.
     return combined._replace(
-        point=Worst((f"{names[0][0].upper()}{names[0][1:]}",)),
+        headline_subject=Worst((f"{names[0][0].upper()}{names[0][1:]}",)),
         caveats=worst.caveats,
         waiting_rule=worst.waiting_rule,
         leading_problems=tuple(problem.text for problem in worst.problems),

@@ -141,7 +141,7 @@ def _decide_present(system: System, engine: Engine, given: Answers) -> Decision:
 def _is_settled(chosen_reply: Reply, parsed: Parsed) -> bool:
     """Return whether rules decide the whole question. Some packs have rules on upgrades, which come before their procedures."""
     decision = chosen_reply.decision
-    if chosen_reply.frame.kind != VERDICT or decision.words.not_understood or parsed.left_out:
+    if chosen_reply.frame.kind != VERDICT or decision.typed_words.not_understood or parsed.left_out:
         return False
     return decision.status == SUPPORTED or bool(decision.problems)
 
@@ -159,7 +159,7 @@ def _without_repeated_checks(decision: Decision) -> Decision:
 def _name_unsigned(chosen_reply: Reply, compiled: Sequence[Compiled]) -> Decision:
     """Name the unsigned packs that a reply rests on. The engine does so itself, but not for lookups, single rules and lists of rules."""
     decision = chosen_reply.decision
-    if decision.knowledge.unsigned:
+    if decision.policy_data.unsigned:
         return decision
     shown = {rule.clause for rule in chosen_reply.frame.passages}
     used = []
@@ -169,7 +169,7 @@ def _name_unsigned(chosen_reply: Reply, compiled: Sequence[Compiled]) -> Decisio
             continue
         if pack.issuer in decision.involved or any(clause.id in shown for clause in pack.clauses):
             used.append(pack)
-    return decision._replace(knowledge=with_unsigned(decision.knowledge, used))
+    return decision._replace(policy_data=with_unsigned(decision.policy_data, used))
 
 
 def _find_clause_id(rule: int | str, passages: Sequence[Rule]) -> str:

@@ -70,7 +70,7 @@ def choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
         return verdict._replace(frame=_add_closest_rules(verdict.frame, asked))
 
     # "Is RHEL 9 on floppies supported?" gets the suggestion to ask "Is RHEL 9 supported?".
-    may_leave_out = has_rows and asked.decision.status == OPEN and not asked.decision.words.ambiguous
+    may_leave_out = has_rows and asked.decision.status == OPEN and not asked.decision.typed_words.ambiguous
     ask_without = leave_out_unread(asked.parsed, today) if may_leave_out else ""
     closest_rules = _show_closest_rules(asked, doubt, failures, ask_without)
     if is_system_with_unread_words:

@@ -6,7 +6,7 @@ from plain_records import DISPUTED, FENCING, SOURCE, assess_by, cluster, having,
 from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.assuming.defaults import REQUIRED, fill_defaults, with_values
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
-from supportable.answer.assuming.traps import find_traps
+from supportable.answer.assuming.traps import find_pitfalls
 from supportable.answer.parts import Assumption
 from supportable.answer.steps.decide import decide_status
 from supportable.answer.steps.open_points import list_assumptions, list_questions
@@ -215,7 +215,7 @@ TRAPS = {
 
 @table("stated, assumed, is_named", TRAPS)
 def test_a_trap_is_named_until_it_is_settled(stated, assumed, is_named):
-    assert ("the minor release still gets updates" in find_traps(stated, stated, assumed)) == is_named
+    assert ("the minor release still gets updates" in find_pitfalls(stated, stated, assumed)) == is_named
 
 
 def unread(*fields, **more):

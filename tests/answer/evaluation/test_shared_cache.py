@@ -53,7 +53,7 @@ def test_a_batch_answer_omits_only_passed_checks_and_document_notes(part):
             third_party=(),
             outlook=alone.outlook._replace(end_clauses=(), end_pages=()),
             traps=(),
-            trap_faults=(),
+            pitfall_faults=(),
             update_level=None,
         )
     assert part is Part.SAMPLE or statuses >= {"supported", "open", "not-supported"}

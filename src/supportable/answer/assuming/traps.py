@@ -13,7 +13,7 @@ from supportable.policy.tables.choices import Choice
 from supportable.policy.tables.defaults import TRAPS_MAX, Trap, traps
 
 
-def find_traps(
+def find_pitfalls(
     known: Deployment, with_defaults: Deployment, assumed: Sequence[Assumption], in_doubt: Sequence[str]
 ) -> dict[str, Choice | None]:
     """Return each trap's sentence with its fault, the likeliest first. Those that the answer asks to confirm are left out."""

@@ -82,7 +82,7 @@ class Completeness(NamedTuple):
     """The fields that are needed before a question can be checked."""
     read: set[str]
     """The fields that passing clauses read."""
-    silent: tuple[ClauseOutcome, ...]
+    inconclusive_clauses: tuple[ClauseOutcome, ...]
     """The clauses that stay undecided whatever becomes known."""
     undated: set[str]
     """The fields of the releases that need a life cycle, and have none here."""
@@ -220,7 +220,7 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict_
         gaps=gaps,
         lacking=tuple(dict.fromkeys((*topics.lacking, *questions.lacking))),
         read=read_fields,
-        silent=tuple(questions.silent),
+        inconclusive_clauses=tuple(questions.silent),
         undated=questions.undated,
         accepted=tuple(accepted.values()),
         acceptable=tuple(acceptable),

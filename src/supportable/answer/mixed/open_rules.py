@@ -45,5 +45,5 @@ def add_open_points(whole: Completeness, kinds: Sequence[Completeness]) -> Compl
     return whole._replace(
         gaps=tuple(gaps.values()),
         lacking=tuple(dict.fromkeys(field for part in parts for field in part.lacking)),
-        silent=tuple(dict.fromkeys(rule for part in parts for rule in part.silent)),
+        inconclusive_clauses=tuple(dict.fromkeys(rule for part in parts for rule in part.inconclusive_clauses)),
     )

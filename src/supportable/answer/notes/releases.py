@@ -21,7 +21,7 @@ from supportable.policy.tables.release_dates import dated_releases, source_dates
 from supportable.upgrades.releases import releases_for
 
 
-def find_knowledge(context: Context, outcomes: Sequence[ClauseOutcome]) -> PolicyDataAge:
+def find_data_age(context: Context, outcomes: Sequence[ClauseOutcome]) -> PolicyDataAge:
     """Return how old the rules and dates for a system are, and which of them are not signed."""
     renewable, hand_written = _date_life_cycles(context.known, outcomes)
     knowledge = PolicyDataAge(
@@ -33,7 +33,7 @@ def find_knowledge(context: Context, outcomes: Sequence[ClauseOutcome]) -> Polic
     return with_unsigned(knowledge, context.unsigned)
 
 
-def join_knowledge(first: PolicyDataAge, second: PolicyDataAge) -> PolicyDataAge:
+def join_data_ages(first: PolicyDataAge, second: PolicyDataAge) -> PolicyDataAge:
     """Combine two records: the older dates of the life cycles, the unsigned packs of both, and all else from the first."""
     return first._replace(
         dates_as_of=min(filter(None, (first.dates_as_of, second.dates_as_of)), default=""),

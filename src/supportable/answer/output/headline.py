@@ -85,12 +85,12 @@ def add_warnings(headline: Headline, decision: Decision) -> Headline:
     text, notes = headline.text, headline.notes
     if decision.no_cluster_found:
         text = f"{text} No cluster found" if text.endswith(("?", ".")) else f"{text}; no cluster found"
-    warnings = [*mention_not_checked(decision), *decision.words.warnings]
-    if decision.knowledge.has_unsigned_rules:
+    warnings = [*mention_not_checked(decision), *decision.typed_words.warnings]
+    if decision.policy_data.has_unsigned_rules:
         warnings.append(UNSIGNED)
     # A warning that the user cannot clear would teach them to ignore all.
-    if is_stale(decision.knowledge.renewable_as_of, decision.as_of):
-        warnings.append(old_life_cycles(decision.knowledge.renewable_as_of))
+    if is_stale(decision.policy_data.renewable_as_of, decision.as_of):
+        warnings.append(old_life_cycles(decision.policy_data.renewable_as_of))
     if warnings:
         text = f"{text} ({'; '.join(warnings)})"
     if decision.forbidden_elsewhere:
@@ -288,7 +288,7 @@ def _draft_open(decision: Decision) -> _Draft:
     if upgrade and upgrade.rows_meanwhile:
         status = say_supported_meanwhile(upgrade)
         return _Draft(f"{status}: {say_who_runs_what(upgrade.lags[0])}", status, says=InHeadline(upgrade=True))
-    typed_words = decision.words
+    typed_words = decision.typed_words
     assumed = {assumption.fields for assumption in decision.assumed}
     only_confirms = all(question.fields in assumed for question in decision.questions)
     if typed_words.not_understood and only_confirms:
@@ -318,9 +318,9 @@ def _ask_first_question(decision: Decision) -> _Draft:
         says = says._replace(problem=decision.problems[0].clause)
     elif version_dependent and first.fields == (OS_RELEASE,):
         opening = f"{MORE_INFORMATION}: support for `{version_dependent[0]}` depends on the exact version."
-    elif decision.words.not_understood:
-        opening = f"{MORE_INFORMATION}: {_say_undated(decision) or _say_unrecognised(decision.words)}."
-        says = says._replace(words=_list_quoted(decision.words))
+    elif decision.typed_words.not_understood:
+        opening = f"{MORE_INFORMATION}: {_say_undated(decision) or _say_unrecognised(decision.typed_words)}."
+        says = says._replace(words=_list_quoted(decision.typed_words))
     elif decision.caveats.lacks_fence_device:
         opening = f"{MORE_INFORMATION}: {NO_FENCE_DEVICE}."
     else:
@@ -429,7 +429,7 @@ def _draft_supported(decision: Decision, condition: str) -> _Draft:
 def _say_undated(decision: Decision) -> str:
     """Name the programs without dates, if nothing else was left unread: "no dates for Acme ERP"."""
     programs = list_undated_programs(decision)
-    if len(programs) < len(decision.words.not_understood):
+    if len(programs) < len(decision.typed_words.not_understood):
         return ""
     return describe_undated(shortened(programs, IN_HEADLINE_MAX))
 

@@ -108,7 +108,7 @@ def list_row_warnings(decision: Decision) -> tuple[str, ...]:
     texts += map(_describe_ended_fixes, caveats.ended_fixes)
     # What an offer covers is too long for a row.
     texts += describe_caveats(decision._replace(caveats=caveats._replace(offer_scope="")))
-    texts += decision.words.warnings
+    texts += decision.typed_words.warnings
     for outsiders in caveats.outsiders:
         on_servers = f" on {joined(shortened(outsiders.servers, _OUTSIDERS_MAX))}" if outsiders.servers else ""
         texts.append(f"support has ended for {outsiders.release}{on_servers}")
@@ -252,7 +252,7 @@ def describe_machine(decision: Decision) -> str:
     if limits:
         text += f", but {', and '.join(limits)}"
     # An application that no pack knows was given, and so is no missing fact.
-    applications = decision.words.undated_software if WORKLOAD_PRODUCT in machine.unknown else ()
+    applications = decision.typed_words.undated_software if WORKLOAD_PRODUCT in machine.unknown else ()
     unknown = [_PARTS_OF_A_MACHINE[field] for field in machine.unknown if not (field == WORKLOAD_PRODUCT and applications)]
     if undated := list(applications) or list_undated_programs(decision):
         text += f"; {describe_undated(shortened(undated, _LOSSES_MAX))}"
@@ -265,7 +265,7 @@ def describe_machine_gap(decision: Decision) -> str:
     """Return what the life cycles of a machine leave open about its products."""
     if decision.machine is None:
         return ""
-    unread_items, software = decision.words.other_unread, decision.words.undated_software
+    unread_items, software = decision.typed_words.other_unread, decision.typed_words.undated_software
     if WORKLOAD_PRODUCT in decision.machine.unknown and unread_items:
         return f"not checked: {joined(unread_items)}"
     # An application that no pack knows was given, and so is no missing fact.
@@ -285,7 +285,7 @@ def describe_machine_gap(decision: Decision) -> str:
 
 def list_undated_programs(decision: Decision) -> list[str]:
     """Return the names of the programs that have no dates, and were not accepted."""
-    return [row.product for row in decision.stack if row.program and row.product in decision.words.undated_software]
+    return [row.product for row in decision.stack if row.program and row.product in decision.typed_words.undated_software]
 
 
 def describe_undated(software: Sequence[str]) -> str:
@@ -313,7 +313,7 @@ def _describe_day(end: End, machine: Machine) -> str:
 def describe_losses(decision: Decision) -> tuple[str, ...]:
     """Return what evidence was lost and how to get it, once for each remedy."""
     by_remedy: dict[str, list[ArchiveLoss]] = {}
-    for loss in decision.lost:
+    for loss in decision.missing_evidence:
         by_remedy.setdefault(loss.remedy, []).append(loss)
     sentences = []
     for remedy, (first, *others) in by_remedy.items():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.decision import Comparison, Decision, Point
+from supportable.answer.decision import Comparison, Decision, HeadlineSubject
 from supportable.answer.groups import Group
 from supportable.answer.output.headline import (
     MORE_INFORMATION,
@@ -32,7 +32,7 @@ _OPPOSITES = {Opposite.WITHOUT: "Without it", Opposite.DIFFERENT: "Where they di
 
 def write_point_headline(decision: Decision) -> Headline:
     """Return the headline for the point of a decision."""
-    return add_warnings(_describe_point(decision.point, decision), decision)
+    return add_warnings(_describe_point(decision.headline_subject, decision), decision)
 
 
 def say_yes_or_no(is_yes: bool | None) -> str:
@@ -62,7 +62,7 @@ def describe_checked_system(direct_answer: DirectAnswer) -> str:
     return f"This was checked on an example system {system}."
 
 
-def _describe_point(point: Point | None, decision: Decision) -> Headline:
+def _describe_point(point: HeadlineSubject | None, decision: Decision) -> Headline:
     match point:
         case None:
             return describe_status(decision)
@@ -151,7 +151,7 @@ def _describe_comparison(comparison: Comparison, decision: Decision) -> Headline
     if comparison.field:
         return Headline(f"It depends on the product's release: {_list_by_status(comparison, 'for')}")
     by_name = dict(comparison.candidates)
-    life_cycles = [candidate.point for candidate in by_name.values() if isinstance(candidate.point, LifeCycle)]
+    life_cycles = [candidate.headline_subject for candidate in by_name.values() if isinstance(candidate.headline_subject, LifeCycle)]
     if len(life_cycles) == len(by_name):
         text = ". ".join(describe_end(life_cycle, decision.as_of) for life_cycle in life_cycles)
         return Headline(text, says=InHeadline(life_cycle=True, asked_date=True))

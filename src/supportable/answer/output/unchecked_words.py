@@ -23,7 +23,7 @@ _HEADLINE_ROOM = 100
 
 def mention_not_checked(decision: Decision) -> Iterator[str]:
     """Yield the headline's remarks: how many items the user accepted and, if it says "supported", the unread clauses."""
-    typed_words = decision.words
+    typed_words = decision.typed_words
     if accepted := sum(item.accepted for item in typed_words.not_checked):
         yield f"{counted(accepted, 'item')} accepted unchecked"
     if typed_words.quoted and decision.status == SUPPORTED:
@@ -36,13 +36,13 @@ def mention_not_checked(decision: Decision) -> Iterator[str]:
 
 def list_in_headline(decision: Decision, already_said: InHeadline) -> tuple[str, ...]:
     """Return the unread clauses that a headline quotes."""
-    quoted = decision.words.quoted
+    quoted = decision.typed_words.quoted
     return tuple(_fit_headline(quoted) if decision.status == SUPPORTED else find_clauses(already_said.words, quoted))
 
 
 def name_unchecked(decision: Decision, already_said: Collection[str], skipped: Iterable[str]) -> tuple[str, ...]:
     """Return all that was not read or not checked, each once, without the words that were `already_said` above or have a row."""
-    typed_words = decision.words
+    typed_words = decision.typed_words
     clauses = [clause for clause in typed_words.quoted if not _caused_a_problem(clause, decision)]
     typed = [*find_clauses(typed_words.not_understood, clauses), *clauses, *skipped, *decision.caveats.keys.unread]
     products = {row.product for row in decision.stack}
@@ -79,9 +79,9 @@ def _name_facts_without_rule(decision: Decision) -> Iterator[str]:
             continue
         if field.startswith(OS_PREFIX):
             continue  # An edition or a minor release comes with the name of a system, which has its row.
-        if field == SERVES and decision.words.warnings:
+        if field == SERVES and decision.typed_words.warnings:
             continue  # The headline names the application that a database serves.
-        phrases = [phrase for phrase in decision.words.understood if field in phrase.fields]
+        phrases = [phrase for phrase in decision.typed_words.understood if field in phrase.fields]
         if field == ORDINARY_PARTS:
             typed_texts = [phrase.words for phrase in phrases]
         else:

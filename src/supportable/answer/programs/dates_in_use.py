@@ -20,7 +20,7 @@ def table_in_use() -> ProgramTable:
     return with_own_dates(shipped_table().with_dates(renewed)) if renewed else known_table()
 
 
-def date_knowledge(product: Product, end: End) -> PolicyDataAge:
+def find_program_data_age(product: Product, end: End) -> PolicyDataAge:
     """Return how old a program's end date is, and whether it is signed. Only the vendors' shipped dates can be renewed."""
     if end.own_file or end.system:
         return PolicyDataAge(dates_as_of=end.as_of)

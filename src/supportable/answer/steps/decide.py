@@ -20,13 +20,13 @@ from supportable.answer.life_cycle.hosts import mark_ends_of_hosts
 from supportable.answer.life_cycle.machines import no_cluster_found
 from supportable.answer.life_cycle.minor_fixes import assume_included_stream, name_updates
 from supportable.answer.notes.hints import open_question
-from supportable.answer.notes.releases import find_knowledge, join_knowledge
+from supportable.answer.notes.releases import find_data_age, join_data_ages
 from supportable.answer.notes.unknown_edition import name_lifting_edition
 from supportable.answer.parts import OpenQuestion, PassedCheck
 from supportable.answer.problem import Problem, needs_action
 from supportable.answer.problems.lifted import bought_checks, waived_checks
 from supportable.answer.problems.order import problems_in_order
-from supportable.answer.programs.dates_in_use import date_knowledge
+from supportable.answer.programs.dates_in_use import find_program_data_age
 from supportable.answer.stack_row import Layer, RowStatus, StackRow, with_program_rows
 from supportable.answer.status import Status
 from supportable.answer.steps.ended_rows import add_day_of_end
@@ -178,14 +178,14 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
         questions=questions,
         guesses=(guess,) if guess else (),
         caveats=caveats,
-        knowledge=_find_knowledge(assessment),
+        policy_data=_find_data_age(assessment),
         # What no rule covers, and what was not read.
         gaps=tuple(gap.text for gap in gaps),
         unchecked=list_unchecked_products(assessment) if status is Status.NOT_COVERED else (),
         newer=evaluated.newer,
-        lost=evaluated.lost,
+        missing_evidence=evaluated.missing_evidence,
         doubts=(*(mention.doubt for mention in mentions), *(doubt.record for doubt in assessment.doubts)),
-        words=typed_words,
+        typed_words=typed_words,
         is_otherwise_supported=not mentions and _is_supported_apart_from(typed_words.undated_software, assessment, as_of=as_of),
     )
 
@@ -246,13 +246,13 @@ def _list_waived_checks(assessment: RuleEvaluation) -> tuple[PassedCheck, ...]:
     return tuple(dict.fromkeys(checks))
 
 
-def _find_knowledge(assessment: RuleEvaluation) -> PolicyDataAge:
-    knowledge = find_knowledge(assessment.context, assessment.evaluated.strict)
+def _find_data_age(assessment: RuleEvaluation) -> PolicyDataAge:
+    knowledge = find_data_age(assessment.context, assessment.evaluated.strict)
     for ruled_program in assessment.ruled_programs:
         program_assessment = ruled_program.assessment
-        knowledge = join_knowledge(knowledge, find_knowledge(program_assessment.context, program_assessment.evaluated.strict))
+        knowledge = join_data_ages(knowledge, find_data_age(program_assessment.context, program_assessment.evaluated.strict))
     for program in assessment.dated_programs:
-        knowledge = join_knowledge(knowledge, date_knowledge(program.product, program.end))
+        knowledge = join_data_ages(knowledge, find_program_data_age(program.product, program.end))
     return knowledge
 
 

@@ -45,7 +45,7 @@ class Evaluated(NamedTuple):
     """What must be asked before anything is assumed, such as the operating system."""
     newer: tuple[NewerRelease, ...] = ()
     """The stated releases that are newer than the packs."""
-    lost: tuple[ArchiveLoss, ...] = ()
+    missing_evidence: tuple[ArchiveLoss, ...] = ()
     """The archives whose lost part could show any failure."""
     unsettled: Sequence[UnclearInput] = ()
     """The input that mentions a point without giving a fact."""
@@ -55,7 +55,7 @@ class Evaluated(NamedTuple):
     @property
     def lacks_evidence(self) -> bool:
         """Whether part of an archive, or the cluster's configuration, was lost."""
-        return bool(self.lost) or any(record.obstacle is UnclearReason.LOST for record in self.unsettled)
+        return bool(self.missing_evidence) or any(record.obstacle is UnclearReason.LOST for record in self.unsettled)
 
     @property
     def counting(self) -> list[Failure]:
@@ -111,7 +111,7 @@ def evaluate(normalised: Normalised) -> Evaluated:
         failures=_list_failures(normalised, outcomes, ended_streams, evaluated_by_kind),
         unknown_products=unknown_products(context.known, stated),
         newer=newer_releases(context.known),
-        lost=find_losses(stated) if stated.collected else (),
+        missing_evidence=find_losses(stated) if stated.collected else (),
         unsettled=list_unclear_inputs(stated),
         of_kinds=evaluated_by_kind,
     )

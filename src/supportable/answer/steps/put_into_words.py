@@ -56,9 +56,9 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
     details = decision.details
     findings = [name_targets(problem, decision.next_steps) for problem in decision.problems]
     apart = decision.apart_from_end
-    traps = details.traps if decision.shows_traps else {}
+    traps = details.pitfalls if decision.shows_pitfalls else {}
     # An interview also looks for faults where something unrelated withholds the yes.
-    asked_traps = traps if decision.problems else details.traps
+    asked_traps = traps if decision.problems else details.pitfalls
     return Answer(
         status=decision.status,
         decided_group=decision.group,
@@ -106,17 +106,17 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         not_covered=notes.describe_gaps(decision),
         uncovered_products=tuple(row.product for row in decision.unchecked),
         traps=tuple(traps),
-        trap_faults=tuple(filter(None, asked_traps.values())),
+        pitfall_faults=tuple(filter(None, asked_traps.values())),
         unchecked_items=_list_unchecked(decision, headline.says, frame),
         not_judged=details.not_judged,
         installed=details.installed,
-        silent=details.silent,
+        silent=details.inconclusive_clauses,
         looked_for=details.looked_for,
         found=details.found,
         # What was read.
-        typed_words=decision.words,
+        typed_words=decision.typed_words,
         evidence=decision.evidence,
-        policy_data=decision.knowledge,
+        policy_data=decision.policy_data,
         # The reply to a question.
         kind=frame.kind,
         is_only_described=frame.is_only_described,
@@ -163,14 +163,14 @@ def _list_unchecked(decision: Decision, in_headline: InHeadline, frame: Frame) -
     if frame.kind == PROCESS and not decision.stack:
         return ()
     # A note has named the unrecognised words as the reason for the missing verdict.
-    return name_unchecked(decision, (*decision.words.not_understood, *frame.searched_words), ())
+    return name_unchecked(decision, (*decision.typed_words.not_understood, *frame.searched_words), ())
 
 
 def _list_blind_spots(decision: Decision) -> tuple[str, ...]:
-    spots = [*decision.words.other_unread, *decision.words.quoted, *notes.describe_newer_releases(decision)]
+    spots = [*decision.typed_words.other_unread, *decision.typed_words.quoted, *notes.describe_newer_releases(decision)]
     for row in decision.stack:
         has_life_cycle = row.layer in (Layer.APPLICATION, Layer.OPERATING_SYSTEM)
-        if has_life_cycle and row.status is RowStatus.NOT_CHECKED and row.product not in decision.words.undated_software:
+        if has_life_cycle and row.status is RowStatus.NOT_CHECKED and row.product not in decision.typed_words.undated_software:
             spots.append(row.product)
     if not (decision.needs_action or decision.ends or decision.machine):
         spots.append("all releases")
@@ -188,8 +188,8 @@ def _list_end_pages(decision: Decision) -> tuple[EndPage, ...]:
 
 def _choose_headline(decision: Decision, frame: Frame) -> Headline:
     if frame.headline:
-        return Headline(f"{frame.headline} ({UNSIGNED})" if decision.knowledge.has_unsigned_rules else frame.headline)
-    if decision.point is None:
+        return Headline(f"{frame.headline} ({UNSIGNED})" if decision.policy_data.has_unsigned_rules else frame.headline)
+    if decision.headline_subject is None:
         return write_headline(decision)
     # Imported lazily for fast startup: only the replies to questions have a headline subject.
     from supportable.answer.output.point_words import write_point_headline

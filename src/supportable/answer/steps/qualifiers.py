@@ -38,7 +38,7 @@ from supportable.policy.tables.release_dates import dated_releases
 def find_lone_machine(assessment: RuleEvaluation, status: Status, problems: Sequence[Problem]) -> Machine | None:
     """Return the life cycles of a machine in support that is not known to be in a cluster. Its headline gives them first."""
     # Such a headline reassures the user, so all evidence must have been read.
-    if problems or assessment.evaluated.lost or assessment.doubts:
+    if problems or assessment.evaluated.missing_evidence or assessment.doubts:
         return None
     if not leads_with_life_cycle(status, assessment.context.known) or _is_too_new(assessment, status):
         return None

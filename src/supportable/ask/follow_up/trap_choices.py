@@ -28,7 +28,7 @@ def list_faults(answer: Answer, judgement: Judgement, answers: Answers) -> list[
     """Return the faults that were not answered, and that would fail a rule for this system, its date and its vendors."""
     cache = SharedCache()
     faults = []
-    for fault in answer.trap_faults:
+    for fault in answer.pitfall_faults:
         if find_subject(fault) in answers:
             continue
         supposed = derive(supposing(judgement.deployment, fault.as_values()))

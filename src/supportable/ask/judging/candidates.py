@@ -47,7 +47,7 @@ def combine_values(field: str, by_name: Mapping[str, Decision], initial: Decisio
         if combined.status == OPEN:
             return combined._replace(questions=initial.questions)
         # Nobody named these values, so the first problem says more than a comparison of them.
-        return combined._replace(point=None)
+        return combined._replace(headline_subject=None)
     supported = {name: decision for name, decision in by_name.items() if decision.status == SUPPORTED}
     if not supported:
         doubts = [doubt for decision in by_name.values() for doubt in decision.doubts]
@@ -127,10 +127,10 @@ def _compare_releases(field: str, by_release: Mapping[str, Decision]) -> Decisio
         involved=newest.involved,
         ends=keep_shared(newest, decisions).ends,
         questions=(OpenQuestion(question_of(field), (field,), ""), *others)[:QUESTIONS_MAX],
-        words=newest.words,
-        knowledge=newest.knowledge,
+        typed_words=newest.typed_words,
+        policy_data=newest.policy_data,
         about=SEVERAL,
-        point=Comparison(named, field),
+        headline_subject=Comparison(named, field),
     )
 
 

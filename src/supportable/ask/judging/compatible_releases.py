@@ -195,6 +195,6 @@ def _decide(
             ruled_out.append(name)
     point = Pairings(given_name, tuple(listed), tuple(ruled_out), rows)
     if not listed:
-        return Decision(NOT_COVERED, as_of, gaps=(f"Which releases are supported with {given_name}?",), about=POINT, point=point)
+        return Decision(NOT_COVERED, as_of, gaps=(f"Which releases are supported with {given_name}?",), about=POINT, headline_subject=point)
     issuers = tuple(dict.fromkeys(pair_outcome.pack.issuer for pair_outcome in outcome_by_release.values()))
-    return Decision(SUPPORTED, as_of, involved=issuers, passed_checks=tuple(passed), about=POINT, point=point)
+    return Decision(SUPPORTED, as_of, involved=issuers, passed_checks=tuple(passed), about=POINT, headline_subject=point)

@@ -69,14 +69,16 @@ def confirm_release(deployment: Deployment, engine: Engine) -> Decision | None:
     if OS_MINOR_RELEASE in stated_facts(deployment) or not _find_lone_release(deployment, _RELEASE_FIELD_ENDINGS):
         return None
     decision = decide_life_cycle(deployment, "", engine)
-    if decision is None or decision.status != SUPPORTED or not isinstance(decision.point, LifeCycle):
+    if decision is None or decision.status != SUPPORTED or not isinstance(decision.headline_subject, LifeCycle):
         return None
     has_firm_end = decision.expiry is not None and not decision.expiry.assumed
     is_undated_hypervisor = decision.expiry is None and HYPERVISOR in stated_facts(deployment)
     is_certain = has_firm_end or is_undated_hypervisor
-    if not is_certain or decision.point.part_of:
+    if not is_certain or decision.headline_subject.part_of:
         return None
-    return decision._replace(point=LifeCycle(decision.point.release, decision.point.phases[:1], is_asked=False))
+    return decision._replace(
+        headline_subject=LifeCycle(decision.headline_subject.release, decision.headline_subject.phases[:1], is_asked=False)
+    )
 
 
 def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> Decision | None:
@@ -89,7 +91,7 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
     full_decision = add_details(decide(assessment, as_of=judgement.as_of), assessment, judgement)
     rules = _find_life_cycles(assessment)
     unjudged_topics = set(topics_of(deployment)).difference(*(rule.fields for rule in rules))
-    has_unclear_words = full_decision.doubts or full_decision.words.not_understood
+    has_unclear_words = full_decision.doubts or full_decision.typed_words.not_understood
     if has_unclear_words or full_decision.newer or unjudged_topics:
         return None
     if full_decision.problems and full_decision.problems[0].clause not in {rule.clause.id for rule in rules}:
@@ -101,7 +103,9 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
         if full_decision.problems or asks_if_supported(question):
             return None
         # "No end of support is known for Pacemaker 2.1".
-        return Decision(OPEN, full_decision.as_of, involved=full_decision.involved, about=POINT, point=LifeCycle(release_phrase.typed))
+        return Decision(
+            OPEN, full_decision.as_of, involved=full_decision.involved, about=POINT, headline_subject=LifeCycle(release_phrase.typed)
+        )
     cycle = _describe_major_release(release_rules, assessment, full_decision)
     if len(_list_releases(dict(release_phrase.values))) > 1:
         # "VCF 5.2" stands for several releases, and gets the dates of the vSphere that it contains.
@@ -116,10 +120,10 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
         decision, cycle = _narrow_to_minor(decision, cycle, streams, assessment)
     cycle = _put_asked_phase_first(cycle, " ".join((question, *topics_of(deployment))))
     if decision.status != SUPPORTED:
-        return decision._replace(point=cycle)
+        return decision._replace(headline_subject=cycle)
     clause = decision.expiry.clause if decision.expiry else rules[0].clause.id
     passed = PassedCheck(decision.involved[0], clause, f"{describe_end(cycle, full_decision.as_of)}.", in_stack=True)
-    return decision._replace(point=cycle, supporting=decision.involved, passed_checks=(passed,))
+    return decision._replace(headline_subject=cycle, supporting=decision.involved, passed_checks=(passed,))
 
 
 def decide_lone_program(deployment: Deployment, engine: Engine) -> Decision | None:
@@ -142,7 +146,7 @@ def decide_lone_program(deployment: Deployment, engine: Engine) -> Decision | No
     if program.end.extended and not program.has_ended:
         phases.append(Phase("extended support", program.end.extended, is_paid=True))
     cycle = LifeCycle(program.support.release, tuple(phases), condition, source=program.end.source)
-    decision = full_decision._replace(about=POINT, point=cycle, questions=(), assumed=(), gaps=())
+    decision = full_decision._replace(about=POINT, headline_subject=cycle, questions=(), assumed=(), gaps=())
     if program.has_ended:
         return decision
     return decision._replace(status=SUPPORTED, supporting=program.issuers, expiry=next(iter(full_decision.ends), None))
@@ -201,7 +205,7 @@ def _narrow_to_life_cycles(full_decision: Decision, rules: Sequence[ClauseOutcom
     problems = (*full_decision.problems[:1], *(problem for problem in full_decision.problems[1:] if problem.part_of))
     expiry = end.as_end() if end and not full_decision.problems else full_decision.expiry
     # Only the dates were used, so the age of the other rules does not matter.
-    knowledge = full_decision.knowledge._replace(read_on="") if full_decision.knowledge.dates_as_of else full_decision.knowledge
+    knowledge = full_decision.policy_data._replace(read_on="") if full_decision.policy_data.dates_as_of else full_decision.policy_data
     status = full_decision.status if full_decision.problems else SUPPORTED
     return Decision(
         status=status,
@@ -212,7 +216,7 @@ def _narrow_to_life_cycles(full_decision: Decision, rules: Sequence[ClauseOutcom
         ends=(end.as_end(),) if end else (),
         expiry=expiry,
         caveats=Caveats(superseded_update=full_decision.caveats.superseded_update),
-        knowledge=knowledge,
+        policy_data=knowledge,
         about=POINT,
     )
 

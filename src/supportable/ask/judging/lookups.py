@@ -55,12 +55,16 @@ def most_nodes(system: System, engine: Engine) -> Decision | None:
     within, beyond = decide_size(bounds[index]), decide_size(bounds[index] + 1)
     if (within.status, beyond.status) == (SUPPORTED, NOT_COVERED):
         # No rule forbids more nodes, but no document covers them either.
-        return beyond._replace(point=NodeLimit(bounds[index], is_stated=False), passed_checks=within.passed_checks, stack=(), about=POINT)
+        return beyond._replace(
+            headline_subject=NodeLimit(bounds[index], is_stated=False), passed_checks=within.passed_checks, stack=(), about=POINT
+        )
     if within.status != SUPPORTED or beyond.status not in REFUSED or beyond.problems[0].clause not in clauses:
         return None
     rule = beyond.problems[0]
     limit = PassedCheck(rule.issuer, rule.clause, f"{clauses[rule.clause].says} ({rule.document})")
-    return within._replace(point=NodeLimit(bounds[index], is_stated=True), passed_checks=(limit, *within.passed_checks), about=POINT)
+    return within._replace(
+        headline_subject=NodeLimit(bounds[index], is_stated=True), passed_checks=(limit, *within.passed_checks), about=POINT
+    )
 
 
 def _list_upper_bounds(clauses: Iterable[Clause]) -> list[int]:
@@ -97,7 +101,7 @@ def product_alone(system: System, initial: Decision, engine: Engine) -> Decision
     applicable = [outcome for outcome in outcomes if outcome.clause.part_of or outcome.clause.id in product_clauses]
     met_rules = [outcome for outcome in applicable if outcome.code == CODE_TRUE]
     met_rules.sort(key=lambda outcome: not outcome.clause.part_of)
-    if not met_rules or initial.words.not_understood or system.deployment.programs:
+    if not met_rules or initial.typed_words.not_understood or system.deployment.programs:
         return None
     if product_clauses and not any(outcome.clause.id in product_clauses for outcome in met_rules):
         return None
@@ -123,8 +127,8 @@ def product_alone(system: System, initial: Decision, engine: Engine) -> Decision
         ends=initial.ends,
         expiry=next(iter(initial.ends), None),
         assumed=(*conditions_of(met_rules, context.known), _REST_IS_SUPPORTED),
-        words=initial.words,
-        knowledge=initial.knowledge,
+        typed_words=initial.typed_words,
+        policy_data=initial.policy_data,
         about=POINT,
         asks_about_condition=True,
     )

@@ -291,7 +291,7 @@ def _is_more_informative(tried: Decision, initial: Decision) -> bool:
         return True
     if not _asks_for_release(tried):
         return False
-    if tried.point is not None:
+    if tried.headline_subject is not None:
         return True  # Such as the comparison in "It depends on the product's release: ...".
     return tried.status != initial.status or not _asks_for_release(initial)
 

@@ -94,7 +94,7 @@ def doubt_about(asked: Asked) -> Doubt | None:
     if is_only_programs(asked.parsed.deployment):
         return None
     # A program without dates counts as not understood, but its words were read.
-    unread = set(decision.words.not_understood).difference(program.name for program in asked.parsed.deployment.programs)
+    unread = set(decision.typed_words.not_understood).difference(program.name for program in asked.parsed.deployment.programs)
     if unread and not _names_an_uncovered_system(decision, asked.parsed):
         return Doubt.UNREAD_WORDS
     if _has_other_point(asked):
@@ -143,10 +143,10 @@ def _is_unread_the_point(asked: Asked) -> bool:
     closest = [hit for hit in asked.found.hits[:CLOSEST] if hit.rule.applies is not False]
     if not closest:
         return False
-    if asked.decision.words.ambiguous:
+    if asked.decision.typed_words.ambiguous:
         # These name a known product or feature, which search may have found under another name.
         return True
-    return _has_most_terms(closest[0], asked.decision.words.not_understood, asked)
+    return _has_most_terms(closest[0], asked.decision.typed_words.not_understood, asked)
 
 
 def _has_most_terms(hit: Hit, unread: Sequence[str], asked: Asked) -> bool:
@@ -315,7 +315,7 @@ def _checked_fields(decision: Decision, judgement: Judgement) -> set[str]:
 def unused_rule_asked(asked: Asked) -> Rule | None:
     """Return the closest rule if the engine did not use it, and it was found mostly through words that gave no fact."""
     decision, parsed, search_result, index = asked.decision, asked.parsed, asked.found, asked.rule_index
-    if isinstance(decision.point, LifeCycle):
+    if isinstance(decision.headline_subject, LifeCycle):
         # The words that gave no fact asked for the date.
         return None
     # A first match that only confirms the products is shown as a passed check anyway.
@@ -365,7 +365,7 @@ def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
     if any(_occurs_in(day, parsed.asking_sentences) for day in parsed.unreadable_dates):
         return ()
     clauses = {clause.id: (clause, pack.pack) for pack in asked.compiled for clause in pack.pack.clauses}
-    unread = set(words_of(" ".join((*asked.decision.words.not_understood, *parsed.passed_over))))
+    unread = set(words_of(" ".join((*asked.decision.typed_words.not_understood, *parsed.passed_over))))
     trusted = []
     for problem in asked.decision.problems:
         if problem.clause not in clauses or _may_be_of_two_things(problem, asked):
@@ -391,7 +391,7 @@ def _may_be_of_two_things(problem: Problem, asked: Asked) -> bool:
             continue
         text_before = text.partition(cited)[0]
         start_of_clause = _CLAUSE_END.split(text_before)[-1]
-        if any(unread in start_of_clause + cited for unread in asked.decision.words.not_understood):
+        if any(unread in start_of_clause + cited for unread in asked.decision.typed_words.not_understood):
             return True
     return False
 

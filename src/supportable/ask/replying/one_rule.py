@@ -65,13 +65,13 @@ def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple
 
     rule_fields = set(fields_read(clause, pack.pack.matrices))
     from_the_text = rule_fields.difference(given)
-    understood = tuple(part for part in asked.decision.words.understood if not from_the_text.isdisjoint(part.fields))
+    understood = tuple(part for part in asked.decision.typed_words.understood if not from_the_text.isdisjoint(part.fields))
     assumed = (_OTHER_RULES_ARE_MET, _IDENTICAL_NODES) if NODES in rule_fields else (_OTHER_RULES_ARE_MET,)
     decision = decision._replace(
         involved=(pack.pack.issuer,),
-        words=TypedWords(understood),
+        typed_words=TypedWords(understood),
         assumed=assumed if decision.status == SUPPORTED else (),
-        knowledge=PolicyDataAge(read_on=pack.pack.document(clause.citation.document).retrieved),
+        policy_data=PolicyDataAge(read_on=pack.pack.document(clause.citation.document).retrieved),
     )
     judgement = make_judgement(stated, asked.compiled, as_of=question.as_of, known=question.known)
     return Reply(judgement, decision, Frame(headline, passages=passages, only_rule=clause.id))
@@ -80,7 +80,7 @@ def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple
 def with_asked_rule(verdict: Reply) -> Reply:
     """List the closest rule first among the passed checks, if a fact stated in the question meets it."""
     judgement, decision, frame = verdict
-    if isinstance(decision.point, LifeCycle):
+    if isinstance(decision.headline_subject, LifeCycle):
         return verdict
     if not frame.passages or any(problem.rule == frame.passages[0].clause for problem in decision.problems):
         return verdict

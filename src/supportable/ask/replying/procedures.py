@@ -35,7 +35,7 @@ def find_unknown_names(asked: Asked) -> list[str]:
 
     They have a capital within a sentence, or are all that is asked about and occur in no rule.
     """
-    words, query = asked.decision.words, asked.found.query
+    words, query = asked.decision.typed_words, asked.found.query
     unknown = [phrase for phrase in words.not_understood if phrase not in words.ambiguous]
     openings = {sentence.split()[0] for sentence in sentences_of(asked.parsed.text) if sentence.strip()}
     names = []

@@ -54,8 +54,8 @@ def withhold_verdict(decision: Decision, failures: Sequence[Problem]) -> Decisio
         as_of=decision.as_of,
         involved=decision.involved,
         problems=tuple(failures),
-        words=decision.words,
-        knowledge=decision.knowledge,
+        typed_words=decision.typed_words,
+        policy_data=decision.policy_data,
     )
 
 
@@ -84,9 +84,9 @@ def explain_missing_verdict(withheld: Decision, shown: Decision, doubt: Doubt | 
     if parsed.is_cut:
         return (f"No verdict: the question is too long. Shorten it to {TEXT_MAX:,} characters.",)
     # These name a known product or feature, but gave no fact.
-    unclear = withheld.words.ambiguous
-    dates = list(filter(is_ambiguous, withheld.words.not_understood))
-    unknown = [words for words in withheld.words.not_understood if words not in (*unclear, *dates)]
+    unclear = withheld.typed_words.ambiguous
+    dates = list(filter(is_ambiguous, withheld.typed_words.not_understood))
+    unknown = [words for words in withheld.typed_words.not_understood if words not in (*unclear, *dates)]
     reasons = [f"`{day}` is ambiguous: write {iso_date(day, 'dmy')} or {iso_date(day, 'mdy')}" for day in dates]
     if unknown:
         reasons.append(f"{_quote(unknown)} {'was' if len(unknown) == 1 else 'were'} not recognised")

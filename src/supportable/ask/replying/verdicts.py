@@ -74,12 +74,12 @@ def judge_question(parsed: Parsed, engine: Engine, given: Answers) -> Reply:
     if NO_APPLICATION in decision.assumed:
         deployment = without_special_application(deployment)
     # These gave no fact, although they name a known product or feature.
-    ambiguous = tuple(text for text in decision.words.not_understood if text in decision.words.ambiguous or is_known(text))
-    understood = (*decision.words.understood, *parsed.remarks)
+    ambiguous = tuple(text for text in decision.typed_words.not_understood if text in decision.typed_words.ambiguous or is_known(text))
+    understood = (*decision.typed_words.understood, *parsed.remarks)
     # A decision on a single point has no record of the unread parts of sentences, so they are taken from the deployment.
-    words = add_clauses(decision.words, deployment)._replace(understood=understood, ambiguous=ambiguous)
+    words = add_clauses(decision.typed_words, deployment)._replace(understood=understood, ambiguous=ambiguous)
     opening = f"As of {day_in_words(parsed.day)}: " if parsed.day else ""
-    return Reply(engine.judged(deployment), decision._replace(words=words), Frame(opening=opening, notes=tuple(notes)))
+    return Reply(engine.judged(deployment), decision._replace(typed_words=words), Frame(opening=opening, notes=tuple(notes)))
 
 
 def _describe_unread(parsed: Parsed) -> Iterator[str]:
@@ -102,7 +102,7 @@ def add_next_steps(verdict: Reply, parsed: Parsed, engine: Engine, given: Answer
         judgement = engine.judged(system.deployment)
         for step in find_next_steps(decision, engine.assess(judgement), judgement.waivers):
             # The problems of several systems keep their general fixes.
-            if not step.ended or isinstance(decision.point, LifeCycle):
+            if not step.ended or isinstance(decision.headline_subject, LifeCycle):
                 by_release.setdefault(step.product, step)
     return decision._replace(next_steps=tuple(by_release.values()))
 
@@ -133,7 +133,7 @@ def _ask_the_named_vendor(overall: Decision, systems: Sequence[System], parsed: 
         if vendor_decision.status == NOT_COVERED:
             others = joined([issuer_name(issuer) for issuer in overall.involved])
             note = f"No rule of {issuer_name(vendor)} is known to apply. Ask without naming a vendor to get the answer of {others}."
-            return vendor_decision._replace(about=POINT, stack=(), questions=(), assumed=(), words=overall.words), [note]
+            return vendor_decision._replace(about=POINT, stack=(), questions=(), assumed=(), typed_words=overall.typed_words), [note]
     return overall, []
 
 
@@ -183,11 +183,11 @@ def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
     decision = engine.decide_as_meant(system.deployment, system.candidates)
     if decision.status == OPEN and not decision.problems and asks_for_identity(decision.questions):
         decision = _decide_without_platform(decision, system, parsed, engine)
-    is_undecided = decision.status == OPEN and not decision.problems and decision.point is None
+    is_undecided = decision.status == OPEN and not decision.problems and decision.headline_subject is None
     waits_for_size = is_undecided and any(question.fields == (NODES,) for question in decision.questions[:1])
     if waits_for_size and point_of(system.deployment) and opens_a_question(parsed.text):
         # "Do I need a witness on Windows 2022?" gets the results for two and three nodes, instead of "How many nodes?".
-        decision = decision._replace(point=engine.compare_sizes(system.deployment, system.candidates))
+        decision = decision._replace(headline_subject=engine.compare_sizes(system.deployment, system.candidates))
     if decision.status != SUPPORTED or not system.conditions:
         return _add_reason(decision, system, engine)
 
@@ -195,7 +195,7 @@ def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
     if decision.about == SEVERAL:
         # Where releases were tried, what only one of them needs does not belong in the headline.
         return decision._replace(assumed=(*decision.assumed, *system.conditions))
-    return decision._replace(assumed=(*system.conditions, *decision.assumed), point=None)
+    return decision._replace(assumed=(*system.conditions, *decision.assumed), headline_subject=None)
 
 
 def _decide_without_platform(initial: Decision, system: System, parsed: Parsed, engine: Engine) -> Decision:
@@ -223,7 +223,7 @@ def _add_reason(decision: Decision, system: System, engine: Engine) -> Decision:
     """Add to an open decision the rule behind its first question, which is often all that the user wants to know."""
     if decision.status != OPEN or not decision.questions:
         return decision
-    if decision.problems or decision.words.not_understood:
+    if decision.problems or decision.typed_words.not_understood:
         return decision
     field = decision.questions[0].fields[0]
     if field == ROLLING_UPGRADE and decision.caveats.unfinished_upgrade:

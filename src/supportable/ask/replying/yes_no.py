@@ -120,7 +120,7 @@ def add_yes_or_no(verdict: Reply, asked: Asked) -> Reply:
 
     # "No, that is not supported by Microsoft": the no and the status make one sentence.
     is_plain_no = direct_answer == DirectAnswer(is_yes=False)
-    begins_with_status = decision.point is None and not frame.opening and not frame.headline
+    begins_with_status = decision.headline_subject is None and not frame.opening and not frame.headline
     if is_plain_no and decision.status == NOT_SUPPORTED and begins_with_status:
         return Reply(judgement, decision, frame._replace(opening=PLAIN_NO, runs_on=True))
 
@@ -139,7 +139,7 @@ def _decide_directly(verdict: Reply, asked: Asked) -> DirectAnswer:
     """Return yes, no, or the empty answer that says neither."""
     decision = verdict.decision
     meaning = find_what_is_asked(asked.parsed.text)
-    if meaning is None or asked.found.query.is_long_post or decision.words.not_understood:
+    if meaning is None or asked.found.query.is_long_post or decision.typed_words.not_understood:
         return DirectAnswer()
 
     # The words must have been read as what the question's form says.
@@ -187,7 +187,7 @@ def _decide_need(verdict: Reply, need: Need, meaning: Asks) -> DirectAnswer:
         return DirectAnswer(is_yes=is_yes, opposite=need.opposite, problems=problems)
 
     # "do i need a witness on windows 2022" compares 2 nodes with 3, and still gets "Without it:".
-    if decision.status != SUPPORTED and not isinstance(decision.point, Comparison):
+    if decision.status != SUPPORTED and not isinstance(decision.headline_subject, Comparison):
         return DirectAnswer()
     # "do i need a qdevice for 2 node proxmox": the support has a condition, and that may be the
     # very thing that is asked about.
@@ -217,13 +217,13 @@ def _is_about(problem: Problem, need: Need) -> bool:
 def _is_confirmed(verdict: Reply) -> bool:
     """Return whether rules allow all that the question names."""
     decision = verdict.decision
-    if decision.status != SUPPORTED or not isinstance(decision.point, LifeCycle | None):
+    if decision.status != SUPPORTED or not isinstance(decision.headline_subject, LifeCycle | None):
         return False
-    last_day = decision.point.phases[0].until if decision.point else None
+    last_day = decision.headline_subject.phases[0].until if decision.headline_subject else None
     if last_day and last_day < decision.as_of:
         # Only our margin keeps the status, and the headline says that the end has passed.
         return False
-    if decision.words.quoted or verdict.frame.asked_about:
+    if decision.typed_words.quoted or verdict.frame.asked_about:
         return False
     if decision.forbidden_elsewhere or decision.asked_advice:
         return False
@@ -231,7 +231,7 @@ def _is_confirmed(verdict: Reply) -> bool:
     # A yes would also cover the words that were understood, but that no rule reads.
     not_judged = decision.details.not_judged
     unread = {field for field in not_judged if not field.startswith(OS_PREFIX)}
-    if any(phrase.fields and unread.issuperset(phrase.fields) for phrase in decision.words.understood):
+    if any(phrase.fields and unread.issuperset(phrase.fields) for phrase in decision.typed_words.understood):
         return False
     # "is sql 2022 supported on nutanix ahv": SQL Server is, but the platform was not checked.
     return all(row.status is not RowStatus.NOT_CHECKED for row in decision.stack)
