@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.answer.assessment import assess
-from supportable.answer.caveats import Outsiders
+from supportable.answer.caveats import NonMemberServers
 from supportable.answer.decision import Decision, Guess
 from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.life_cycle.disputed_releases import name_disputed_systems
@@ -37,7 +37,7 @@ _RELEASE_DETAILS = ("workload.edition", "workload.service_pack", "workload.cumul
 _HOW_TO_CONFIRM = "Ask whoever wrote it, or look on a node"
 
 
-def add_asides(decision: Decision, asides: EvidenceExtras, deployment: Deployment, context_for: ContextFor) -> Decision:
+def add_extras(decision: Decision, asides: EvidenceExtras, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Return the decision with a question for what is only mentioned, and with the other servers whose support has ended."""
     mentions = _choose_mentions(asides.mentioned, deployment)
     if mentions and decision.status != NOT_SUPPORTED:
@@ -46,7 +46,7 @@ def add_asides(decision: Decision, asides: EvidenceExtras, deployment: Deploymen
     keys = drop_quoted_keys(asides.keys, decision.doubts)
     other_groups = [str(observation.value) for observation in asides.non_member_servers if observation.field == OTHER_GROUP]
     caveats = decision.caveats._replace(
-        outsiders=tuple(_find_ended_outsiders(asides.non_member_servers, deployment, context_for, decision.as_of)),
+        non_member_servers=tuple(_find_ended_outsiders(asides.non_member_servers, deployment, context_for, decision.as_of)),
         other_groups=tuple(dict.fromkeys(other_groups)),
         keys=keys,
         disputed_systems=name_disputed_systems(deployment),
@@ -141,7 +141,7 @@ def _name_products(values: Mapping[str, Value | Absence]) -> str:
 
 def _find_ended_outsiders(
     outsiders: Sequence[Observation], deployment: Deployment, context_for: ContextFor, as_of: str
-) -> Iterator[Outsiders]:
+) -> Iterator[NonMemberServers]:
     """Yield each release outside the cluster whose life cycle has ended."""
     machines: dict[tuple[str, str], list[str]] = {}
     for observation in outsiders:
@@ -156,7 +156,7 @@ def _find_ended_outsiders(
         problems = decide(assess(machine, context_for), as_of=as_of).problems
         ends = [problem for problem in problems if problem.clause in life_cycles]
         if ends:
-            yield Outsiders(tuple(names), name_of(field, release), ends[0], are_outside=deployment.node_list.complete)
+            yield NonMemberServers(tuple(names), name_of(field, release), ends[0], are_outside=deployment.node_list.complete)
 
 
 def _assemble_alone(field: str, release: str) -> Deployment:

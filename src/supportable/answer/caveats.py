@@ -107,7 +107,7 @@ class OpenRelease(NamedTuple):
     """How to run that command."""
 
 
-class Outsiders(NamedTuple):
+class NonMemberServers(NamedTuple):
     """Servers outside the cluster, and the end of support of their release."""
 
     servers: tuple[str, ...]
@@ -201,7 +201,7 @@ class Caveats(NamedTuple):
     invalid_waivers: tuple[InvalidWaiver, ...] = ()
     faults: tuple[Fault, ...] = ()
     other_groups: tuple[str, ...] = ()
-    outsiders: tuple[Outsiders, ...] = ()
+    non_member_servers: tuple[NonMemberServers, ...] = ()
     keys: KeyNotes = KeyNotes()
     bought_ahead: tuple[BoughtAhead, ...] = ()
     unfinished_upgrade: HalfUpgraded | None = None

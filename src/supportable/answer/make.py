@@ -57,21 +57,21 @@ def complete_decision(decision: Decision, assessment: RuleEvaluation, judgement:
         from supportable.answer.apart_from_limits import assess_apart_from_limits
 
         ignoring_limits = assess_apart_from_limits(assessment, judgement.in_effect)
-        without_limits = with_asides(
+        without_limits = with_extras(
             decide(ignoring_limits, as_of=judgement.as_of), asides, judgement.in_effect, ignoring_limits.normalised.context_for
         )
         decision = decision._replace(apart_from_limits=without_limits)
-    return with_asides(decision, asides, judgement.in_effect, assessment.normalised.context_for)
+    return with_extras(decision, asides, judgement.in_effect, assessment.normalised.context_for)
 
 
-def with_asides(decision: Decision, asides: EvidenceExtras, deployment: Deployment, context_for: ContextFor) -> Decision:
+def with_extras(decision: Decision, asides: EvidenceExtras, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Add what the evidence holds besides the facts that were judged, such as other releases."""
     if asides == NO_EXTRAS and not deployment.is_disputed(OS_RELEASE):
         return decision
     # Imported lazily for fast startup: most evidence has none.
-    from supportable.answer.asides import add_asides
+    from supportable.answer.asides import add_extras
 
-    return add_asides(decision, asides, deployment, context_for)
+    return add_extras(decision, asides, deployment, context_for)
 
 
 def add_outlook(decision: Decision, assessment: RuleEvaluation, judgement: Judgement) -> Decision:
@@ -113,5 +113,5 @@ def answer_in_context(
     decision = decide(assessment, as_of=as_of, needs_rows=needs_rows)
     if names_releases and as_of and decision.group in URGENT:
         decision = decision._replace(next_steps=find_next_steps(decision, assessment, among_many=True))
-    decision = with_asides(decision, NO_EXTRAS, in_effect, context_for)
+    decision = with_extras(decision, NO_EXTRAS, in_effect, context_for)
     return put_into_words(decision)

@@ -294,7 +294,7 @@ def _draft_open(decision: Decision) -> _Draft:
     if typed_words.not_understood and only_confirms:
         reason = _say_undated(decision) or f"{_say_unrecognised(typed_words)} and could change the result"
         # Each of these ended releases has a note of its own.
-        may_have_ended = decision.caveats.outsiders or any(release.ended for release in decision.caveats.open_releases)
+        may_have_ended = decision.caveats.non_member_servers or any(release.ended for release in decision.caveats.open_releases)
         notes = () if may_have_ended else ("No other problem was found.",)
         return _Draft(f"{MORE_INFORMATION}: {reason}", MORE_INFORMATION, notes, InHeadline(words=_list_quoted(typed_words)))
     if not decision.questions or (typed_words.warnings and only_confirms):

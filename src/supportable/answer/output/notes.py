@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.caveats import End, EndedFixes, EndKind, Machine, Outsiders, PossibleEdition, SupersededUpdate
+from supportable.answer.caveats import End, EndedFixes, EndKind, Machine, NonMemberServers, PossibleEdition, SupersededUpdate
 from supportable.answer.decision import Decision
 from supportable.answer.output.evidence_words import describe_reports
 from supportable.answer.output.fault_words import STATE_NOTES, describe_faults
@@ -53,7 +53,7 @@ def list_notes(decision: Decision, headline_notes: Sequence[str]) -> Iterator[st
     for issuer, reference, reason in decision.caveats.invalid_waivers:
         yield printable(f"{issuer_name(issuer)}'s waiver ({reference}) does not count: {reason}.")
     yield from describe_reports(decision.evidence)
-    yield from map(_describe_outsiders, decision.caveats.outsiders)
+    yield from map(_describe_outsiders, decision.caveats.non_member_servers)
     if groups := decision.caveats.other_groups:
         yield f"Also listed, and not checked: {joined(shortened(groups, _OUTSIDERS_MAX))}. Check each group with the output of its members."
     if decision.waiting_rule:
@@ -109,7 +109,7 @@ def list_row_warnings(decision: Decision) -> tuple[str, ...]:
     # What an offer covers is too long for a row.
     texts += describe_caveats(decision._replace(caveats=caveats._replace(offer_scope="")))
     texts += decision.typed_words.warnings
-    for outsiders in caveats.outsiders:
+    for outsiders in caveats.non_member_servers:
         on_servers = f" on {joined(shortened(outsiders.servers, _OUTSIDERS_MAX))}" if outsiders.servers else ""
         texts.append(f"support has ended for {outsiders.release}{on_servers}")
     if unread_items := decision.evidence.without_facts:
@@ -218,7 +218,7 @@ def _describe_edition(edition: PossibleEdition) -> str:
     return f"{text}."
 
 
-def _describe_outsiders(outsiders: Outsiders) -> str:
+def _describe_outsiders(outsiders: NonMemberServers) -> str:
     servers, release, problem, are_outside = outsiders
     names = joined(shortened(servers, _OUTSIDERS_MAX))
     runs = "runs" if len(servers) == 1 else "run"

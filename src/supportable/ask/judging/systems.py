@@ -28,7 +28,7 @@ from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.evaluation.questions import is_known
 from supportable.answer.evaluation.required_questions import can_answer, fields_required, product_on_system
 from supportable.answer.judgement import Judgement, make_judgement
-from supportable.answer.make import with_asides
+from supportable.answer.make import with_extras
 from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.problems.fails_for_all import ANY_APPLICATION
 from supportable.answer.problems.sentences import question_of
@@ -88,7 +88,7 @@ class Engine:
         assessment = self.assess(judgement)
         decision = decide(assessment, as_of=judgement.as_of)
         decision = add_details(decision, assessment, judgement)
-        return with_asides(decision, NO_EXTRAS, judgement.in_effect, assessment.normalised.context_for)
+        return with_extras(decision, NO_EXTRAS, judgement.in_effect, assessment.normalised.context_for)
 
     @cached_property
     def life_cycles(self) -> dict[str, list[str]]:

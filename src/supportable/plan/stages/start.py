@@ -9,7 +9,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
 from supportable.answer.details import add_details
 from supportable.answer.judgement import Judgement
-from supportable.answer.make import answer_of, with_asides
+from supportable.answer.make import answer_of, with_extras
 from supportable.answer.output.notes import describe_remedies, list_notes
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
@@ -61,7 +61,7 @@ def answer_with_warnings(judgement: Judgement, asides: EvidenceExtras) -> tuple[
     assessment = assessment_of(judgement)
     decision = add_details(decide(assessment, as_of=judgement.as_of), assessment, judgement)
     answer = put_into_words(decision)
-    decision = with_asides(decision, asides, judgement.in_effect, assessment.normalised.context_for)
+    decision = with_extras(decision, asides, judgement.in_effect, assessment.normalised.context_for)
     # The plan has its own words for these.
     caveats = decision.caveats._replace(faults=(), unfinished_upgrade=None, bought_ahead=())
     remedies = (*describe_remedies(decision), decision.waiting_rule)

@@ -15,7 +15,7 @@ from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.due_releases import find_next_steps
 from supportable.answer.evaluation.context import context_for_packs, on_day, own_issuers_applying
 from supportable.answer.evaluation.evaluator import SharedCache
-from supportable.answer.make import with_asides
+from supportable.answer.make import with_extras
 from supportable.answer.notes.evidence import evidence_notes
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
@@ -56,5 +56,5 @@ def check_quickly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuer
     decision = decision._replace(evidence=evidence_notes(decision, reading.deployment, reading.unread, reading.silent))
     if decision.problems:
         decision = decision._replace(next_steps=find_next_steps(decision, assessment, waivers))
-    decision = with_asides(decision, interpreted(reading).asides, deployment, context_for)
+    decision = with_extras(decision, interpreted(reading).asides, deployment, context_for)
     return QuickCheck(put_into_words(decision), assessment, waivers)
