@@ -30,5 +30,5 @@ class Searches:
         # Deployments that are alike differ in the names of their items, so an item is remembered by its place.
         names = [item.name for listing in listings.values() for item in listing.items]
         if key not in self._found:
-            self._found[key] = [(field, names.index(item) if item in names else item) for field, item in verdict.deciding.slots]
+            self._found[key] = [(field, names.index(item) if item in names else item) for field, item in verdict.deciding.fact_refs]
         return [(field, names[item] if isinstance(item, int) else item) for field, item in self._found[key]]

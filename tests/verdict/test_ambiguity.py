@@ -94,5 +94,5 @@ def test_a_value_outside_the_order_is_read_both_ways(by_table):
 
     found = judge(deployment_of("d", {"workload.release": Known("made-up", (SOURCE,))}), [compile_pack(pack)])[0].deciding
 
-    assert found.slots == (("cluster.fencing_enabled", None),)
+    assert found.fact_refs == (("cluster.fencing_enabled", None),)
     assert found.smallest and found.left_open == ("d1.c0",)

@@ -117,14 +117,14 @@ def test_the_deciding_set_is_sufficient_and_minimal(pack, deployment):
 
     if prod(len(search.domain(slot)) for slot in search.unknown) > 400:
         return
-    rest = [slot for slot in search.unknown if slot not in deciding.slots]
-    for assignment in choices(deciding.slots):
+    rest = [slot for slot in search.unknown if slot not in deciding.fact_refs]
+    for assignment in choices(deciding.fact_refs):
         assert search.make_probe(assignment).decided
         assert len({ends({**assignment, **others}) for others in choices(rest)}) == 1
     all_ends = [ends(assignment) for assignment in choices(search.unknown)]
     assert deciding.decides == all(ends is None or (ends[2] and ends[0] == ends[1]) for ends in all_ends)
     assert deciding.smallest
-    for size in range(len(deciding.slots)):
+    for size in range(len(deciding.fact_refs)):
         assert not any(settles(chosen) for chosen in combinations(search.unknown, size))
 
 

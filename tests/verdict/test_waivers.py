@@ -78,7 +78,7 @@ def test_the_deciding_set_takes_waivers_into_account(pack, deployment):
 
     assume(verdict.surely_applies)
     assert verdict.level is pack.tiers[0].level
-    assert verdict.deciding.slots == ()
+    assert verdict.deciding.fact_refs == ()
 
 
 @pytest.fixture(scope="module")

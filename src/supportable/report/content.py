@@ -263,7 +263,7 @@ def _list_excluding_facts(verdict: Verdict) -> tuple[FactLine, ...]:
 
 def _list_deciding_facts(verdict: Verdict) -> tuple[Gap, ...]:
     """Return the missing facts that would decide a verdict, starting with those that most requirements need."""
-    missing = [FactUsed(field, item, Unknown("")) for field, item in verdict.deciding.slots]
+    missing = [FactUsed(field, item, Unknown("")) for field, item in verdict.deciding.fact_refs]
     rules_waiting: Counter[str] = Counter()
     for finding in verdict.open:
         rules_waiting.update({read.field for read in finding.missing})
@@ -344,7 +344,7 @@ def deciding_sentence(verdict: Verdict) -> str:
     if verdict.decided:
         return ""
     deciding = verdict.deciding
-    count = len(deciding.slots)
+    count = len(deciding.fact_refs)
     clauses = shortened(list(map(printable, deciding.left_open)), _LEFT_OPEN_MAX)
     open_rules = joined(clauses)
     leave = "leaves" if len(clauses) == 1 else "leave"

@@ -26,7 +26,7 @@ class DecidingFacts(NamedTuple):
     not address them; only the vendor can decide those.
     """
 
-    slots: tuple[FactRef, ...]
+    fact_refs: tuple[FactRef, ...]
     smallest: bool
     left_open: tuple[str, ...] = ()
 

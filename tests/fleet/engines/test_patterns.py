@@ -54,7 +54,7 @@ def test_rows_of_one_pattern_are_decided_by_the_same_facts(pack, fleet):
         assert (number >= 0) == (verdict.applies and not verdict.decided)
         if number >= 0:
             called = item_names(row, judging.undecided.listings)
-            own = [field if item is None else f"{field} of {item}" for field, item in verdict.deciding.slots]
+            own = [field if item is None else f"{field} of {item}" for field, item in verdict.deciding.fact_refs]
             # What takes too long to search for a fleet is left out.
             assert number not in found or describe_slots(found[number], called) == own
     assert set(found) <= set(numbers.tolist())

@@ -306,7 +306,7 @@ class UndecidedPatterns:
         deciding = search.run()
         if not deciding.smallest:
             return None
-        return tuple((field, _index_or_name(field, item, names_by_listing)) for field, item in deciding.slots)
+        return tuple((field, _index_or_name(field, item, names_by_listing)) for field, item in deciding.fact_refs)
 
 
 def _index_or_name(field: str, item: str | None, names_by_listing: Mapping[str, Sequence[str]]) -> int | str | None:
