@@ -233,7 +233,7 @@ def _describe_due(due: _DueRelease, assessment: RuleEvaluation, as_of: str) -> N
         extension=extension,
         on_hosts=numbered is not None and numbered.hosts,
         is_cluster=not is_machine(known) and not is_single_server(assessment.stated),
-        cures=_list_failed_rules(due, assessment),
+        fixed_rules=_list_failed_rules(due, assessment),
     )
 
 

@@ -55,7 +55,7 @@ class Target(NamedTuple):
     """What must be bought for it."""
     legs: tuple[Leg, ...] = ()
     """The upgrades to the releases in `through`, and to its own."""
-    also_cures: tuple[str, ...] = ()
+    also_fixes: tuple[str, ...] = ()
     """The failed rules on the releases that it replaces, such as one that demands their last service pack."""
     needs_newer_hosts: bool = False
     """Whether it was tried on hosts that are already upgraded, and does not fit the present ones."""
@@ -111,7 +111,7 @@ class NextStep(NamedTuple):
     extension: Extension | None = None
     on_hosts: bool = False
     is_cluster: bool = True
-    cures: tuple[str, ...] = ()
+    fixed_rules: tuple[str, ...] = ()
     """The failed rules whose fix it is."""
     fix: str = ""
     """What to do, as a sentence, where no other major release is needed."""
@@ -128,7 +128,7 @@ class NextStep(NamedTuple):
 
     def is_fix_of(self, problem: Problem) -> bool:
         """Return whether this step fixes a problem."""
-        return problem.clause in self.cures and problem.application == self.application
+        return problem.clause in self.fixed_rules and problem.application == self.application
 
 
 def describe_finishing(behind: Iterable[str]) -> str:

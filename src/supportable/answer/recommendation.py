@@ -67,7 +67,7 @@ def _join_targets(targets: Sequence[Target]) -> Target:
                 together_with=(*joined.together_with, target.release, *target.together_with),
                 also=tuple(dict.fromkeys((*joined.also, *target.also))),
                 purchases=tuple(dict.fromkeys((*joined.purchases, *target.purchases))),
-                also_cures=(*joined.also_cures, *target.also_cures),
+                also_fixes=(*joined.also_fixes, *target.also_fixes),
                 is_covered=joined.is_covered and target.is_covered,
             )
     return joined._replace(method=Method.NEW_CLUSTER, is_way_confirmed=True)

@@ -71,7 +71,7 @@ def describe_target(
         facts=tuple(proposal.facts.items()),
         through=tuple(dict.fromkeys(stops)),
         legs=tuple(legs),
-        also_cures=_list_fixed_rules(trial, today),
+        also_fixes=_list_fixed_rules(trial, today),
         needs_newer_hosts=_needs_newer_hosts(trial, on_present_hosts),
         together_with=tuple(move.successor.name for move in proposal.companions),
         also=_list_further_work(conflicts, paths, trial.after.stated),

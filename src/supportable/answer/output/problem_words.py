@@ -42,7 +42,7 @@ def _find_fixing_move(problem: Problem, above: Sequence[tuple[Problem, ...]], mo
     """Return the number of an earlier problem whose move to later releases fixes this one too."""
     if not problem.fix or problem.general_fix:
         return None
-    fixing_steps = [step for move in moves if problem.clause in move.target.also_cures for step in move.steps]
+    fixing_steps = [step for move in moves if problem.clause in move.target.also_fixes for step in move.steps]
     for number, (earlier, *_) in enumerate(above, 1):
         if earlier.application == problem.application and any(step.is_fix_of(earlier) for step in fixing_steps):
             return number

@@ -298,7 +298,7 @@ def find_due_of_routes(answers: Iterable[Answer], day: str) -> str:
 
     Which route is best depends on the time that is left, and on the dates of every release.
     """
-    has_route = any(step.cures for answer in answers for step in answer.next_steps)
+    has_route = any(step.fixed_rules for answer in answers for step in answer.next_steps)
     return add_days(day, 1) if has_route else NO_DATE
 
 
