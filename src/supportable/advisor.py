@@ -18,7 +18,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.focus import Focus, Inspection
 from supportable.answer.judgement import Judgement
 from supportable.answer.make import answer_of
-from supportable.answer.output.json import plain_of
+from supportable.answer.output.json import answer_to_json
 from supportable.answer.parts import Rule
 from supportable.ask.follow_up.next_question import NextQuestion, questions_left
 from supportable.ask.reply import reply
@@ -107,7 +107,7 @@ class Advice(NamedTuple):
     def plain(self) -> dict[str, Any]:
         """Return the answer as plain values: `answer` in the JSON of `check`."""
         with use_only(self.judgement.vocabularies):
-            return plain_of(self.answer)
+            return answer_to_json(self.answer)
 
     def render(self, form: str = "text", *, width: int = 80, full: bool = False) -> str:
         """Return the report as text, json, markdown, html, sarif or junit; `full` adds the rule-by-rule details."""

@@ -11,7 +11,7 @@ from supportable import Advisor
 from supportable.answer.assessment import assessment_of
 from supportable.answer.caveats import EndKind
 from supportable.answer.endings import coming_ends
-from supportable.answer.problems.findings import Found
+from supportable.answer.problems.findings import FailureBasis
 from supportable.answer.steps.decide import decide, decide_status
 from supportable.facts.dates import next_date
 from supportable.policy.engine.compile import CODE_FALSE
@@ -79,10 +79,10 @@ def test_support_lasts_until_the_first_end_date_and_no_longer():
 @pytest.mark.parametrize(
     ("facts", "found", "status"),
     [
-        (RHEL | {"cluster": {"service": "Pacemaker", "fencing_enabled": False}}, Found.BY_KNOWN_FACTS, "not-supported"),
-        (WINDOWS | {"os": "Windows Server 2008 R2"}, Found.FOR_EVERY_VALUE, "not-supported"),
-        (patroni(12, 17), Found.ON_SOME_NODES, "not-supported"),
-        ({"cluster": {"service": "Pacemaker", "fencing_enabled": False}}, Found.ON_EVERY_SYSTEM, "open"),
+        (RHEL | {"cluster": {"service": "Pacemaker", "fencing_enabled": False}}, FailureBasis.BY_KNOWN_FACTS, "not-supported"),
+        (WINDOWS | {"os": "Windows Server 2008 R2"}, FailureBasis.FOR_EVERY_VALUE, "not-supported"),
+        (patroni(12, 17), FailureBasis.ON_SOME_NODES, "not-supported"),
+        ({"cluster": {"service": "Pacemaker", "fencing_enabled": False}}, FailureBasis.ON_EVERY_SYSTEM, "open"),
     ],
 )
 def test_a_failure_names_facts_for_which_its_rule_is_false(facts, found, status):

@@ -13,7 +13,7 @@ from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import IDENTITY
 from supportable.answer.groups import Group
 from supportable.answer.parts import Assumption
-from supportable.answer.problems.findings import Failure, Found
+from supportable.answer.problems.findings import Failure, FailureBasis
 from supportable.answer.stack_row import Layer
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import status_by_known_facts
@@ -46,9 +46,9 @@ def evaluated(*failures, unknown=(), **more):
 BY_KNOWN_FACTS = {
     "without a failure, assumptions decide": (evaluated(), None),
     "one failure that ends support is enough": (evaluated(LIMITS, ENDS), NOT_SUPPORTED),
-    "a failure on some nodes counts": (evaluated(ENDS._replace(found=Found.ON_SOME_NODES)), NOT_SUPPORTED),
-    "a failure for every value counts": (evaluated(LIMITS._replace(found=Found.FOR_EVERY_VALUE)), LIMITED),
-    "a possible vendor's failure does not": (evaluated(ENDS._replace(found=Found.ON_EVERY_SYSTEM), first_questions=IDENTITY), OPEN),
+    "a failure on some nodes counts": (evaluated(ENDS._replace(basis=FailureBasis.ON_SOME_NODES)), NOT_SUPPORTED),
+    "a failure for every value counts": (evaluated(LIMITS._replace(basis=FailureBasis.FOR_EVERY_VALUE)), LIMITED),
+    "a possible vendor's failure does not": (evaluated(ENDS._replace(basis=FailureBasis.ON_EVERY_SYSTEM), first_questions=IDENTITY), OPEN),
     "an extension on sale leaves it open": (evaluated(ON_SALE), OPEN),
     "a purchase lifts the end": (evaluated(BOUGHT), None),
     "a purchase lifts no other end": (evaluated(BOUGHT, ON_SALE), OPEN),

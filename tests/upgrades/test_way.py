@@ -10,7 +10,7 @@ from supportable import Advisor, check_change
 from supportable.change.applying import node_views
 from supportable.evidence.plain_values import deployment_from
 from supportable.facts.fact import ABSENT
-from supportable.upgrades.parts import Method, State
+from supportable.upgrades.parts import Method, PrerequisiteState
 from supportable.upgrades.way import way_between
 
 pytestmark = pytest.mark.quick
@@ -52,21 +52,26 @@ def rac(release, **facts):
 @pytest.mark.parametrize(
     ("nodes", "change", "word", "state"),
     [
-        ([host("8.4.14")], {VERSION: "9"}, "VE 8.4", State.MET),
-        ([host("8.2.2")], {VERSION: "9"}, "VE 8.4", State.CONTRADICTED),
-        ([host("8")], {VERSION: "9"}, "VE 8.4", State.UNCHECKED),
-        ([host("7.4.3")], {VERSION: "9"}, "VE 8.4", State.UNCHECKED),
-        ([host("7.4.3", "16.2.9")], {VERSION: "8"}, "Ceph 17", State.CONTRADICTED),
-        ([host("8.4", "19.2.1"), host("8.4", ABSENT)], {VERSION: "9"}, "Ceph 19", State.MET),
-        ([host("8.4", "19.2.1"), host("8.4")], {VERSION: "9"}, "Ceph 19", State.UNCHECKED),
-        ([host("8.4", "19.2.1"), host("8.4", "18.2.7")], {VERSION: "9"}, "Ceph 19", State.CONTRADICTED),
-        ([{"nodes.hypervisor": "xcp-ng", VERSION: "8.2.0"}], {VERSION: "8.3"}, "8.2.1", State.CONTRADICTED),
-        ([{"nodes.hypervisor": "xcp-ng", VERSION: "8.2.1"}], {VERSION: "8.3"}, "8.2.1", State.MET),
-        ([rac("19c", cluster="19.25")], {RELEASE: "oracle-database-26ai"}, "Grid", State.CONTRADICTED),
-        ([rac("12.2", cluster="19.25")], {RELEASE: "oracle-database-19c"}, "Grid", State.MET),
-        ([rac("11.2", workload="11.2.0.3")], {RELEASE: "oracle-database-19c"}, "11.2.0.4", State.CONTRADICTED),
-        ([{RELEASE: "sap-hana-1.0", "workload.version": "1.00.112.07"}], {RELEASE: "sap-hana-2.0"}, "122.04", State.CONTRADICTED),
-        ([{RELEASE: "sql-server-2016"}], {RELEASE: "sql-server-2022"}, "SP3", State.UNCHECKED),
+        ([host("8.4.14")], {VERSION: "9"}, "VE 8.4", PrerequisiteState.MET),
+        ([host("8.2.2")], {VERSION: "9"}, "VE 8.4", PrerequisiteState.CONTRADICTED),
+        ([host("8")], {VERSION: "9"}, "VE 8.4", PrerequisiteState.UNCHECKED),
+        ([host("7.4.3")], {VERSION: "9"}, "VE 8.4", PrerequisiteState.UNCHECKED),
+        ([host("7.4.3", "16.2.9")], {VERSION: "8"}, "Ceph 17", PrerequisiteState.CONTRADICTED),
+        ([host("8.4", "19.2.1"), host("8.4", ABSENT)], {VERSION: "9"}, "Ceph 19", PrerequisiteState.MET),
+        ([host("8.4", "19.2.1"), host("8.4")], {VERSION: "9"}, "Ceph 19", PrerequisiteState.UNCHECKED),
+        ([host("8.4", "19.2.1"), host("8.4", "18.2.7")], {VERSION: "9"}, "Ceph 19", PrerequisiteState.CONTRADICTED),
+        ([{"nodes.hypervisor": "xcp-ng", VERSION: "8.2.0"}], {VERSION: "8.3"}, "8.2.1", PrerequisiteState.CONTRADICTED),
+        ([{"nodes.hypervisor": "xcp-ng", VERSION: "8.2.1"}], {VERSION: "8.3"}, "8.2.1", PrerequisiteState.MET),
+        ([rac("19c", cluster="19.25")], {RELEASE: "oracle-database-26ai"}, "Grid", PrerequisiteState.CONTRADICTED),
+        ([rac("12.2", cluster="19.25")], {RELEASE: "oracle-database-19c"}, "Grid", PrerequisiteState.MET),
+        ([rac("11.2", workload="11.2.0.3")], {RELEASE: "oracle-database-19c"}, "11.2.0.4", PrerequisiteState.CONTRADICTED),
+        (
+            [{RELEASE: "sap-hana-1.0", "workload.version": "1.00.112.07"}],
+            {RELEASE: "sap-hana-2.0"},
+            "122.04",
+            PrerequisiteState.CONTRADICTED,
+        ),
+        ([{RELEASE: "sql-server-2016"}], {RELEASE: "sql-server-2022"}, "SP3", PrerequisiteState.UNCHECKED),
     ],
 )
 def test_a_prerequisite_is_decided_only_by_facts(nodes, change, word, state):

@@ -29,7 +29,7 @@ def decide_apart_from_end(assessment: RuleEvaluation) -> PartialResult | None:
     problems = problems_in_order(failures, Evaluator(ignoring_ends.stated))
     status = decide_status(ignoring_ends)
     assumed = list_assumptions(ignoring_ends, status, editions=())
-    review = ignoring_ends.assumed.review
+    review = ignoring_ends.assumed.outcome_with_defaults
     rules = review.with_defaults.judged if review else ignoring_ends.evaluated.strict
     # A table of releases is about an application, which this system may not have.
     has_application = WORKLOAD_PRODUCT in ignoring_ends.context.known.values

@@ -72,14 +72,14 @@ class RuleEvaluation:
             # A doubt concerns the fields that the input speaks of, and those that it might set.
             doubted_fields.update(doubt.record.fields)
             doubted_fields.update(field for field, _value in doubt.record.possible_values)
-        assumptions = list(collect_assumptions(self.context, self.evaluated, self.assumed.review, doubted_fields))
-        if self.assumed.review is None or self.evaluated.ends_all_support:
+        assumptions = list(collect_assumptions(self.context, self.evaluated, self.assumed.outcome_with_defaults, doubted_fields))
+        if self.assumed.outcome_with_defaults is None or self.evaluated.ends_all_support:
             return tuple(assumptions)
         # A default for one kind of node, such as a virtual machine, is assumed of those nodes only.
-        not_assumed = {ROLLING_UPGRADE, *doubted_fields, *self.assumed.review.with_defaults.unsolved}
+        not_assumed = {ROLLING_UPGRADE, *doubted_fields, *self.assumed.outcome_with_defaults.with_defaults.unsolved}
         for kind, evaluated, assumed in zip(self.normalised.kinds, self.evaluated.of_kinds, self.assumed.of_kinds, strict=True):
             excluded_fields = not_assumed.union(self.context.known.values, *(assumption.fields for assumption in assumptions))
-            kind_assumptions = collect_assumptions(kind.context, evaluated, assumed.review, doubted_fields)
+            kind_assumptions = collect_assumptions(kind.context, evaluated, assumed.outcome_with_defaults, doubted_fields)
             assumptions += [
                 assumption
                 for assumption in kind_assumptions
@@ -97,7 +97,7 @@ class RuleEvaluation:
         # Imported lazily for fast startup: most input is read completely.
         from supportable.answer.steps.doubts import find_doubts
 
-        return find_doubts(self.normalised, self.evaluated, self.assumed.review)
+        return find_doubts(self.normalised, self.evaluated, self.assumed.outcome_with_defaults)
 
     @cached_property
     def statuses(self) -> Statuses:

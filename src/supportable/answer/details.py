@@ -35,7 +35,7 @@ _VERSION = "nodes.cluster_stack_version"
 
 def add_details(decision: Decision, assessment: RuleEvaluation, judgement: Judgement) -> Decision:
     """Return the decision with its details."""
-    review = assessment.assumed.review
+    review = assessment.assumed.outcome_with_defaults
     passed_checks = decision.passed_checks
     if review is not None:
         passed_checks += tuple(passed_checks_of(review.completeness, review.with_defaults, assessment.end_dates))
@@ -95,7 +95,7 @@ def _count_installed(assessment: RuleEvaluation) -> InstalledPrograms:
 def _find_details(assessment: RuleEvaluation, judgement: Judgement, decision: Decision, passed_checks: Sequence[PassedCheck]) -> Details:
     status = decision.status
     context, known = assessment.context, assessment.context.known
-    evaluated, review = assessment.evaluated, assessment.assumed.review
+    evaluated, review = assessment.evaluated, assessment.assumed.outcome_with_defaults
     # The files that a machine produced.
     collected = {file for file, readers in judgement.read if readers not in ("deployment-file", "waiver-file")}
     details = Details(

@@ -11,7 +11,7 @@ from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.end_dates import TIME_TO_UPDATE
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Found, problems_of
+from supportable.answer.problems.findings import FailureBasis, problems_of
 from supportable.answer.status import LIMITED
 
 
@@ -65,7 +65,7 @@ def past_ends(assessment: RuleEvaluation) -> tuple[Problem, ...]:
     by_text: dict[str, Problem] = {}
     for failure in assessment.failures:
         # Which stream a node has depends on its application too.
-        if failure.judged.clause.life_cycle and not failure.bought and failure.found is not Found.BY_OWN_STREAM:
+        if failure.judged.clause.life_cycle and not failure.bought and failure.basis is not FailureBasis.BY_OWN_STREAM:
             by_text |= {problem.text: problem for problem in problems_of(failure, evaluator)}
     for program in assessment.dated_programs:
         by_text |= {problem.text: problem for problem in program.list_problems()}

@@ -91,7 +91,7 @@ class Inspection:
 
     @cached_property
     def _with_defaults(self) -> WithDefaults:
-        if review := self._assessment.assumed.review:
+        if review := self._assessment.assumed.outcome_with_defaults:
             return review.with_defaults
         return apply_defaults(self._context, strict_outcomes=self._assessment.evaluated.strict)
 

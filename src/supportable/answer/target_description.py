@@ -30,7 +30,7 @@ from supportable.facts.field_names import (
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.catching_up import list_levels
 from supportable.upgrades.pairs import Pair, look_up_pair
-from supportable.upgrades.parts import Method, State, Way
+from supportable.upgrades.parts import Method, PrerequisiteState, Way
 from supportable.upgrades.releases import UPDATES_OF, name_level
 from supportable.upgrades.way import is_way_confirmed, view_after
 
@@ -172,7 +172,7 @@ def _list_further_work(conflicts: Sequence[Failure], paths: Sequence[Way], after
     problems = [problem_of(failure, Evaluator(after)) for failure in conflicts]
     work = [problem.fix or problem.text for problem in problems]
     for path in paths:
-        work += [prerequisite.says for prerequisite in path.prerequisites if prerequisite.state is State.CONTRADICTED]
+        work += [prerequisite.says for prerequisite in path.prerequisites if prerequisite.state is PrerequisiteState.CONTRADICTED]
     for path in paths:
         # A procedure that repeats its migration leads through releases that only its text names.
         if path.procedure and path.procedure.beside and path.procedure.times > 1:

@@ -18,7 +18,7 @@ from supportable.facts.dates import add_days
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.catching_up import is_behind
-from supportable.upgrades.parts import Method, State, Way
+from supportable.upgrades.parts import Method, PrerequisiteState, Way
 from supportable.upgrades.releases import UPDATES_OF
 from supportable.upgrades.successors import list_advisable
 from supportable.upgrades.way import view_after
@@ -191,4 +191,4 @@ def _is_direct(path: Way) -> bool:
 
 
 def _count_unmet(path: Way) -> int:
-    return sum(prerequisite.state is State.CONTRADICTED for prerequisite in path.prerequisites)
+    return sum(prerequisite.state is PrerequisiteState.CONTRADICTED for prerequisite in path.prerequisites)

@@ -139,20 +139,21 @@ class Trials:
     def _count_new_gaps(self, proposal: Proposal, after: RuleEvaluation) -> tuple[int, Collection[str]]:
         """Return the number of gaps that count against a proposal, and the fields that they are about."""
         assumed = after.assumed
-        if assumed.review is None:
+        if assumed.outcome_with_defaults is None:
             # Nothing is assumed for an unidentified system, but a table may omit the release whatever else is true.
             return len(_find_silent_rules(after, proposal) - _find_silent_rules(self.start, proposal)), ()
         gaps = _list_gaps(assumed)
         # An old gap counts too if moving what is due anyway may close it.
         is_unlisted_pair = any(
-            OS_RELEASE in rule.fields and WORKLOAD_RELEASE in rule.fields for rule in assumed.review.completeness.inconclusive_clauses
+            OS_RELEASE in rule.fields and WORKLOAD_RELEASE in rule.fields
+            for rule in assumed.outcome_with_defaults.completeness.inconclusive_clauses
         )
         counts_old_gaps = is_unlisted_pair and self._leaves_half_of_pair(proposal)
         if not counts_old_gaps:
             gaps -= _list_gaps(self.start.assumed)
         if not gaps:
             return 0, ()
-        return len(gaps), assumed.review.completeness.about
+        return len(gaps), assumed.outcome_with_defaults.completeness.about
 
     def _leaves_half_of_pair(self, proposal: Proposal) -> bool:
         """Return whether only one of the operating system and the application moves, though the other is due."""
@@ -236,4 +237,4 @@ def _find_silent_rules(assessment: RuleEvaluation, proposal: Proposal) -> set[st
 
 
 def _list_gaps(assumed: Assumed) -> set[str]:
-    return {gap.text for gap in assumed.review.completeness.gaps} if assumed.review else set()
+    return {gap.text for gap in assumed.outcome_with_defaults.completeness.gaps} if assumed.outcome_with_defaults else set()

@@ -21,7 +21,7 @@ from supportable.facts.field_names import OS_RELEASE
 from supportable.pages.words import joined
 from supportable.policy.tables.procedures import Source
 from supportable.upgrades.checklist import make_checklist
-from supportable.upgrades.parts import REINSTALL, Method, State, Way
+from supportable.upgrades.parts import REINSTALL, Method, PrerequisiteState, Way
 from supportable.upgrades.releases import release_name, releases_between
 from supportable.upgrades.way import may_skip_too_much, way_between
 
@@ -129,7 +129,7 @@ def _find_obstacle(upgrade: Upgrade, upgrade_path: Way) -> Ruling | None:
         reason = cited(hop.path.why, hop.path.source)._replace(fix=f"Go to {', then '.join(stops)} first.")
         rulings.append(Ruling(_permission_against(hop.path.source), (reason,), f"only by way of {joined(stops)}", has_other_way=True))
     for prerequisite in upgrade_path.prerequisites:
-        if prerequisite.state is State.CONTRADICTED and prerequisite not in upgrade_path.met_on_the_way:
+        if prerequisite.state is PrerequisiteState.CONTRADICTED and prerequisite not in upgrade_path.met_on_the_way:
             reason = cited(prerequisite.sentence, prerequisite.source)
             limit = f"not yet: {prerequisite.says.rstrip('.')}"
             rulings.append(Ruling(_permission_against(prerequisite.source), (reason,), limit, has_other_way=True))

@@ -6,11 +6,11 @@ import json
 from typing import Any
 
 from supportable.answer.judgement import Judgement
-from supportable.answer.output.json import plain_of, plain_problem
+from supportable.answer.output.json import answer_to_json, problem_to_json
 from supportable.change.parts import Comparison, Ruling
 from supportable.change.words import headline
 from supportable.report.json import plain_judgement
-from supportable.upgrades.parts import Prerequisite, State
+from supportable.upgrades.parts import Prerequisite, PrerequisiteState
 
 
 def render(comparison: Comparison, judgement: Judgement) -> str:
@@ -25,20 +25,20 @@ def plain_change(comparison: Comparison) -> dict[str, Any]:
         "effect": str(comparison.effect),
         "result": str(comparison.result.effect),
         "headline": headline(comparison),
-        "new_problems": [plain_problem(problem) for problem in comparison.new_problems],
-        "fixed": [plain_problem(problem) for problem in comparison.fixed],
+        "new_problems": [problem_to_json(problem) for problem in comparison.new_problems],
+        "fixed": [problem_to_json(problem) for problem in comparison.fixed],
         "also_needed": list(comparison.also_needed),
         "in_place": _ruling(comparison.in_place),
         "mixed_cluster": _ruling(comparison.mixed),
         "prerequisites": [_prerequisite(prerequisite) for prerequisite in comparison.prerequisites],
         "replacements": [{"field": field, "old": old, "options": list(options)} for field, old, options in comparison.replacements],
-        "before": plain_of(comparison.before),
+        "before": answer_to_json(comparison.before),
     }
 
 
 def _prerequisite(prerequisite: Prerequisite) -> dict[str, str]:
     source, state, found = prerequisite.source, prerequisite.state, prerequisite.found
-    says = prerequisite.sentence if state is State.UNCHECKED else prerequisite.says
+    says = prerequisite.sentence if state is PrerequisiteState.UNCHECKED else prerequisite.says
     return {"text": says, "state": str(state), "found": found, "document": source.name, "address": source.address}
 
 

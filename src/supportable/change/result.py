@@ -70,7 +70,7 @@ def _has_only_old_gaps(before: Checked, after: Checked) -> bool:
         return False
     if any(row.layer.is_essential and row.status is RowStatus.NOT_CHECKED and not row.program for row in after.answer.stack):
         return False
-    review = after.assessment.assumed.review
+    review = after.assessment.assumed.outcome_with_defaults
     if review is None or review.needs_facts:
         return False
     touched = _changed_fields(before, after)

@@ -25,7 +25,7 @@ def run(options: argparse.Namespace) -> int:
     """Print the rules; return 0, or 3 where none matches."""
     import json
 
-    from supportable.answer.output.json import plain_rule
+    from supportable.answer.output.json import rule_to_json
     from supportable.answer.output.rule_text import painter, rule_lines
     from supportable.pages.words import wrap_lines
     from supportable.policy.load import compiled_packs
@@ -39,7 +39,9 @@ def run(options: argparse.Namespace) -> int:
     issuers = {compiled.pack.issuer for compiled in chosen_packs}
     rules = search(index_for(question, os.environ), " ".join(options.words), question, limit=options.limit, issuers=issuers).rules
     if options.format == "json":
-        lines = [json.dumps({"schema": SCHEMA, "as_of": question.as_of, "rules": [*map(plain_rule, rules)]}, indent=2, ensure_ascii=False)]
+        lines = [
+            json.dumps({"schema": SCHEMA, "as_of": question.as_of, "rules": [*map(rule_to_json, rules)]}, indent=2, ensure_ascii=False)
+        ]
     elif rules:
         numbered = dict(enumerate(rules, 1))
         lines = ["Closest rules, best first (not a verdict)", "", *rule_lines(numbered, width(), painter(colour()), ids=True), ""]

@@ -10,7 +10,7 @@ import json
 from typing import Any
 
 from supportable.answer.judgement import Judgement, not_judged
-from supportable.answer.output.json import plain_of
+from supportable.answer.output.json import answer_to_json
 from supportable.evidence.output.formatting import how_to_collect
 from supportable.facts.attestations import attestation_ages
 from supportable.facts.fact import Known
@@ -34,7 +34,7 @@ def render(judgement: Judgement) -> str:
 
 def plain_judgement(judgement: Judgement) -> dict[str, Any]:
     """Return the judgement as plain values."""
-    answer = plain_of(judgement.answer) if judgement.answer is not None else None
+    answer = answer_to_json(judgement.answer) if judgement.answer is not None else None
     # Without an answer, every vendor counts as having a part in the system.
     involved = judgement.answer.involved if judgement.answer is not None else [verdict.issuer for verdict in judgement.verdicts]
     attestations = [

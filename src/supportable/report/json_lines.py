@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 from supportable.answer.judgement import Judgement
-from supportable.answer.output.json import plain_of
+from supportable.answer.output.json import answer_to_json
 from supportable.errors import SupportableError
 
 
@@ -13,7 +13,7 @@ def render(judgement: Judgement, path: str) -> str:
     """Return the line of a system that was read from `path`."""
     line: dict[str, object] = {"deployment": judgement.deployment.name, "path": path, "as_of": judgement.as_of}
     if judgement.answer is not None:
-        line["answer"] = plain_of(judgement.answer)
+        line["answer"] = answer_to_json(judgement.answer)
     else:
         reasons = [f"{unread.file}: {unread.reason}" for unread in judgement.unread[:1]]
         line["error"] = "; ".join(["nothing to check: no facts were found", *reasons])

@@ -24,7 +24,7 @@ from urllib.parse import quote
 from supportable.answer.answer import Answer
 from supportable.answer.gate import GateResult
 from supportable.answer.judgement import Judgement, not_judged
-from supportable.answer.output.json import plain_stack
+from supportable.answer.output.json import stack_to_json
 from supportable.errors import SupportableError
 from supportable.evidence.output.formatting import format_fact, how_to_collect
 from supportable.pages.words import printable
@@ -179,7 +179,7 @@ def _answer_summary(answer: Answer) -> dict[str, Any]:
         "headline": answer.headline,
         "details": answer.details,
         "conditions": answer.conditions,
-        "stack": plain_stack(answer),
+        "stack": stack_to_json(answer),
         "not_judged": answer.not_judged,
     }
 

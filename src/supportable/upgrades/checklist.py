@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, NoteKind, Part, Procedure, Source, join_instructions
-from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, Prerequisite, State, Way
+from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, Prerequisite, PrerequisiteState, Way
 
 UNDESCRIBED_WORK = "Make this change on the node."
 """Stands between the halves of a note where no pack has a procedure."""
@@ -61,8 +61,8 @@ def make_checklist(procedure: Procedure | None, prerequisites: Sequence[Prerequi
     The notes enclose the procedure: they take a node out of service before its work, and bring it back afterwards.
     Of the `needed` parts, those that no pack has are left to the vendor's guide.
     """
-    unmet = [line.sentence for line in prerequisites if line.state is State.CONTRADICTED]
-    unchecked = [line for line in prerequisites if line.state is State.UNCHECKED]
+    unmet = [line.sentence for line in prerequisites if line.state is PrerequisiteState.CONTRADICTED]
+    unchecked = [line for line in prerequisites if line.state is PrerequisiteState.UNCHECKED]
     warnings = [line.says for line in unchecked if line.kind is NoteKind.WARNING]
     notes = [line for line in unchecked if line.kind is NoteKind.PREREQUISITE]
     steps = procedure.steps if procedure else ()
@@ -109,7 +109,7 @@ def make_outline(procedure: Procedure | None, prerequisites: Sequence[Prerequisi
     """Return the checklist with the backup, the prerequisites that are met, and the way back. Empty parts are left out."""
     needed = list_needed_parts(procedure, is_cluster=is_cluster) if procedure else ()
     checklist = make_checklist(procedure, prerequisites, needed)
-    met = [line.sentence for line in prerequisites if line.state is State.MET]
+    met = [line.sentence for line in prerequisites if line.state is PrerequisiteState.MET]
     way_back = [line.says for line in prerequisites if line.kind is NoteKind.WAY_BACK]
     back_up = BACK_UP if is_cluster else BACK_UP_MACHINE
     parts = {

@@ -32,7 +32,7 @@ class Method(StrEnum):
     """No pack has a procedure for it."""
 
 
-class State(StrEnum):
+class PrerequisiteState(StrEnum):
     """What the facts say about a prerequisite."""
 
     MET = "met"
@@ -48,7 +48,7 @@ class Prerequisite(NamedTuple):
 
     says: str
     source: Source
-    state: State = State.UNCHECKED
+    state: PrerequisiteState = PrerequisiteState.UNCHECKED
     found: str = ""
     kind: NoteKind = NoteKind.PREREQUISITE
     part: Part | None = Part.BEFORE
@@ -59,9 +59,9 @@ class Prerequisite(NamedTuple):
     @property
     def sentence(self) -> str:
         """The prerequisite, after its kind or part, or its state if the facts decide that."""
-        if self.state is State.CONTRADICTED:
+        if self.state is PrerequisiteState.CONTRADICTED:
             return f"Not met ({self.found}): {self.says}"
-        if self.state is State.MET:
+        if self.state is PrerequisiteState.MET:
             return f"Met: {self.says}"
         if self.kind is NoteKind.WARNING:
             return f"Warning: {self.says}"

@@ -11,7 +11,7 @@ from supportable.facts.conditions import Condition, Order
 from supportable.facts.scopes import KnownValues, atoms_of, fits, truth_for
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, any_of
 from supportable.policy.tables.procedures import Instruction, Note, NoteKind, Part, Procedure, join_instructions, procedure_notes
-from supportable.upgrades.parts import Prerequisite, State
+from supportable.upgrades.parts import Prerequisite, PrerequisiteState
 from supportable.upgrades.releases import release_name
 
 
@@ -73,7 +73,7 @@ def _list_lines(note: Note, nodes: Sequence[KnownValues], situation: Situation) 
         kind = NoteKind.WARNING if step.part in (Part.WARNING, Part.DATA_LOSS) else note.kind
         if kind is NoteKind.PREREQUISITE and step.part is Part.BEFORE:
             yield Prerequisite(fitted.says, note.source, state, contradicting)
-        elif state is not State.MET:
+        elif state is not PrerequisiteState.MET:
             # Facts can rule out the other lines, but these never stop a change.
             yield Prerequisite(fitted.says, note.source, kind=kind, part=step.part, purchase=note.purchase, beside=note.beside)
 
@@ -81,19 +81,19 @@ def _list_lines(note: Note, nodes: Sequence[KnownValues], situation: Situation) 
 def without_migration_notes(prerequisites: Sequence[Prerequisite]) -> tuple[Prerequisite, ...]:
     """Return the notes for a new cluster that also concern a node which is reinstalled in its old one."""
     others = (note for note in prerequisites if note.part is not Part.DATA_LOSS)
-    return tuple(note for note in others if note.kind is NoteKind.WARNING or note.state is State.CONTRADICTED)
+    return tuple(note for note in others if note.kind is NoteKind.WARNING or note.state is PrerequisiteState.CONTRADICTED)
 
 
-def _check(note: Note, nodes: Sequence[KnownValues]) -> tuple[State, str]:
+def _check(note: Note, nodes: Sequence[KnownValues]) -> tuple[PrerequisiteState, str]:
     """Return the state of a note, and the facts that contradict it: one node is enough for that, and all must meet it."""
     if note.requires is None:
-        return State.UNCHECKED, ""
+        return PrerequisiteState.UNCHECKED, ""
     nodes = [_precise_enough(node, note.requires) for node in nodes]
     for node in nodes:
         if truth_for(note.requires, node) is FALSE:
-            return State.CONTRADICTED, _describe_facts_read(note.requires, node)
+            return PrerequisiteState.CONTRADICTED, _describe_facts_read(note.requires, node)
     is_met = all(fits(note.requires, node) for node in nodes)
-    return State.MET if is_met else State.UNCHECKED, ""
+    return PrerequisiteState.MET if is_met else PrerequisiteState.UNCHECKED, ""
 
 
 def _precise_enough(node: KnownValues, condition: Condition) -> KnownValues:

@@ -18,7 +18,7 @@ from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.procedures import Procedure, procedures, upgrade_paths
-from supportable.upgrades.parts import Hop, Prerequisite, State, Way
+from supportable.upgrades.parts import Hop, Prerequisite, PrerequisiteState, Way
 from supportable.upgrades.prerequisites import Situation, fit_procedure, prerequisites_of
 from supportable.upgrades.releases import UPDATES_OF, is_later, is_next, releases_between
 from supportable.upgrades.routes import changed_field, find_detour, find_route
@@ -70,7 +70,7 @@ def way_between(
     # A stop may be there to meet a prerequisite of the direct change. That is reported as not met today, and not as met after the stop.
     after, situation = {**nodes[0], **goal, **change}, Situation(assumed)
     direct = prerequisites_of(changed_field(change), nodes, after, new_cluster=new_cluster, node_count=node_count, situation=situation)
-    unmet = [prerequisite for prerequisite in direct if prerequisite.state is State.CONTRADICTED]
+    unmet = [prerequisite for prerequisite in direct if prerequisite.state is PrerequisiteState.CONTRADICTED]
     met_on_the_way = tuple(prerequisite for prerequisite in unmet if prerequisite.says in reasons)
     return Way(tuple(_without_met(hop, reasons) for hop in hops), met_on_the_way)
 
@@ -120,7 +120,7 @@ def _is_documented_only_on_new_cluster(node: KnownValues, change: KnownValues, g
 
 def _without_met(hop: Hop, reasons: Collection[str]) -> Hop:
     """Drop the prerequisites that are met only because of the stops that were made for these reasons."""
-    met = [prerequisite for prerequisite in hop.prerequisites if prerequisite.state is State.MET]
+    met = [prerequisite for prerequisite in hop.prerequisites if prerequisite.state is PrerequisiteState.MET]
     met_by_stops = [prerequisite for prerequisite in met if prerequisite.says in reasons]
     return hop._replace(prerequisites=tuple(prerequisite for prerequisite in hop.prerequisites if prerequisite not in met_by_stops))
 

@@ -12,7 +12,7 @@ from supportable.advisor import Advisor
 from supportable.answer.answer import Answer
 from supportable.answer.coverage.topics import condition
 from supportable.answer.decision import Decision
-from supportable.answer.output.json import plain_of
+from supportable.answer.output.json import answer_to_json
 from supportable.answer.parts import Assumption
 from supportable.answer.problem import Problem
 from supportable.answer.steps.put_into_words import put_into_words
@@ -57,7 +57,7 @@ def test_a_pack_sentence_that_brings_a_second_conditional_moves_below_the_headli
         "Not supported, unless you bought LTSS",
         "It ends if it is old, unless you bought LTSS.",
     )
-    assert headline_faults(plain_of(allowed)) == headline_faults(plain_of(ended)) == []
+    assert headline_faults(answer_to_json(allowed)) == headline_faults(answer_to_json(ended)) == []
 
 
 def test_every_format_shows_the_details():

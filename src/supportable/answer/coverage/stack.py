@@ -23,7 +23,7 @@ from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.end_dates import EndDate, first_end
 from supportable.answer.life_cycle.streams import needs_later_minor
 from supportable.answer.locations import location_of
-from supportable.answer.problems.findings import Failure, Found, failing
+from supportable.answer.problems.findings import Failure, FailureBasis, failing
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import NO_DATE
@@ -155,7 +155,7 @@ class Stack:
         for index in releases:
             nodes = self._products[index].nodes
             failed_there = {rule.clause.id for rule in failing(self._outcomes[index].judged)} if nodes else ()
-            is_found_there = failure.found is Found.ON_SOME_NODES or failure.judged.clause.id in failed_there
+            is_found_there = failure.basis is FailureBasis.ON_SOME_NODES or failure.judged.clause.id in failed_there
             if nodes and is_found_there and failure.may_concern(nodes):
                 on_their_nodes.append(index)
         rejected = [index for index, product in enumerate(self._products) if _needs_another_version(product, failure.judged)]

@@ -21,7 +21,7 @@ from supportable.answer.evaluation.questions import is_known
 from supportable.answer.groups import SOON_DAYS
 from supportable.answer.life_cycle.dated_tables import ListedUntil, last_day, last_day_sold, release_field, release_name
 from supportable.answer.problems.ended_extension import states_a_purchase
-from supportable.answer.problems.findings import Failure, Found, failing, failures, matrices_of
+from supportable.answer.problems.findings import Failure, FailureBasis, failing, failures, matrices_of
 from supportable.answer.problems.release_pages import find_release_page
 from supportable.evidence.waiver import Waiver
 from supportable.facts.dates import next_date
@@ -280,7 +280,7 @@ def _ends_of_offers(failed: Sequence[Failure], known: Deployment) -> Iterator[En
         if not failure.bought:
             continue
         assert failure.offer is not None and failure.sold_by is not None
-        deployment = failure.fails_in if failure.fails_in and failure.found is Found.ON_SOME_NODES else known
+        deployment = failure.fails_in if failure.fails_in and failure.basis is FailureBasis.ON_SOME_NODES else known
         last_sold = last_day_sold(failure.sold_by, deployment)
         if last_sold is not None and (product := release_name(failure.judged, deployment, last_sold.item)):
             text = f"{product} reaches end of {failure.offer.name}"

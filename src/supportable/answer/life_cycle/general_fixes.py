@@ -15,7 +15,7 @@ from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.next_step import describe_finishing
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure, Found
+from supportable.answer.problems.findings import Failure, FailureBasis
 from supportable.answer.problems.trying import supposing
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
@@ -25,7 +25,7 @@ from supportable.policy.tables.release_dates import dated_releases
 from supportable.policy.tables.required_questions import involved_issuers
 from supportable.upgrades.catching_up import find_catch_up, is_behind
 from supportable.upgrades.outdated import outdated_by_upgrade
-from supportable.upgrades.parts import State
+from supportable.upgrades.parts import PrerequisiteState
 from supportable.upgrades.releases import UPDATES_OF
 from supportable.upgrades.successors import SERVICE_PACK_OF, Successor, is_in_support, longest_lasting
 
@@ -84,7 +84,9 @@ def _is_within_reach(target: Successor, nodes: Sequence[KnownValues]) -> bool:
 
     upgrade_path = way_between(nodes, dict(target.facts))
     products = {UPDATES_OF.get(field, field) for hop in upgrade_path.hops for field in hop.change}
-    return len(products) <= 1 and all(prerequisite.state is not State.CONTRADICTED for prerequisite in upgrade_path.prerequisites)
+    return len(products) <= 1 and all(
+        prerequisite.state is not PrerequisiteState.CONTRADICTED for prerequisite in upgrade_path.prerequisites
+    )
 
 
 def _is_accepted_by_rules(target: Successor, context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> bool:
@@ -125,7 +127,7 @@ def dated_field(rule: ClauseOutcome) -> str:
 
 def nodes_behind(failure: Failure, field: str, context: Context) -> list[KnownValues]:
     """Return the nodes that have the release of a failed life cycle, one with the oldest first."""
-    deployment = failure.fails_in if failure.fails_in and failure.found is Found.ON_SOME_NODES else context.known
+    deployment = failure.fails_in if failure.fails_in and failure.basis is FailureBasis.ON_SOME_NODES else context.known
     if len({node.values.get(field) for node in deployment.nodes}) > 1:
         # The other nodes may run another vendor's product.
         single_nodes = [deployment.with_all_nodes([node]) for node in deployment.nodes]

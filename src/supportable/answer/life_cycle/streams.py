@@ -10,7 +10,7 @@ from typing import NamedTuple
 from supportable.answer.assuming.defaults import ASSUMED
 from supportable.answer.evaluation.context import Context
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.problems.findings import Failure, Found, failures
+from supportable.answer.problems.findings import Failure, FailureBasis, failures
 from supportable.evidence.waiver import Waiver
 from supportable.facts.conditions import Matrix, Row
 from supportable.facts.dates import NO_DATE, next_date
@@ -172,7 +172,7 @@ def find_ended_streams(context: Context, strict_outcomes: Sequence[ClauseOutcome
         return []
     update_rules = [rule for rule in context.run(supposed) if rule.is_about_minor_updates]
     failed = [rule for rule in update_rules if rule not in strict_outcomes]
-    return [failure._replace(found=Found.BY_OWN_STREAM, fails_in=supposed) for failure in failures(supposed, failed, outcomes=())]
+    return [failure._replace(basis=FailureBasis.BY_OWN_STREAM, fails_in=supposed) for failure in failures(supposed, failed, outcomes=())]
 
 
 def find_stream_waiver(context: Context) -> Waiver | None:

@@ -13,7 +13,7 @@ from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.mixed.kinds import Kind
-from supportable.answer.problems.findings import Failure, Found
+from supportable.answer.problems.findings import Failure, FailureBasis
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODE_FIELD_OF, ROLLING_UPGRADE, WORKLOAD_RELEASE
@@ -78,15 +78,15 @@ def _merge_kinds(rule_failures: _KindFailures, stated: Deployment) -> list[Failu
     groups: dict[Hashable, list[tuple[Kind, Failure]]] = {}
     for kind, failure in rule_failures:
         version = tuple(kind.context.known.values.get(field) for field in _list_version_fields(failure.judged))
-        groups.setdefault((version, _identify_purchase(failure), failure.found), []).append((kind, failure))
+        groups.setdefault((version, _identify_purchase(failure), failure.basis), []).append((kind, failure))
 
     merged = []
     for group in groups.values():
         worst_kind, failure = min(group, key=lambda pair: pair[1].level)
-        if failure.found is Found.BY_KNOWN_FACTS:
+        if failure.basis is FailureBasis.BY_KNOWN_FACTS:
             names = {name for kind, _ in group for name in kind.names}
             nodes = [node for node in stated.nodes if node.name in names]
             fails_in = with_derived(worst_kind.stated.with_nodes(CollapsedNodes(nodes, len(stated.nodes))))
-            failure = failure._replace(found=Found.ON_SOME_NODES, fails_in=fails_in)
+            failure = failure._replace(basis=FailureBasis.ON_SOME_NODES, fails_in=fails_in)
         merged.append(failure)
     return merged

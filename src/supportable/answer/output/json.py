@@ -28,7 +28,7 @@ from supportable.facts.fact import ABSENT
 from supportable.policy.engine.fixes import NOT_STATED
 
 
-def plain_of(answer: Answer) -> dict[str, Any]:
+def answer_to_json(answer: Answer) -> dict[str, Any]:
     """Return an answer as plain values."""
     apart = answer.apart_from_end
     return {
@@ -38,11 +38,11 @@ def plain_of(answer: Answer) -> dict[str, Any]:
         "headline": answer.headline,
         "apart_from_end": {"status": str(apart.status), "headline": apart.headline} if apart else None,
         "involved": list(answer.involved),
-        "findings": [plain_problem(finding) for finding in answer.findings],
+        "findings": [problem_to_json(finding) for finding in answer.findings],
         "fine": [
             {"issuer": check.issuer, "clause": check.clause, "text": check.text, "by_waiver": check.by_waiver} for check in answer.fine
         ],
-        "stack": plain_stack(answer),
+        "stack": stack_to_json(answer),
         "not_judged": list(answer.not_judged),
         "understood": [_understood(part) for part in answer.understood],
         "not_understood": list(answer.not_understood),
@@ -63,8 +63,8 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
         "details": list(answer.details),
         "conditions": list(answer.conditions),
         "acceptable": list(answer.typed_words.acceptable),
-        "passages": [plain_rule(rule) for rule in answer.passages],
-        "more_rules": [plain_rule(rule) for rule in answer.more_rules],
+        "passages": [rule_to_json(rule) for rule in answer.passages],
+        "more_rules": [rule_to_json(rule) for rule in answer.more_rules],
         "asked_about": answer.asked_about,
         "only_rule": answer.only_rule,
         "silent": [_quotation(passage) for passage in answer.silent],
@@ -76,7 +76,7 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
         "end_pages": [{"product": page.product, "until": page.until, "address": page.address} for page in answer.outlook.end_pages],
         "unchecked_programs": list(answer.installed.unchecked),
         "found": answer.found,
-        "forbidden_elsewhere": [plain_problem(problem) for alike in answer.forbidden_elsewhere for problem in alike],
+        "forbidden_elsewhere": [problem_to_json(problem) for alike in answer.forbidden_elsewhere for problem in alike],
         "no_cluster_found": answer.no_cluster_found,
         "evidence": _evidence(answer.evidence),
         "unsigned": list(answer.policy_data.unsigned),
@@ -105,7 +105,7 @@ def _update(update: Update) -> dict[str, Any]:
     return {"name": update.name, "build": update.build, "released": update.released}
 
 
-def plain_rule(rule: Rule) -> dict[str, Any]:
+def rule_to_json(rule: Rule) -> dict[str, Any]:
     """Return a rule that search found as plain values."""
     return {
         **_quotation(rule),
@@ -124,7 +124,7 @@ def plain_rule(rule: Rule) -> dict[str, Any]:
     }
 
 
-def plain_stack(answer: Answer) -> list[dict[str, Any]]:
+def stack_to_json(answer: Answer) -> list[dict[str, Any]]:
     """Return the rows of an answer as plain values."""
     return [_row(row) for row in answer.stack]
 
@@ -197,7 +197,7 @@ def _quotation(cited: Passage | Rule | ComponentNote) -> dict[str, Any]:
     return {"issuer": cited.issuer, "clause": cited.clause, "text": cited.text, "document": cited.document, "address": cited.address}
 
 
-def plain_problem(problem: Problem) -> dict[str, Any]:
+def problem_to_json(problem: Problem) -> dict[str, Any]:
     """Return a problem as plain values."""
     effects = problem.remedy.effects if problem.remedy else NOT_STATED
     plain = {

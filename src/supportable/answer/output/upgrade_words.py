@@ -8,7 +8,7 @@ from supportable.answer.output.route_words import METHODS
 from supportable.answer.points import Route, Upgrade
 from supportable.pages.words import joined
 from supportable.upgrades.checklist import list_notes_for_last_hop, make_outline
-from supportable.upgrades.parts import Method, State
+from supportable.upgrades.parts import Method, PrerequisiteState
 
 
 def summarise_upgrade(upgrade: Upgrade) -> str:
@@ -38,7 +38,7 @@ def _summarise(route: Route) -> str:
         return f"not in place, only {method}"
     if path.method is Method.NEW_CLUSTER:
         return f"the only way known here is {method}"
-    if any(prerequisite.state is State.CONTRADICTED for prerequisite in path.prerequisites):
+    if any(prerequisite.state is PrerequisiteState.CONTRADICTED for prerequisite in path.prerequisites):
         return f"not yet; {method} once the prerequisites are met"
     return method
 

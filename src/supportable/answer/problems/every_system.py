@@ -11,7 +11,7 @@ from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.evaluation.questions import is_known, known_fields
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.problems.fails_for_all import surely_failing
-from supportable.answer.problems.findings import Failure, Found
+from supportable.answer.problems.findings import Failure, FailureBasis
 from supportable.answer.problems.trying import try_value
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, SERVICE
@@ -89,7 +89,7 @@ def _try_supported_releases(family: Sequence[str], deployment: Deployment, conte
         if any(failure.judged.clause.life_cycle for failure in release_failures):
             return
         certain_failures = [
-            failure._replace(found=Found.ON_EVERY_SYSTEM, fails_in=release_result.deployment)
+            failure._replace(basis=FailureBasis.ON_EVERY_SYSTEM, fails_in=release_result.deployment)
             for failure in release_failures
             if failure.is_certain
         ]

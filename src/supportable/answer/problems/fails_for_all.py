@@ -12,7 +12,7 @@ from supportable.answer.evaluation.context import Context
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import Identity, known_fields
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
-from supportable.answer.problems.findings import Failure, Found, describe_failure, failing, failures
+from supportable.answer.problems.findings import Failure, FailureBasis, describe_failure, failing, failures
 from supportable.answer.problems.trying import try_value
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
@@ -67,7 +67,7 @@ def surely_failing(context: Context, strict_outcomes: Sequence[ClauseOutcome]) -
     all_failures = failures(context.known, [*false_clauses, *fails_in], strict_outcomes)
     for index, failure in enumerate(all_failures):
         if failure.judged in fails_in:
-            all_failures[index] = failure._replace(found=Found.FOR_EVERY_VALUE, fails_in=fails_in[failure.judged])
+            all_failures[index] = failure._replace(basis=FailureBasis.FOR_EVERY_VALUE, fails_in=fails_in[failure.judged])
     return all_failures
 
 

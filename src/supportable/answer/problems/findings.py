@@ -34,7 +34,7 @@ from supportable.policy.engine.templates import placeholders_of
 from supportable.policy.tables.required_questions import required_questions
 
 
-class Found(Enum):
+class FailureBasis(Enum):
     """How a failure was found. In all but the first case, the strict verdict leaves its clause unknown."""
 
     BY_KNOWN_FACTS = auto()
@@ -59,7 +59,7 @@ class Failure(NamedTuple):
     """Whether the deployment has that offer."""
     included: bool = False
     """Whether the offer comes with the edition or platform, and no purchase was stated."""
-    found: Found = Found.BY_KNOWN_FACTS
+    basis: FailureBasis = FailureBasis.BY_KNOWN_FACTS
     fails_in: Deployment | None = None
     """The deployment for which the clause is false, if the known facts alone do not show it."""
 
@@ -87,7 +87,7 @@ class Failure(NamedTuple):
 
     def may_concern(self, nodes: Collection[str]) -> bool:
         """Return whether the failure may be about these nodes. It is not if it was found only on other nodes."""
-        if self.found is not Found.ON_SOME_NODES or self.fails_in is None:
+        if self.basis is not FailureBasis.ON_SOME_NODES or self.fails_in is None:
             return True
         return any(node.name in nodes for node in self.fails_in.nodes)
 
@@ -180,7 +180,7 @@ def problems_and_wording(failure: Failure, evaluator: Evaluator) -> tuple[tuple[
     """Return the problems for a failure, each with whether its text is the clause's own `failed` sentence."""
     whole_deployment = evaluator.deployment
     # A problem for every value must not name the one that was tried.
-    if failure.fails_in is not None and failure.found is not Found.FOR_EVERY_VALUE:
+    if failure.fails_in is not None and failure.basis is not FailureBasis.FOR_EVERY_VALUE:
         evaluator = Evaluator(failure.fails_in)
     unless = _describe_unless(failure, evaluator.deployment)
     extension = find_ended_extension(failure.judged, evaluator.deployment) if failure.is_certain else None
@@ -247,7 +247,7 @@ def _word_problems(
 ) -> tuple[tuple[Problem, bool], ...]:
     # Collapsed nodes count all the machines, but yield only those that stand for the others.
     stands_for_more = len(list(deployment.nodes)) < len(deployment.nodes)
-    names_nodes = failure.found is Found.ON_SOME_NODES and stands_for_more
+    names_nodes = failure.basis is FailureBasis.ON_SOME_NODES and stands_for_more
     clause = extension.reword(failure.judged.clause) if extension else failure.judged.clause
     wordings = wordings_of(clause, failure.judged.pack, deployment, names_nodes=names_nodes)
     if extension:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure, Found, problems_and_wording, problems_of
+from supportable.answer.problems.findings import Failure, FailureBasis, problems_and_wording, problems_of
 from supportable.evidence.names import name_of
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.policy.engine.fixes import Fix
@@ -19,7 +19,7 @@ def problems_in_order(failed: Sequence[Failure], evaluator: Evaluator) -> tuple[
     unless_bought: list[Problem] = []
     on_every_system: list[Problem] = []
     for failure in failed:
-        if failure.found is Found.ON_EVERY_SYSTEM:
+        if failure.basis is FailureBasis.ON_EVERY_SYSTEM:
             on_every_system += _name_tried_os(failure, problems_of(failure, evaluator))
         elif failure.is_certain:
             certain.append(failure)

@@ -24,7 +24,7 @@ from supportable.facts.field_names import OS_MINOR_RELEASE, WORKLOAD_PRODUCT
 from supportable.policy.engine.evaluate import FactUsed
 
 
-class Review(NamedTuple):
+class OutcomeWithDefaults(NamedTuple):
     """What all the rules say once defaults stand in for missing facts."""
 
     with_defaults: WithDefaults
@@ -43,7 +43,7 @@ class Review(NamedTuple):
 class Assumed(NamedTuple):
     """The outcomes and end dates of a system once defaults stand in for its missing facts."""
 
-    review: Review | None
+    outcome_with_defaults: OutcomeWithDefaults | None
     """`None` while the system is not identified; only life cycles are then evaluated."""
     rules: EvaluatedRules
     """The outcomes on which the end dates and the status of each product are based."""
@@ -60,7 +60,9 @@ def assume(normalised: Normalised, evaluated: Evaluated) -> Assumed:
         assume(normalised.as_if_all(kind), of_kind) for kind, of_kind in zip(normalised.kinds, evaluated.of_kinds, strict=True)
     ]
     if takes_defaults(normalised, evaluated):
-        review = _evaluate_with_defaults(context, evaluated, [of_kind.review for of_kind in assumed_by_kind if of_kind.review])
+        review = _evaluate_with_defaults(
+            context, evaluated, [of_kind.outcome_with_defaults for of_kind in assumed_by_kind if of_kind.outcome_with_defaults]
+        )
         rules = _collect_outcomes(context, review.with_defaults)
     else:
         # What is usual depends on the products. Until they are named, only the known releases' end dates can be given.
@@ -73,7 +75,7 @@ def assume(normalised: Normalised, evaluated: Evaluated) -> Assumed:
     return Assumed(review, rules, end_dates, assumed_by_kind)
 
 
-def _evaluate_with_defaults(context: Context, evaluated: Evaluated, kind_reviews: Sequence[Review]) -> Review:
+def _evaluate_with_defaults(context: Context, evaluated: Evaluated, kind_reviews: Sequence[OutcomeWithDefaults]) -> OutcomeWithDefaults:
     """Apply the defaults, and find what is still open: for the whole cluster, and for each kind of node."""
     with_defaults = apply_defaults(context, strict_outcomes=evaluated.strict)
     if kind_reviews:
@@ -83,7 +85,7 @@ def _evaluate_with_defaults(context: Context, evaluated: Evaluated, kind_reviews
     if kind_reviews:
         completeness = add_open_points(completeness, [of_kind.completeness for of_kind in kind_reviews])
         waiting += [(outcome, missing) for of_kind in kind_reviews for outcome, missing in of_kind.waiting if not outcome.compares_nodes]
-    return Review(with_defaults, completeness, waiting)
+    return OutcomeWithDefaults(with_defaults, completeness, waiting)
 
 
 def takes_defaults(normalised: Normalised, evaluated: Evaluated) -> bool:
@@ -109,7 +111,9 @@ def _collect_outcomes(context: Context, with_defaults: WithDefaults) -> Evaluate
     return EvaluatedRules(life_cycles.evaluator, [*life_cycles.judged, *others])
 
 
-def collect_assumptions(context: Context, evaluated: Evaluated, review: Review | None, doubted_fields: set[str]) -> tuple[Assumption, ...]:
+def collect_assumptions(
+    context: Context, evaluated: Evaluated, review: OutcomeWithDefaults | None, doubted_fields: set[str]
+) -> tuple[Assumption, ...]:
     """Return the defaults and conditions that could still change the status, the most influential first."""
     if review is None or evaluated.ends_all_support:
         return ()  # Nothing was assumed, or the status cannot get worse.

@@ -81,7 +81,7 @@ def decide_status(assessment: RuleEvaluation) -> Status:
         return Status.NOT_COVERED
 
     # A rule or a required question waits for a fact that has no default.
-    review = assessment.assumed.review
+    review = assessment.assumed.outcome_with_defaults
     if review is not None and review.needs_facts:
         return Status.OPEN
 
@@ -106,7 +106,7 @@ def _is_supported_apart_from(software: Collection[str], assessment: RuleEvaluati
     """Return whether the system would be supported, and certain to get fixes, without this `software`, which no pack knows."""
     if not software or status_by_known_facts(assessment.evaluated_with_programs) or assessment.statuses.gaps:
         return False
-    review = assessment.assumed.review
+    review = assessment.assumed.outcome_with_defaults
     if review is not None and review.needs_facts:
         return False
     names = [row.product for row in list_unchecked_products(assessment)]

@@ -13,7 +13,7 @@ from supportable.answer.life_cycle.machines import no_cluster_found
 from supportable.answer.problems.findings import failing
 from supportable.answer.problems.forbidden_elsewhere import find_dangerous_settings, list_safeguards
 from supportable.answer.problems.trying import supposing
-from supportable.answer.steps.assume import Review
+from supportable.answer.steps.assume import OutcomeWithDefaults
 from supportable.answer.steps.evaluate import Evaluated, evaluate
 from supportable.answer.steps.normalise import Normalised, normalise
 from supportable.facts.deployment import Deployment
@@ -30,7 +30,7 @@ class Doubt(NamedTuple):
     rules: Sequence[ClauseOutcome] = ()
 
 
-def find_doubts(normalised: Normalised, evaluated: Evaluated, review: Review | None) -> tuple[Doubt, ...]:
+def find_doubts(normalised: Normalised, evaluated: Evaluated, review: OutcomeWithDefaults | None) -> tuple[Doubt, ...]:
     """Return the doubts: lost configuration, other evidence, then words."""
     known, records = normalised.context.known, evaluated.unsettled
     lost_records = [record for record in records if record.obstacle is UnclearReason.LOST]

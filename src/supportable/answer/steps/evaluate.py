@@ -11,7 +11,7 @@ from supportable.answer.life_cycle.newer_releases import newer_releases
 from supportable.answer.life_cycle.streams import find_ended_streams, without_outlasted
 from supportable.answer.mixed.failures import combine_failures
 from supportable.answer.problems.fails_for_all import application_in_doubt, surely_failing
-from supportable.answer.problems.findings import Failure, Found
+from supportable.answer.problems.findings import Failure, FailureBasis
 from supportable.answer.stack_row import Layer
 from supportable.answer.steps.normalise import Normalised
 from supportable.evidence.names.newer import NewerRelease
@@ -60,7 +60,7 @@ class Evaluated(NamedTuple):
     @property
     def counting(self) -> list[Failure]:
         """The failures that count for the status: all but those found by trying each possible operating system."""
-        return [failure for failure in self.failures if failure.found is not Found.ON_EVERY_SYSTEM]
+        return [failure for failure in self.failures if failure.basis is not FailureBasis.ON_EVERY_SYSTEM]
 
     @property
     def certain(self) -> list[Failure]:

@@ -136,7 +136,7 @@ def _ask_for_identity(assessment: RuleEvaluation, guess: Guess | None) -> list[O
 
 
 def _ask_for_facts(assessment: RuleEvaluation) -> list[OpenQuestion]:
-    evaluated, review = assessment.evaluated_with_programs, assessment.assumed.review
+    evaluated, review = assessment.evaluated_with_programs, assessment.assumed.outcome_with_defaults
     assert review is not None
     questions = ranked_questions(
         assessment.context,
@@ -162,7 +162,7 @@ def _needs_its_own_question(product: Product, assessment: RuleEvaluation) -> boo
     if assessment.evaluated.runs_unknown_system:
         # No rule can affirm what runs on such a system, so the system is the point.
         return False
-    review = assessment.assumed.review
+    review = assessment.assumed.outcome_with_defaults
     return review is None or review.completeness.about.isdisjoint(product.fields)
 
 

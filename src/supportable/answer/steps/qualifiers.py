@@ -73,7 +73,7 @@ def find_caveats(
     """Return the conditions and notes that belong beside the status."""
     context, strict_outcomes = assessment.context, assessment.evaluated.strict
     is_identified = assessment.takes_defaults
-    review = assessment.assumed.review if status != NOT_SUPPORTED else None
+    review = assessment.assumed.outcome_with_defaults if status != NOT_SUPPORTED else None
     is_witness_unchecked = review is not None and is_missing_witness_unchecked(context, review.with_defaults.judged)
 
     # The extensions that were bought: those in effect, and those that begin later.

@@ -63,8 +63,8 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
     # handles both cases: a newer release is "not covered", and an undated one leaves a question without a rule.
     newer_fields = {release.field for release in evaluated.newer}  # Such as that of RHEL 99.
     undated_fields = find_early_fields(evaluated.strict)  # The release is not out yet.
-    if assumed.review is not None:
-        undated_fields |= assumed.review.completeness.undated
+    if assumed.outcome_with_defaults is not None:
+        undated_fields |= assumed.outcome_with_defaults.completeness.undated
     stack = []
     for product, row in zip(products, rows, strict=True):
         # What ships with the operating system follows its release.
@@ -96,7 +96,7 @@ def _make_rows(
         is_identified=not _lacks_product_name(context, evaluated),
         of_kinds={kind.names: of_kind.rules for kind, of_kind in zip(normalised.kinds, assumed.of_kinds, strict=True)},
     )
-    waiting_rules = [outcome for outcome, _ in assumed.review.waiting] if assumed.review else []
+    waiting_rules = [outcome for outcome, _ in assumed.outcome_with_defaults.waiting] if assumed.outcome_with_defaults else []
     rows = make_stack(waiting=waiting_rules).rows()
 
     doubted_rules = _list_doubted_rules(doubts, normalised)
@@ -138,9 +138,9 @@ def _lacks_product_name(context: Context, evaluated: Evaluated) -> bool:
 
 def _find_gaps(context: Context, assumed: Assumed, *, says_nothing: bool) -> tuple[Gap, ...]:
     """Return the questions that no rule answers."""
-    if assumed.review is None:
+    if assumed.outcome_with_defaults is None:
         return ()  # The system is not identified, so it has no required questions yet.
-    gaps = assumed.review.completeness.gaps
+    gaps = assumed.outcome_with_defaults.completeness.gaps
     if context.uninvolved:
         # The user selected only vendors that have no product here.
         silent_vendors = context.uninvolved

@@ -14,7 +14,7 @@ def list_not_checked(assessment: RuleEvaluation) -> tuple[NotChecked, ...]:
         return ()
     names = list(assessment.normalised.accepted)
     names += [program.name for program in assessment.undated_programs if program.is_accepted]
-    if review := assessment.assumed.review:
+    if review := assessment.assumed.outcome_with_defaults:
         names += review.completeness.accepted
     return tuple(NotChecked(name, accepted=True) for name in dict.fromkeys(names))
 
@@ -28,7 +28,7 @@ def list_acceptable(assessment: RuleEvaluation, status: Status) -> tuple[str, ..
     unread_phrases = [phrase for phrase in stated.parsed_phrases if can_accept(phrase, stated)]
     names = [spell_name(name_statement(phrase, stated)) for phrase in unread_phrases]
     names += [spell_name(program.name) for program in assessment.undated_programs if not program.lacks_release and not program.is_accepted]
-    if review := assessment.assumed.review:
+    if review := assessment.assumed.outcome_with_defaults:
         names += review.completeness.acceptable
     return tuple(dict.fromkeys(names))
 

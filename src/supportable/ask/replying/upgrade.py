@@ -23,7 +23,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues
-from supportable.upgrades.parts import Method, State
+from supportable.upgrades.parts import Method, PrerequisiteState
 from supportable.upgrades.releases import UPDATES_OF, release_name
 from supportable.upgrades.way import may_skip_too_much, view_after, way_between
 
@@ -87,7 +87,7 @@ def _is_allowed(route: Route) -> bool | None:
     """
     way, procedure = route.way, route.way.procedure
     obstacles = [hop.path.source for hop in way.through if hop.path]
-    obstacles += [entry.source for entry in way.prerequisites if entry.state is State.CONTRADICTED]
+    obstacles += [entry.source for entry in way.prerequisites if entry.state is PrerequisiteState.CONTRADICTED]
     if procedure is not None and procedure.not_in_place:
         obstacles.append(procedure.source)
     if any(source.vendor for source in obstacles):

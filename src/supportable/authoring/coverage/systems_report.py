@@ -9,7 +9,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.output.json import plain_of
+from supportable.answer.output.json import answer_to_json
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.authoring.coverage.systems import Outcome
 from supportable.pages.words import counted, wrap_lines
@@ -60,7 +60,7 @@ def render_json(outcomes: Sequence[Outcome]) -> str:
             "day": outcome.day,
             "decided": outcome.decided,
             "looked_for": list(outcome.answer.looked_for),
-            "answer": plain_of(outcome.answer),
+            "answer": answer_to_json(outcome.answer),
         }
         for outcome in outcomes
     ]

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.answer.evaluation.context import Context
-from supportable.answer.problems.findings import Failure, Found
+from supportable.answer.problems.findings import Failure, FailureBasis
 from supportable.answer.problems.last_guide import find_last_guide
 from supportable.facts.conditions import Condition, Order, Present, holds, rewrite_condition
 from supportable.facts.field_names import HYPERVISOR_VERSION
@@ -38,7 +38,7 @@ def find_carried_rules(context: Context, failures: Iterable[Failure]) -> Carried
     carried = guide.list_failures(context)
     for failure in failures:
         # This failure appears only once a missing fact has a value, so the guide is run on the deployment that has one.
-        if failure.found is Found.FOR_EVERY_VALUE and failure.fails_in is not None:
+        if failure.basis is FailureBasis.FOR_EVERY_VALUE and failure.fails_in is not None:
             tried = guide.list_failures(context._replace(known=failure.fails_in))
             carried += [other for other in tried if other.judged.required == failure.judged.required]
     return CarriedRules(frozenset(failure.judged.clause.id for failure in carried), guide.version)

@@ -11,7 +11,7 @@ from __future__ import annotations
 import json
 
 from supportable.answer.answer import Answer
-from supportable.answer.output.json import plain_of
+from supportable.answer.output.json import answer_to_json
 from supportable.evidence.names.applications import PROGRAM_FIELDS
 from supportable.evidence.output.formatting import format_fact
 from supportable.facts.dates import next_date
@@ -47,7 +47,7 @@ def render(planned: Planned) -> str:
         "schema": SCHEMA,
         "deployment": printable(plan.deployment.name),
         **({"instance": planned.instance} if planned.instance else {}),
-        "answer": plain_of(planned.advice.before),
+        "answer": answer_to_json(planned.advice.before),
         "level": plan.level.word,
         "issuers": list(plan.issuers),
         "as_of": planned.as_of,

@@ -19,7 +19,7 @@ from supportable.plan.output.words import inside, named
 from supportable.plan.path.path import Path, Stage, StageKind
 from supportable.plan.schedule.phases import MIGRATION_FIELDS
 from supportable.plan.schedule.schedule import ScheduledStep
-from supportable.upgrades.parts import State
+from supportable.upgrades.parts import PrerequisiteState
 
 MACHINES = frozenset((OS_RELEASE, HYPERVISOR, SERVICE))
 """Fields that are usually changed by building new machines."""
@@ -29,7 +29,9 @@ def order_of(path: Path, steps: Sequence[ScheduledStep], *, is_single_machine: b
     """Return one line per stage, and the remarks on the rollout, which begin with the prerequisites that are not met."""
     stages, remarks = _stages_and_status(path, steps, is_single_machine=is_single_machine, has_problems=has_problems)
     prerequisites = (prerequisite for step in steps for prerequisite in step.prerequisites)
-    unmet = dict.fromkeys(printable(prerequisite.sentence) for prerequisite in prerequisites if prerequisite.state is State.CONTRADICTED)
+    unmet = dict.fromkeys(
+        printable(prerequisite.sentence) for prerequisite in prerequisites if prerequisite.state is PrerequisiteState.CONTRADICTED
+    )
     return stages, " ".join([*unmet, remarks])
 
 

@@ -26,7 +26,7 @@ from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.policy.tables.procedures import NoteKind, Part
 from supportable.upgrades.checklist import Checklist, make_checklist
-from supportable.upgrades.parts import State
+from supportable.upgrades.parts import PrerequisiteState
 
 WAY_BACK_UNKNOWN = "Ask the vendor."
 _NO_FIXES = "The installed minor release no longer receives fixes."
@@ -83,7 +83,7 @@ class StepWords:
         reason = _give_reason(scheduled)
         warnings = tuple(f"Warning: {warning}" for warning in checklist.warnings)
         points = tuple(filter(None, (reason, *warnings, *checklist.before, *checklist.do, *checklist.after)))
-        contradicted = [prerequisite for prerequisite in scheduled.prerequisites if prerequisite.state is State.CONTRADICTED]
+        contradicted = [prerequisite for prerequisite in scheduled.prerequisites if prerequisite.state is PrerequisiteState.CONTRADICTED]
         return StepSummary(
             number=number,
             label=label or str(number),

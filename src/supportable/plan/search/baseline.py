@@ -20,7 +20,7 @@ from supportable.answer.evaluation.questions import IDENTITY
 from supportable.answer.judgement import Judgement
 from supportable.answer.locations import UNNAMED
 from supportable.answer.moved_deployment import moved
-from supportable.answer.problems.findings import Failure, Found, failing, failures
+from supportable.answer.problems.findings import Failure, FailureBasis, failing, failures
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.derived import derivation_rules
@@ -96,7 +96,7 @@ class Baseline(NamedTuple):
     @property
     def waits_for_system(self) -> bool:
         """Whether there is a problem whose fix depends on the unknown operating system. A plan without that fix would hide it."""
-        return any(failure.found is Found.ON_EVERY_SYSTEM for failure in self.failures)
+        return any(failure.basis is FailureBasis.ON_EVERY_SYSTEM for failure in self.failures)
 
 
 def baseline_of(

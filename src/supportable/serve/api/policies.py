@@ -10,7 +10,7 @@ from typing import Any
 
 from starlette.responses import Response
 
-from supportable.answer.output.json import plain_rule
+from supportable.answer.output.json import rule_to_json
 from supportable.reference.life_cycles import Release
 from supportable.serve import clock
 from supportable.serve.api.replies import AT, PAGING, page, reply
@@ -49,7 +49,7 @@ def get_clause(call: Call) -> Response:
 def search_rules(call: Call) -> Response:
     """Find the rules that best match a text, best first. A search does not check a system."""
     rules = call.console.advisor.search(call["words"], limit=call["limit"], as_of=call["as_of"] or None)
-    return reply({"rules": [plain_rule(rule) for rule in rules]})
+    return reply({"rules": [rule_to_json(rule) for rule in rules]})
 
 
 def search_tables(call: Call) -> Response:
