@@ -155,7 +155,7 @@ def worse_targets(case: Case) -> Iterator[str]:
         facts = finished | dict(target.facts)
         comparison = changed(case, case.deployment, [f"{field}={value}" for field, value in facts.items()]).comparison
         further_changes = {problem.fix or problem.text for problem in comparison.new_problems if problem.cause not in reported}
-        is_announced = comparison.new_problems and further_changes <= set(target.also)
+        is_announced = comparison.new_problems and further_changes <= set(target.further_work)
         if comparison.effect == "worse" and not is_announced:
             yield f"{target.release} is worse"
 

@@ -13,7 +13,7 @@ import yaml
 
 from command_runs import this_process
 from supportable import Advice, Advisor, SupportableError, read_evidence
-from supportable.answer.output.follow_up import Addition, OpenPoint
+from supportable.answer.output.follow_up import InputAddition, OpenPoint
 from supportable.answer.output.next_step_words import list_purchases
 from supportable.answer.output.reply_entries import list_open_points
 from supportable.answer.status import VERDICT
@@ -37,12 +37,12 @@ def fill_in(text: str) -> str:
     return re.sub(r"\b(?:N|VERSION|DATE|NAME)\b", lambda found: FILLED_IN[found[0]], text)
 
 
-def printed_replies(advice: Advice, text: str, invocation: Invocation | None = None) -> Iterator[tuple[OpenPoint, list[Addition]]]:
+def printed_replies(advice: Advice, text: str, invocation: Invocation | None = None) -> Iterator[tuple[OpenPoint, list[InputAddition]]]:
     """Yield each point of an answer that a fact can settle, with what its text says to add."""
     follow_up = follow_up_for(advice.judgement, invocation)
     for point in (*list_open_points(advice.answer), *list_purchases(advice.answer)):
         if point.fields:
-            yield point, [addition for addition in follow_up.spell(point) if f"`{addition.text}`" in text]
+            yield point, [addition for addition in follow_up.find_additions(point) if f"`{addition.text}`" in text]
 
 
 def is_still_asked(point: OpenPoint, after: Advice) -> bool:
@@ -51,7 +51,7 @@ def is_still_asked(point: OpenPoint, after: Advice) -> bool:
     return point.fields in asked
 
 
-def add_to_file(text: str, addition: Addition) -> str:
+def add_to_file(text: str, addition: InputAddition) -> str:
     """Do what a reader would do with a line."""
     line = fill_in(addition.text)
     if addition.replaces:

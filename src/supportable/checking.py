@@ -15,7 +15,7 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.make import complete_decision, judge_strictly
 from supportable.answer.parts import NotChecked
 from supportable.answer.steps.decide import decide
-from supportable.answer.steps.put_into_words import NO_FRAME, Frame, put_into_words
+from supportable.answer.steps.put_into_words import NO_FRAME, ReplyFrame, put_into_words
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.deployment import Deployment
@@ -100,7 +100,7 @@ def _load_packs(reading: Reading, query: PolicyQuery) -> list[Compiled]:
     return compiled_packs(query, reading.deployment)
 
 
-def _suggest_rule(decision: Decision, deployment: Deployment, query: PolicyQuery, open_index: Callable[[], Index] | None) -> Frame:
+def _suggest_rule(decision: Decision, deployment: Deployment, query: PolicyQuery, open_index: Callable[[], Index] | None) -> ReplyFrame:
     """Return the rule that is closest to the first value that was not recognised, for the `passages` that programs read."""
     if decision.needs_action or not decision.involved:
         return NO_FRAME
@@ -117,7 +117,7 @@ def _suggest_rule(decision: Decision, deployment: Deployment, query: PolicyQuery
 
         index = open_index() if open_index else index_for(query, {})
         rule = find_closest_rule(phrase.typed, deployment, index, query, decision.involved)
-        return Frame(passages=(rule,), asked_about=rule.clause) if rule else NO_FRAME
+        return ReplyFrame(passages=(rule,), asked_about=rule.clause) if rule else NO_FRAME
     return NO_FRAME
 
 

@@ -12,7 +12,7 @@ from running_console import Console
 from shipped import shipped_packs
 from supportable import Advisor
 from supportable.answer.age import installed_life_cycles_date, stale_from
-from supportable.answer.output.entries import closing
+from supportable.answer.output.entries import describe_closing
 from supportable.authoring.checks.reading_flaws import read_revision
 from supportable.facts.dates import add_days
 from supportable.mcp.tools import Tools
@@ -51,7 +51,7 @@ def test_the_warning_begins_six_months_after_the_date_of_the_life_cycles():
     assert before.policy_data.dates_as_of == WINDOWS_DATE
     assert "six months" not in before.headline
     assert f"{WARNING}, last updated {day_in_words(WINDOWS_DATE)}" in after.headline
-    assert "`supportable policy update --dates`" in closing(after) and "policy update" not in closing(before)
+    assert "`supportable policy update --dates`" in describe_closing(after) and "policy update" not in describe_closing(before)
 
 
 def test_new_dates_of_one_product_do_not_renew_those_of_another(monkeypatch):
@@ -62,7 +62,7 @@ def test_new_dates_of_one_product_do_not_renew_those_of_another(monkeypatch):
 
     assert answer.policy_data.dates_as_of == DOCUMENTS["hana-2-maintenance"].current_on
     assert "six months" not in answer.headline
-    assert "Over six months old: some end dates and the rules" in closing(answer) and "--dates" not in closing(answer)
+    assert "Over six months old: some end dates and the rules" in describe_closing(answer) and "--dates" not in describe_closing(answer)
 
 
 @pytest.mark.parametrize("form", ["text", "markdown", "html"])
@@ -92,9 +92,9 @@ def test_the_dates_of_minor_releases_have_their_own_age():
     def renewed(answer, day):
         return answer._replace(policy_data=answer.policy_data._replace(dates_as_of=day))
 
-    assert f"(minor releases: {day_in_words(DOCUMENTS['rhel-roadmap'].current_on)})." in closing(renewed(minor, LATE))
-    assert "minor releases" not in closing(renewed(major, LATE))
-    assert "minor releases" not in closing(renewed(minor, minor.policy_data.minor_dates_as_of))
+    assert f"(minor releases: {day_in_words(DOCUMENTS['rhel-roadmap'].current_on)})." in describe_closing(renewed(minor, LATE))
+    assert "minor releases" not in describe_closing(renewed(major, LATE))
+    assert "minor releases" not in describe_closing(renewed(minor, minor.policy_data.minor_dates_as_of))
 
 
 def test_an_import_of_dates_makes_no_reading_of_a_text_old():

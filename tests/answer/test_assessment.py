@@ -10,7 +10,7 @@ import yaml
 from supportable import Advisor
 from supportable.answer.assessment import assessment_of
 from supportable.answer.caveats import EndKind
-from supportable.answer.endings import coming_ends
+from supportable.answer.endings import list_coming_ends
 from supportable.answer.problems.findings import FailureBasis
 from supportable.answer.steps.decide import decide, decide_status
 from supportable.facts.dates import next_date
@@ -56,7 +56,7 @@ def test_every_date_that_is_shown_is_in_the_list(incomplete):
     """No row ends before the answer does."""
     for facts, assessment, answer in incomplete:
         days = [end.day for end in assessment.end_dates]
-        shown = {row.until for row in answer.stack} | {ending.day for ending in coming_ends(assessment)}
+        shown = {row.until for row in answer.stack} | {ending.day for ending in list_coming_ends(assessment)}
 
         assert days == sorted(days) and all(day >= DAY for day in days), facts
         assert shown <= {*days, None}, facts

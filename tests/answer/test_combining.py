@@ -7,11 +7,11 @@ import pytest
 from plain_records import DAY, ENDED, EXTENDABLE, FAULT, FENCING, SOURCE, end_on, table
 from supportable.answer.answer import TypedWords
 from supportable.answer.caveats import Caveats
-from supportable.answer.combining import all_of, keep_shared, one_of
+from supportable.answer.combining import combine_candidates, combine_systems, keep_shared
 from supportable.answer.decision import Comparison, Decision
 from supportable.answer.groups import Group
 from supportable.answer.parts import Assumption, OpenQuestion
-from supportable.answer.points import Worst
+from supportable.answer.points import WorstSystems
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.facts.fact import ArchiveLoss, UnclearInput
@@ -51,19 +51,19 @@ CANDIDATES = {
 
 @table("a, b, status, expiry, is_compared", CANDIDATES)
 def test_of_one_candidate_only_what_all_share_is_known(a, b, status, expiry, is_compared):
-    for whole in in_both_orders(one_of, a, b):
+    for whole in in_both_orders(combine_candidates, a, b):
         assert (whole.status, whole.expiry) == (status, expiry)
         assert isinstance(whole.point, Comparison) == is_compared
 
 
 def test_a_third_candidate_counts():
-    assert one_of({"a": GOOD, "b": GOOD, "c": LOST}).status == OPEN
-    assert one_of({"a": LOST, "b": FAULTY, "c": GOOD}).status == OPEN
+    assert combine_candidates({"a": GOOD, "b": GOOD, "c": LOST}).status == OPEN
+    assert combine_candidates({"a": LOST, "b": FAULTY, "c": GOOD}).status == OPEN
 
 
 @pytest.mark.parametrize("difference", [{}, {"product": "A 4"}, {"until": EARLY.day}, {"status": RowStatus.OPEN}, {"nodes": ("a",)}])
 def test_a_row_stays_only_if_every_candidate_has_it(difference):
-    for whole in in_both_orders(one_of, GOOD, GOOD._replace(stack=(ROW._replace(**difference),))):
+    for whole in in_both_orders(combine_candidates, GOOD, GOOD._replace(stack=(ROW._replace(**difference),))):
         assert whole.stack == (() if difference else (ROW,))
 
 
@@ -76,15 +76,15 @@ def test_a_release_that_may_have_ended_for_one_candidate_is_not_fine():
 
 def test_of_several_systems_the_worst_decides_and_is_named():
     for worse, better in combinations([LOST, FAULTY, MAYBE_ENDED, UNCOVERED, ASKING, GOOD], 2):
-        for whole in in_both_orders(all_of, worse, better):
-            assert (whole.status, whole.point, whole.supporting) == (worse.status, Worst(("a",)), ())
+        for whole in in_both_orders(combine_systems, worse, better):
+            assert (whole.status, whole.point, whole.supporting) == (worse.status, WorstSystems(("a",)), ())
             assert whole.findings == worse.problems + better.problems
             assert bool(whole.assumed) == (worse is not LOST)
 
 
 @pytest.mark.parametrize(("other", "expiry"), [(GOOD, EARLY), (FAULTY, EARLY), (ASKING, EARLY), (MAYBE_ENDED, None), (LOST, None)])
 def test_several_systems_last_until_the_first_end_unless_one_has_ended(other, expiry):
-    for whole in in_both_orders(all_of, other, SHORTER):
+    for whole in in_both_orders(combine_systems, other, SHORTER):
         assert (whole.expiry, whole.ends) == (expiry, (EARLY, LATE))
 
 
@@ -92,11 +92,11 @@ def test_a_shared_product_has_its_worst_row():
     statuses = (RowStatus.NOT_SUPPORTED, RowStatus.LIMITED, RowStatus.OPEN, RowStatus.NOT_CHECKED)
     worst_first = [ROW._replace(status=status) for status in statuses] + [ROW._replace(until=EARLY.day), ROW, ROW._replace(until=None)]
     for worse, better in combinations(worst_first, 2):
-        for whole in in_both_orders(all_of, GOOD._replace(stack=(worse,)), GOOD._replace(stack=(better,))):
+        for whole in in_both_orders(combine_systems, GOOD._replace(stack=(worse,)), GOOD._replace(stack=(better,))):
             assert whole.stack == (worse,)
 
 
-@pytest.mark.parametrize("combine", [one_of, all_of])
+@pytest.mark.parametrize("combine", [combine_candidates, combine_systems])
 def test_what_qualifies_one_system_qualifies_the_whole(combine):
     parts = {
         "assumed": (ASSUMPTION, ASSUMPTION._replace(text="one site")),

@@ -3,7 +3,7 @@
 import pytest
 
 from supportable.answer.problem import Problem
-from supportable.answer.problems.comparing import find_new_or_worse, not_among
+from supportable.answer.problems.comparing import find_new_or_worse, subtract_problems
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
 from supportable.serve.storage.summaries import Finding, Summary, change_of, finding_of, under_later_policy
 
@@ -64,6 +64,6 @@ def test_an_upgrade_of_the_server_is_no_news():
 def test_a_problem_is_gone_unless_it_remains_at_least_as_severe():
     grave = FAULT._replace(status=NOT_SUPPORTED)
 
-    assert not_among([grave, ENDED], [FAULT, LATER]) == (grave,)
-    assert not_among([FAULT, ENDED], [grave]) == (ENDED,)
-    assert not_among([grave], [FAULT, grave]) == ()
+    assert subtract_problems([grave, ENDED], [FAULT, LATER]) == (grave,)
+    assert subtract_problems([FAULT, ENDED], [grave]) == (ENDED,)
+    assert subtract_problems([grave], [FAULT, grave]) == ()

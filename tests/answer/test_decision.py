@@ -8,7 +8,7 @@ import pytest
 from judgements import whole_decision
 from named_releases import release_names
 from supportable import Advisor
-from supportable.answer.combining import all_of, one_of
+from supportable.answer.combining import combine_candidates, combine_systems
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.pages.words import day_in_words
 
@@ -94,7 +94,7 @@ def test_a_row_has_the_dates_of_its_own_release(system, key, releases):
 def test_of_all_systems_the_worst_decides_and_is_named():
     """The order does not matter, and each keeps its row and its next step."""
     for order in permutations(decide_instances(2014, 2017, 2022).items()):
-        answer = put_into_words(all_of(dict(order)))
+        answer = put_into_words(combine_systems(dict(order)))
 
         assert answer.group == "act-now" and answer.headline.startswith("SQL2014: ")
         assert {"SQL Server 2014", "SQL Server 2017", "SQL Server 2022"} <= {row.product for row in answer.stack}
@@ -103,7 +103,7 @@ def test_of_all_systems_the_worst_decides_and_is_named():
 
 def test_of_one_unknown_system_only_what_all_share_is_said():
     """Neither instance's row or end is certain, but that of the operating system is."""
-    answer = put_into_words(one_of(decide_instances(2017, 2022)))
+    answer = put_into_words(combine_candidates(decide_instances(2017, 2022)))
 
     assert (answer.status, answer.outlook.ending_release) == ("supported", "Windows Server 2019")
     assert "application" not in [row.layer for row in answer.stack]

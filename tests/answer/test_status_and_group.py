@@ -6,11 +6,11 @@ import judgements
 from plain_records import DAY, EXTENDABLE, FAULT, FENCING, SOURCE, end_on, rule, table
 from supportable import Advisor
 from supportable.answer.answer import TypedWords
-from supportable.answer.caveats import Caveats, Machine
-from supportable.answer.coverage.products import Product
+from supportable.answer.caveats import Caveats, LoneMachine
+from supportable.answer.coverage.products import StackProduct
 from supportable.answer.decision import Decision
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import IDENTITY
+from supportable.answer.evaluation.questions import IDENTITY_QUESTIONS
 from supportable.answer.groups import Group
 from supportable.answer.parts import Assumption
 from supportable.answer.problems.findings import Failure, FailureBasis
@@ -31,12 +31,12 @@ pytestmark = pytest.mark.quick
 LIFE_CYCLE = ClauseOutcome(rule(OS_RELEASE, "rhel-9", life_cycle=True), judgements.pack(), CODE_FALSE)
 ENDS = Failure(LIFE_CYCLE, Level.UNSUPPORTED)
 LIMITS = Failure(ClauseOutcome(rule(FENCING, True), judgements.pack(), CODE_FALSE), Level.LIMITED)
-ON_SALE = ENDS._replace(sold_by=LIFE_CYCLE)
+ON_SALE = ENDS._replace(offer_rule=LIFE_CYCLE)
 BOUGHT = ON_SALE._replace(bought=True)
 LOST = [ArchiveLoss("a.tar", "is cut off", "Copy it again.")]
 UNREAD = UnclearInput((FENCING,), "is cut off", SOURCE)
 NEWER = [NewerRelease(OS_RELEASE, "A 4", "A 3")]
-STRANGE_SYSTEM = Product(Layer.OPERATING_SYSTEM, "Zork", (OS_RELEASE,), {}, ())
+STRANGE_SYSTEM = StackProduct(Layer.OPERATING_SYSTEM, "Zork", (OS_RELEASE,), {}, ())
 
 
 def evaluated(*failures, unknown=(), **more):
@@ -48,7 +48,10 @@ BY_KNOWN_FACTS = {
     "one failure that ends support is enough": (evaluated(LIMITS, ENDS), NOT_SUPPORTED),
     "a failure on some nodes counts": (evaluated(ENDS._replace(basis=FailureBasis.ON_SOME_NODES)), NOT_SUPPORTED),
     "a failure for every value counts": (evaluated(LIMITS._replace(basis=FailureBasis.FOR_EVERY_VALUE)), LIMITED),
-    "a possible vendor's failure does not": (evaluated(ENDS._replace(basis=FailureBasis.ON_EVERY_SYSTEM), first_questions=IDENTITY), OPEN),
+    "a possible vendor's failure does not": (
+        evaluated(ENDS._replace(basis=FailureBasis.ON_EVERY_SYSTEM), first_questions=IDENTITY_QUESTIONS),
+        OPEN,
+    ),
     "an extension on sale leaves it open": (evaluated(ON_SALE), OPEN),
     "a purchase lifts the end": (evaluated(BOUGHT), None),
     "a purchase lifts no other end": (evaluated(BOUGHT, ON_SALE), OPEN),
@@ -61,7 +64,7 @@ BY_KNOWN_FACTS = {
     "lost evidence outranks a gap": (evaluated(lost=LOST, newer=NEWER, unknown=[STRANGE_SYSTEM]), OPEN),
     "an unknown system is not covered": (evaluated(ON_SALE, unknown=[STRANGE_SYSTEM]), NOT_COVERED),
     "an unknown application is decided later": (evaluated(unknown=[STRANGE_SYSTEM._replace(layer=Layer.APPLICATION)]), None),
-    "a newer release is not covered": (evaluated(BOUGHT, newer=NEWER, first_questions=IDENTITY), NOT_COVERED),
+    "a newer release is not covered": (evaluated(BOUGHT, newer=NEWER, first_questions=IDENTITY_QUESTIONS), NOT_COVERED),
     "a newer release hides no possible end": (evaluated(ON_SALE, newer=NEWER), OPEN),
 }
 
@@ -85,7 +88,7 @@ def with_faults(*kinds):
 
 CONDITION = Assumption("fencing is on", (FENCING,), True, ask=True, why="")
 RELEASE_CHOICE = CONDITION._replace(is_release_choice=True)
-MACHINE = Machine((ending_in(900),), unknown=(), may_be_clustered=True)
+MACHINE = LoneMachine((ending_in(900),), unknown=(), may_be_clustered=True)
 GROUPS = {
     "supported on a condition": (SUPPORTED, {"assumed": [CONDITION]}, Group.FINE),
     "not supported": (NOT_SUPPORTED, {}, Group.ACT_NOW),

@@ -9,7 +9,7 @@ import judgements
 from plain_records import DAY, ENDED, EXTENDABLE, FAULT, FENCING, GRAVE_FAULT, cluster, rule, table
 from supportable import Advisor, check_change
 from supportable.answer.answer import Answer, TypedWords
-from supportable.answer.coverage.completeness import Gap
+from supportable.answer.coverage.completeness import CoverageGap
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
@@ -67,7 +67,7 @@ def state(status, *problems, node=None, gaps=(), waiting=(), needs_facts=False, 
     return SimpleNamespace(answer=Answer(status, "", findings=problems, **answer), assessment=assessment, judgement=judgement)
 
 
-GAP = Gap("Which minor release?", frozenset([OS_MINOR_RELEASE]))
+GAP = CoverageGap("Which minor release?", frozenset([OS_MINOR_RELEASE]))
 UNCHECKED = StackRow(Layer.APPLICATION, "Zork", None)
 UNDECIDED = [ClauseOutcome(rule(FENCING, True, id=FAULT.clause), judgements.pack(), CODE_UNKNOWN)]
 
@@ -101,7 +101,7 @@ RESULTS = {
     "an end of support was not hidden": (FAULTY, state(OPEN, EXTENDABLE), WORSE),
     "an old gap is ignored": (with_gap(), with_gap(), SAME),
     "also when a problem is fixed": (state(LIMITED, FAULT, gaps=[GAP]), with_gap(), BETTER),
-    "but not a further gap": (with_gap(), with_gap(Gap("Two sites?")), UNKNOWN),
+    "but not a further gap": (with_gap(), with_gap(CoverageGap("Two sites?")), UNKNOWN),
     "nor one whose fact is set": (with_gap(), with_gap(node={OS_MINOR_RELEASE: 4}), UNKNOWN),
     "nor one whose fact is dropped": (with_gap(node={OS_MINOR_RELEASE: 4}), with_gap(), UNKNOWN),
     "nor beside a missing fact": (with_gap(), with_gap(needs_facts=True), UNKNOWN),

@@ -11,7 +11,7 @@ import yaml
 
 from html_page import Page
 from supportable import Advisor, read_files
-from supportable.answer.output.entries import list_asked
+from supportable.answer.output.entries import list_shown_questions
 from supportable.answer.sources import rules_behind
 from supportable.authoring.work_lists import load_systems
 from supportable.evidence.names import issuer_name
@@ -113,7 +113,7 @@ def test_the_long_text_has_what_the_short_one_says_or_promises(sample):
     """No list is cut, and the number of assumptions is the promised one."""
     for advice, text in sample:
         answer, short = advice.answer, advice.render(width=WIDE)
-        parts = [*answer.findings, *list_asked(answer), *answer.other_advice, *answer.other_checks, *answer.more_rules]
+        parts = [*answer.findings, *list_shown_questions(answer), *answer.other_advice, *answer.other_checks, *answer.more_rules]
         parts += [part for part in answer.understood if part.words != "no cluster named"]
         parts += [rule for rule in answer.passages if answer.kind != "verdict" or rule.text in short]
         needed = [part.text.rstrip(".") for part in parts]

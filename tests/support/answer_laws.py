@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from supportable.answer.answer import Answer
 from supportable.answer.assuming.assumptions import FOR_OTHER_NODES
-from supportable.answer.output.entries import choose_questions, list_doubtful
+from supportable.answer.output.entries import choose_questions, list_risky_assumptions
 from supportable.answer.problem import Problem
 from supportable.facts.field_names import NODES, ROLLING_UPGRADE
 
@@ -37,8 +37,8 @@ def problems_to_confirm(answer: Answer) -> Iterator[str]:
     for problem in _list_certain(answer):
         # What some nodes get wrong may still be unknown of the others.
         causes = {field for field, _ in problem.cause if not field.startswith(NODES) or not problem.without_nodes}
-        for assumption in list_doubtful(answer):
-            if assumption.if_so and not assumption.if_so.endswith(FOR_OTHER_NODES) and causes.intersection(assumption.fields):
+        for assumption in list_risky_assumptions(answer):
+            if assumption.condition and not assumption.condition.endswith(FOR_OTHER_NODES) and causes.intersection(assumption.fields):
                 yield f"{assumption.fields} fails {problem.clause}, and is to be confirmed"
 
 

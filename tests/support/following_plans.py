@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from stacks import DAY
 from supportable import Advisor, Deployment
-from supportable.answer.moved_deployment import moved
+from supportable.answer.moved_deployment import with_new_releases
 from supportable.facts.deployment import derive
 from supportable.facts.fact import fact_for
 from supportable.facts.field_names import HYPERVISOR_VERSION, IN_PROGRESS, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
@@ -120,7 +120,7 @@ def carry_out(state: Deployment, done: ScheduledStep) -> Deployment:
     values = {part.field: part.values[0] for part in (done.step, *done.along, *done.needs)}
     values |= {setting.field: setting.value for setting in done.settings}
     if done.changes_release:
-        after = moved(state, values)
+        after = with_new_releases(state, values)
     else:
         after = derive_again(state.with_facts({field: fact_for(value) for field, value in values.items()}), newer=values, before=state)
     return on_some_nodes(state, after, _list_nodes(state, done))

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 import supportable
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.ask.replying.one_rule import judge_rule
 from supportable.policy.engine.compile import CODE_UNKNOWN
 
@@ -38,7 +38,7 @@ def decide_each_rule(words):
     _, asked, kind = spy.call_args.args
     system = judge_rule(*spy.call_args.args, **spy.call_args.kwargs).judgement.deployment
     system = system.with_all_nodes(system.nodes) if system.nodes else system
-    for clause, _, code in Context(system, (), tuple(asked.compiled), {}).run(system):
+    for clause, _, code in RuleContext(system, (), tuple(asked.compiled), {}).run(system):
         if clause.kind == "requirement" and code != CODE_UNKNOWN:
             yield clause.id, judge_rule(clause.id, asked, kind, passages=(), given={}).decision
 

@@ -32,7 +32,7 @@ def installed_life_cycles_date() -> str:
     return min(source_dates().values(), default="")
 
 
-def life_cycles_note(dates_as_of: str, minor_dates_as_of: str = "") -> str:
+def describe_dates_age(dates_as_of: str, minor_dates_as_of: str = "") -> str:
     """Return the sentence that closes an answer; empty if no life cycle has a date. Minor releases are named if their month differs."""
     if dates_as_of and minor_dates_as_of and dates_as_of[:7] != minor_dates_as_of[:7]:
         return f"End dates last updated {day_in_words(dates_as_of)} (minor releases: {day_in_words(minor_dates_as_of)})."
@@ -40,7 +40,7 @@ def life_cycles_note(dates_as_of: str, minor_dates_as_of: str = "") -> str:
     return f"End dates last updated {day_in_words(day)}." if day else ""
 
 
-def old_life_cycles(dates_as_of: str) -> str:
+def describe_stale_dates(dates_as_of: str) -> str:
     """Return the words of the warning that the end dates are stale."""
     return f"end dates over six months old, last updated {day_in_words(dates_as_of)}"
 
@@ -48,4 +48,4 @@ def old_life_cycles(dates_as_of: str) -> str:
 def age_warnings(as_of: str, renewable_as_of: str | None = None) -> list[str]:
     """Return a warning if the life cycles that the user can renew are too old for the day `as_of`. The default is all installed ones."""
     day = installed_life_cycles_date() if renewable_as_of is None else renewable_as_of
-    return [f"Warning: {old_life_cycles(day)}. {UPDATE_DATES}"] if is_stale(day, as_of) else []
+    return [f"Warning: {describe_stale_dates(day)}. {UPDATE_DATES}"] if is_stale(day, as_of) else []

@@ -21,7 +21,7 @@ from supportable.answer.parts import (
     PassedCheck,
     Precedence,
     Rule,
-    Understood,
+    UnderstoodPhrase,
     UpdateLevel,
     list_requirements,
     list_situations,
@@ -39,7 +39,7 @@ def describe_unchecked(items: Sequence[str]) -> list[str]:
     return [f"Unchecked: {'; '.join(items)}."] if items else []
 
 
-def end_of_support(release: str) -> str:
+def describe_release_end(release: str) -> str:
     """Return the text of `Answer.ends` for a release."""
     return f"{release} reaches end of support"
 
@@ -47,7 +47,7 @@ def end_of_support(release: str) -> str:
 class TypedWords(NamedTuple):
     """How the words and values that the user typed were read."""
 
-    understood: tuple[Understood, ...] = ()
+    understood: tuple[UnderstoodPhrase, ...] = ()
     not_understood: tuple[str, ...] = ()
     ambiguous: tuple[str, ...] = ()
     """Those of `not_understood` that could stand for several things."""
@@ -260,7 +260,7 @@ class Answer(NamedTuple):
         return self._replace(certainty=certainty, decided_group=Group.UNKNOWN, notes=notes)
 
     @property
-    def understood(self) -> tuple[Understood, ...]:
+    def understood(self) -> tuple[UnderstoodPhrase, ...]:
         """How typed words were interpreted."""
         return self.typed_words.understood
 

@@ -6,7 +6,7 @@ from collections.abc import Collection
 
 from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.deciding_documents import find_objection, find_table
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.partial_result import PartialResult
 from supportable.answer.problem import Problem
@@ -30,10 +30,10 @@ def decide_apart_from_end(assessment: RuleEvaluation) -> PartialResult | None:
     status = decide_status(ignoring_ends)
     assumed = list_assumptions(ignoring_ends, status, editions=())
     review = ignoring_ends.assumed.outcome_with_defaults
-    rules = review.with_defaults.judged if review else ignoring_ends.evaluated.strict
+    rules = review.with_defaults.outcomes if review else ignoring_ends.evaluated.strict
     # A table of releases is about an application, which this system may not have.
     has_application = WORKLOAD_PRODUCT in ignoring_ends.context.known.values
-    ended_programs = [program for program in assessment.programs if any(failure.judged.gives_end_date for failure in program.failures)]
+    ended_programs = [program for program in assessment.programs if any(failure.outcome.gives_end_date for failure in program.failures)]
     ends = list_ends(assessment)
     final_ends = {end.text for end in ends if not any(map(end.is_earlier_phase_of, ends))}
     return PartialResult(
@@ -52,7 +52,7 @@ def assess_apart_from_end(assessment: RuleEvaluation) -> RuleEvaluation:
         return assessment
     last_days = {problem.last_day for problem in list_ends(assessment)}
 
-    def context_for(deployment: Deployment) -> Context:
+    def context_for(deployment: Deployment) -> RuleContext:
         context = assessment.normalised.context_for(deployment)
         packs = tuple(_restore_tables(compiled, last_days) for compiled in context.packs)
         return context._replace(packs=packs, ignores_ends=True)

@@ -7,7 +7,7 @@ is "limited". `--require limited` reads this second decision, so that the hyperv
 from __future__ import annotations
 
 from supportable.answer.assessment import RuleEvaluation, assess
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.facts.deployment import Deployment
@@ -21,7 +21,7 @@ def assess_apart_from_limits(assessment: RuleEvaluation, deployment: Deployment)
     # A failure that repeats another is listed only once that one has passed, so this can take several rounds.
     while True:
         certain_failures = ignoring_limits.evaluated_with_programs.certain
-        limiting_rules = {failure.judged.clause.id: failure.judged for failure in certain_failures if failure.level is Level.LIMITED}
+        limiting_rules = {failure.outcome.clause.id: failure.outcome for failure in certain_failures if failure.level is Level.LIMITED}
         if limiting_rules.keys() <= ignored.keys():
             return ignoring_limits
         ignored |= limiting_rules
@@ -32,7 +32,7 @@ def _assess_ignoring(rules: tuple[ClauseOutcome, ...], assessment: RuleEvaluatio
     # What the first assessment has cached rests on the real outcomes.
     cache = SharedCache()
 
-    def context_for(deployment_to_try: Deployment) -> Context:
-        return assessment.normalised.context_for(deployment_to_try)._replace(ignored=rules, memory=cache)
+    def context_for(deployment_to_try: Deployment) -> RuleContext:
+        return assessment.normalised.context_for(deployment_to_try)._replace(ignored=rules, cache=cache)
 
     return assess(deployment, context_for)

@@ -20,7 +20,7 @@ from supportable.answer.locations import UNNAMED
 from supportable.answer.notes.likely_system import system_name
 from supportable.answer.notes.ranking import QUESTIONS_MAX
 from supportable.answer.parts import OpenQuestion
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.answer.status import NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.evidence.names import name_of
@@ -92,7 +92,7 @@ def _ask_to_confirm(decision: Decision, mentions: Sequence[Observation], deploym
     if not deployment.nodes and is_machine(deployment) and not any(map(implies_cluster, fields)):
         # Two placeholders would suggest a cluster, and the reply would not give the life cycle.
         deployment = deployment.with_nodes([Item(UNNAMED, {}, {})])
-    supposed = supposing(deployment, {mention.field: mention.value for mention in mentions})
+    supposed = suppose_values(deployment, {mention.field: mention.value for mention in mentions})
     if_confirmed = decide(assess(derive(supposed), context_for), as_of=decision.as_of)
     further_values = tuple((mention.field, mention.value) for mention in mentions[1:] if mention.field != WORKLOAD_PRODUCT)
     question = OpenQuestion(

@@ -11,7 +11,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from supportable.answer.caveats import EndKind
-from supportable.answer.evaluation.context import Context, ContextFor, context_of
+from supportable.answer.evaluation.context import ContextFor, RuleContext, context_of
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.end_dates import EndDate, earliest_first
@@ -24,7 +24,7 @@ from supportable.answer.programs.judging import RuledProgram, UndatedProgram, ju
 from supportable.answer.steps.assume import Assumed, assume, collect_assumptions, takes_defaults
 from supportable.answer.steps.evaluate import Evaluated, evaluate
 from supportable.answer.steps.normalise import Normalised, normalise
-from supportable.answer.steps.statuses import Statuses, decide_statuses
+from supportable.answer.steps.statuses import ProductStatuses, decide_statuses
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 
@@ -100,7 +100,7 @@ class RuleEvaluation:
         return find_doubts(self.normalised, self.evaluated, self.assumed.outcome_with_defaults)
 
     @cached_property
-    def statuses(self) -> Statuses:
+    def statuses(self) -> ProductStatuses:
         """The status of each product, and what no rule covers."""
         if self._alike:
             return self._alike.statuses
@@ -210,7 +210,7 @@ class RuleEvaluation:
         return self.normalised.stated
 
     @property
-    def context(self) -> Context:
+    def context(self) -> RuleContext:
         """The vendors involved and their packs."""
         return self.normalised.context
 
@@ -222,7 +222,7 @@ def assess(deployment: Deployment, context_for: ContextFor, sharing: Hashable = 
     `sharing` is any key that tells this `context_for` from others that use the same cache.
     """
     normalised = normalise(deployment, context_for)
-    cache = normalised.context.memory
+    cache = normalised.context.cache
     if sharing is None or cache is None:
         return RuleEvaluation(normalised, evaluate(normalised))
     # Imported lazily for fast startup: only fleets share.
@@ -230,7 +230,7 @@ def assess(deployment: Deployment, context_for: ContextFor, sharing: Hashable = 
 
     # The key has the facts before and after `normalise`, where a program can become the main application, or turn off the rules on
     # operating systems.
-    key = (sharing, identify_facts(deployment), identify_facts(normalised.stated), normalised.context.os_elsewhere)
+    key = (sharing, identify_facts(deployment), identify_facts(normalised.stated), normalised.context.skips_os)
     if key not in cache.assessments:
         without_programs = normalised._replace(programs=())
         cache.assessments[key] = RuleEvaluation(without_programs, evaluate(without_programs))
@@ -241,10 +241,10 @@ def assess(deployment: Deployment, context_for: ContextFor, sharing: Hashable = 
 def assessment_of(judgement: Judgement, cache: SharedCache | None = None) -> RuleEvaluation:
     """Return the assessment by a judgement's packs and waivers. A `cache` saves work where the same packs assess similar deployments."""
 
-    def context_for(deployment: Deployment) -> Context:
+    def context_for(deployment: Deployment) -> RuleContext:
         # Later steps try other facts under the same packs and waivers.
         with_other_facts = judgement._replace(deployment=deployment)
         context = context_of(with_other_facts)
-        return context._replace(memory=cache)
+        return context._replace(cache=cache)
 
     return assess(judgement.in_effect, context_for)

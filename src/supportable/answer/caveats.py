@@ -45,7 +45,7 @@ class End(NamedTuple):
     """The field of the release that ends, if there is one."""
 
 
-class Machine(NamedTuple):
+class LoneMachine(NamedTuple):
     """The life cycles of a machine that is not known to be in a cluster."""
 
     releases: tuple[End, ...]
@@ -150,7 +150,7 @@ class SupersededUpdate(NamedTuple):
     document: Document
 
 
-class Lag(NamedTuple):
+class UpgradeLag(NamedTuple):
     """The nodes that are `behind` in the release of a `field`, and how they get to the `target` that the others have."""
 
     field: str
@@ -169,7 +169,7 @@ class Lag(NamedTuple):
 class HalfUpgraded(NamedTuple):
     """A rolling upgrade that has reached only some nodes. It was stated, or the nodes look like it."""
 
-    lags: tuple[Lag, ...]
+    lags: tuple[UpgradeLag, ...]
     allowed_by: tuple[str, ...]
     """The rules that let the nodes differ only while it lasts."""
     limits: tuple[Passage, ...]

@@ -16,7 +16,7 @@ from supportable.answer.answer import TypedWords
 from supportable.answer.caveats import Caveats
 from supportable.answer.decision import Comparison, Decision, Details
 from supportable.answer.parts import Assumption
-from supportable.answer.points import Worst
+from supportable.answer.points import WorstSystems
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SEVERAL, SUPPORTED
 from supportable.facts.dates import NO_DATE
@@ -30,7 +30,7 @@ _WORST_ROW_FIRST = (RowStatus.NOT_SUPPORTED, RowStatus.LIMITED, RowStatus.OPEN, 
 Item = TypeVar("Item", bound=Hashable)
 
 
-def one_of(by_name: Mapping[str, Decision]) -> Decision:
+def combine_candidates(by_name: Mapping[str, Decision]) -> Decision:
     """Return what can be said without knowing which system is meant. Where they differ, the decision compares them."""
     decisions = list(by_name.values())
     combined = keep_shared(_join(decisions), decisions)
@@ -69,9 +69,9 @@ def _keep_release_choice(decision: Decision, candidates: Sequence[Decision]) -> 
     return decision.assumed
 
 
-def all_of(by_name: Mapping[str, Decision]) -> Decision:
+def combine_systems(by_name: Mapping[str, Decision]) -> Decision:
     """Return the decision of the worst system, with the rows, problems and ends of all. It names the worst unless all agree."""
-    decisions = sorted(by_name.values(), key=rank)
+    decisions = sorted(by_name.values(), key=rank_decision)
     worst = decisions[0]
     ends = sorted(_union(decision.ends for decision in decisions), key=lambda end: end.day)
     expiries = [decision.expiry for decision in decisions if decision.expiry]
@@ -86,17 +86,17 @@ def all_of(by_name: Mapping[str, Decision]) -> Decision:
         combined = combined._replace(assumed=(), expiry=None)
     elif worst.apart_from_limits:
         without_limits = {name: decision.apart_from_limits or decision for name, decision in by_name.items()}
-        combined = combined._replace(apart_from_limits=all_of(without_limits))
+        combined = combined._replace(apart_from_limits=combine_systems(without_limits))
     elif worst.depends_on_purchase:
         combined = combined._replace(expiry=None)
 
-    worst_names = tuple(name for name, decision in by_name.items() if rank(decision) == rank(worst))
+    worst_names = tuple(name for name, decision in by_name.items() if rank_decision(decision) == rank_decision(worst))
     if len(worst_names) < len(by_name):
-        return combined._replace(headline_subject=Worst(worst_names), supporting=(), leading_problems=_list_shared_problems([worst]))
+        return combined._replace(headline_subject=WorstSystems(worst_names), supporting=(), leading_problems=_list_shared_problems([worst]))
     return combined if _agree(decisions) else _compare(combined, by_name)
 
 
-def rank(decision: Decision) -> tuple[bool, int]:
+def rank_decision(decision: Decision) -> tuple[bool, int]:
     """Return a key that sorts the worst decision first."""
     return not decision.needs_action, _WORST_FIRST.index(decision.status)
 

@@ -6,11 +6,11 @@ from collections.abc import Sequence
 
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.required_questions import product_on_system, would_answer
-from supportable.answer.partial_result import Cited, Objection, TableResult
+from supportable.answer.partial_result import CitedDocument, Objection, TableResult
 from supportable.answer.parts import Assumption
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure
-from supportable.answer.problems.listed_pairs import Pair, describe_nearest, describe_unstated, pairs_of
+from supportable.answer.problems.listed_pairs import ListedPair, describe_nearest, describe_unstated, pairs_of
 from supportable.answer.status import LIMITED
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
@@ -19,9 +19,9 @@ from supportable.policy.engine.clauses import Basis, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
 
 
-def cite(rule: ClauseOutcome) -> Cited:
+def cite(rule: ClauseOutcome) -> CitedDocument:
     """Return the document of a rule."""
-    return Cited(rule.pack.issuer, rule.document.id, rule.document.title)
+    return CitedDocument(rule.pack.issuer, rule.document.id, rule.document.title)
 
 
 def find_objection(problems: Sequence[Problem], failures: Sequence[Failure]) -> Objection | None:
@@ -29,7 +29,7 @@ def find_objection(problems: Sequence[Problem], failures: Sequence[Failure]) -> 
     if not problems:
         return None
     worst = problems[0]
-    rule = next(failure.judged for failure in failures if failure.judged.clause.id == worst.clause)
+    rule = next(failure.outcome for failure in failures if failure.outcome.clause.id == worst.clause)
     has_grade = worst.status == LIMITED and worst.basis is Basis.GRADE
     grade = rule.pack.tier(rule.clause.caps or "").label if has_grade else ""
     return Objection(cite(rule), worst, grade)
@@ -47,7 +47,9 @@ def find_table(rules: Sequence[ClauseOutcome], assumed: Sequence[Assumption], kn
         if rule.can_lower_status and rule.clause.citation.document == table.clause.citation.document:
             document_fields |= rule.required
     table_assumptions = [assumption for assumption in assumed if table.required.intersection(assumption.fields)]
-    document_assumptions = [assumption for assumption in assumed if assumption.if_so and document_fields.intersection(assumption.fields)]
+    document_assumptions = [
+        assumption for assumption in assumed if assumption.condition and document_fields.intersection(assumption.fields)
+    ]
     conditions = list(dict.fromkeys((*table_assumptions, *document_assumptions)))
     # A table for one cluster service says nothing while the cluster's is unknown.
     pairs = pairs_of(table.clause, table.pack) if SERVICE in known.values else []
@@ -60,7 +62,7 @@ def find_table(rules: Sequence[ClauseOutcome], assumed: Sequence[Assumption], kn
     return TableResult(
         document=cite(table),
         clause=table.clause.id,
-        lists=is_listed,
+        is_listed=is_listed,
         is_for_clusters=SERVICE in table.fields,
         assumed=tuple(conditions),
         needs=nearest or _find_unstated(pairs, known),
@@ -76,14 +78,14 @@ def _may_be_for_other_releases(table: ClauseOutcome, known: Deployment) -> bool:
     return has_several or bool(_find_nearest(pairs_of(table.clause, table.pack), known))
 
 
-def _find_nearest(pairs: Sequence[Pair], known: Deployment) -> str:
+def _find_nearest(pairs: Sequence[ListedPair], known: Deployment) -> str:
     for node in known.node_views():
         if all(pair.differences(node) for pair in pairs):
             return describe_nearest(pairs, node) or ""
     return ""
 
 
-def _find_unstated(pairs: Sequence[Pair], known: Deployment) -> str:
+def _find_unstated(pairs: Sequence[ListedPair], known: Deployment) -> str:
     if WORKLOAD_RELEASE not in known.values:
         return ""
     return max((describe_unstated(pairs, node) for node in known.node_views()), key=len)

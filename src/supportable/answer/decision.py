@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
 from supportable.answer.answer import PolicyDataAge, TypedWords
-from supportable.answer.caveats import Caveats, End, Machine
+from supportable.answer.caveats import Caveats, End, LoneMachine
 from supportable.answer.groups import Group, group_for, is_soon
 from supportable.answer.next_step import NextStep
 from supportable.answer.partial_result import PartialResult
@@ -31,7 +31,7 @@ from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.policy.tables.choices import Choice
 
 if TYPE_CHECKING:
-    from supportable.answer.points import LifeCycle, NodeLimit, Pairings, Worst
+    from supportable.answer.points import LifeCycle, NodeLimit, Pairings, WorstSystems
 
 
 class Details(NamedTuple):
@@ -71,7 +71,7 @@ class Comparison(NamedTuple):
     field: str = ""
 
 
-HeadlineSubject: TypeAlias = "LifeCycle | NodeLimit | Pairings | Comparison | Worst"
+HeadlineSubject: TypeAlias = "LifeCycle | NodeLimit | Pairings | Comparison | WorstSystems"
 
 
 class Decision(NamedTuple):
@@ -108,7 +108,7 @@ class Decision(NamedTuple):
     """The evidence that could not be read. Without it, the system is not called supported."""
     doubts: tuple[UnclearInput, ...] = ()
     """The unclear input that could make the status worse."""
-    machine: Machine | None = None
+    machine: LoneMachine | None = None
     """Set for a machine in support that is not known to be in a cluster."""
     no_cluster_found: bool = False
     caveats: Caveats = Caveats()

@@ -8,16 +8,16 @@ from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.traps import find_pitfalls
 from supportable.answer.caveats import ClusterState, EndKind, InvalidWaiver
 from supportable.answer.coverage.completeness import passed_checks_of
-from supportable.answer.coverage.other_systems import what_runs
+from supportable.answer.coverage.other_systems import describe_products
 from supportable.answer.decision import Decision, Details
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.notes.evidence import evidence_notes
-from supportable.answer.notes.not_judged import find_confirmations, not_judged, reads_of, written_by_the_user
+from supportable.answer.notes.not_judged import find_confirmations, keep_user_written, list_fields_by_rule, list_unjudged_fields
 from supportable.answer.notes.precedence import find_contradictions
 from supportable.answer.notes.third_party import component_notes
-from supportable.answer.notes.update_level import update_level
+from supportable.answer.notes.update_level import find_update_level
 from supportable.answer.parts import InstalledPrograms, PassedCheck
 from supportable.answer.problems.recommendations import advice_of
 from supportable.answer.stack_row import StackRow
@@ -99,10 +99,10 @@ def _find_details(assessment: RuleEvaluation, judgement: Judgement, decision: De
     # The files that a machine produced.
     collected = {file for file, readers in judgement.read if readers not in ("deployment-file", "waiver-file")}
     details = Details(
-        update_level=update_level(known, judgement.as_of), from_evidence=bool(collected), installed=_count_installed(assessment)
+        update_level=find_update_level(known, judgement.as_of), from_evidence=bool(collected), installed=_count_installed(assessment)
     )
     if evaluated.runs_unknown_system and not evaluated.certain:
-        return details._replace(found=what_runs(known, assessment.stated))
+        return details._replace(found=describe_products(known, assessment.stated))
     if review is None:
         return details._replace(third_party=component_notes(known, evaluated.strict))
 
@@ -111,26 +111,28 @@ def _find_details(assessment: RuleEvaluation, judgement: Judgement, decision: De
         # Imported lazily for fast startup: rules cover most systems.
         from supportable.answer.notes.missing_documents import cite_silent_documents, find_missing_documents
 
-        missing = find_missing_documents(context.looked_for, known, fields=completeness.about, silent=completeness.inconclusive_clauses)
+        missing = find_missing_documents(
+            context.looked_for, known, fields=completeness.gap_fields, silent=completeness.inconclusive_clauses
+        )
         details = details._replace(inconclusive_clauses=cite_silent_documents(completeness.inconclusive_clauses), looked_for=missing)
-    fatal_rules = [failure.judged for failure in evaluated.certain if failure.level is Level.UNSUPPORTED]
-    unjudged = _list_unjudged_fields(assessment, decision, with_defaults.judged)
+    fatal_rules = [failure.outcome for failure in evaluated.certain if failure.level is Level.UNSUPPORTED]
+    unjudged = _list_unjudged_fields(assessment, decision, with_defaults.outcomes)
     if status in (SUPPORTED, OPEN, NOT_COVERED):
         # These statuses may hide a fault. A trap is an assumption about one of the things that most often end support.
         in_doubt = [doubt.record.field for doubt in assessment.doubts]
         details = details._replace(pitfalls=find_pitfalls(known, with_defaults.deployment, assessment.assumptions, in_doubt))
     return details._replace(
-        third_party=component_notes(known, with_defaults.judged, fatal_rules),
+        third_party=component_notes(known, with_defaults.outcomes, fatal_rules),
         unjudged_values={field: _name_values(field, assessment.stated) for field in unjudged},
-        not_judged=written_by_the_user(unjudged, judgement.deployment, collected),
-        advice=() if fatal_rules else advice_of(with_defaults.judged, known),
+        not_judged=keep_user_written(unjudged, judgement.deployment, collected),
+        advice=() if fatal_rules else advice_of(with_defaults.outcomes, known),
         contradictions=find_contradictions(decision.problems, passed_checks, context, with_defaults),
     )
 
 
 def _list_unjudged_fields(assessment: RuleEvaluation, decision: Decision, outcomes: Sequence[ClauseOutcome]) -> tuple[str, ...]:
     """Return the stated fields that made no difference, because no rule for this system reads them."""
-    unjudged_fields = not_judged(assessment.stated, reads_of(assessment.context, outcomes))
+    unjudged_fields = list_unjudged_fields(assessment.stated, list_fields_by_rule(assessment.context, outcomes))
     # No rule applies to extended support before it begins, but it has moved an end date.
     extended_fields = {end.field for end in assessment.end_dates if end.bought_ahead}
     if any(program.uses_extension for program in assessment.programs):

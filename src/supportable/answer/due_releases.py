@@ -14,12 +14,12 @@ from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.caveats import EndKind
 from supportable.answer.decision import Decision
-from supportable.answer.evaluation.context import Context, context_for_packs
+from supportable.answer.evaluation.context import RuleContext, context_for_packs
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.groups import is_soon
-from supportable.answer.life_cycle.dated_tables import may_be_sold, release_name
+from supportable.answer.life_cycle.dated_tables import may_be_sold, name_dated_release
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.life_cycle.general_fixes import dated_field, needs_only_an_update, nodes_behind, oldest_first
 from supportable.answer.life_cycle.minor_fixes import UPDATE_TO_ANY, choose_update
@@ -44,7 +44,7 @@ from supportable.upgrades.unfinished import differ_in
 from supportable.verdict.waivers import WaiverStatus
 
 if TYPE_CHECKING:
-    from supportable.answer.targets import Targets
+    from supportable.answer.targets import TargetChooser
 
 
 class _DueRelease(NamedTuple):
@@ -106,7 +106,7 @@ def _order_step(step: NextStep) -> str:
 def _find_fixes(assessment: RuleEvaluation, moves: Sequence[tuple[str, NextStep]], as_of: str) -> Iterator[NextStep]:
     """Yield a step for each end of an update stream or of a dated table, unless what it is about is replaced by then."""
     # One update of the minor release is enough, and a problem may ask for it already.
-    is_update_named = any(failure.judged.is_about_minor_updates for failure in assessment.failures)
+    is_update_named = any(failure.outcome.is_about_minor_updates for failure in assessment.failures)
     for end in assessment.list_deadlines(as_of):
         if end.day > add_days(as_of, NOTICE_DAYS) or end.kind is EndKind.WAIVER:
             continue
@@ -123,7 +123,7 @@ def _find_fixes(assessment: RuleEvaluation, moves: Sequence[tuple[str, NextStep]
             yield _update_before(end, assessment.context, as_of)
 
 
-def _update_before(end: EndDate, context: Context, as_of: str) -> NextStep:
+def _update_before(end: EndDate, context: RuleContext, as_of: str) -> NextStep:
     target = choose_update(context, as_of=as_of, outlasting=end.day)
     if target is None:
         fix = UPDATE_TO_ANY if end.kind is EndKind.STREAM else _choose_fix(end.rule.clause)
@@ -146,10 +146,10 @@ def _find_moves(
     if not due_releases:
         return []
     # Imported lazily for fast startup: a system that lasts needs no targets.
-    from supportable.answer.targets import Targets
+    from supportable.answer.targets import TargetChooser
 
-    context_for = partial(_context_after, assessment.context, waivers, assessment.context.memory or SharedCache())
-    target_chooser = Targets(assessment, context_for, due={product.field for product in due_releases}, as_of=as_of)
+    context_for = partial(_context_after, assessment.context, waivers, assessment.context.cache or SharedCache())
+    target_chooser = TargetChooser(assessment, context_for, due={product.field for product in due_releases}, as_of=as_of)
     steps = {product: _describe_due(due, assessment, as_of) for product, due in due_releases.items()}
 
     # Where nodes differ, an upgrade may have begun. Finishing it comes before all other moves.
@@ -185,7 +185,7 @@ def _rank_product(product: _Product) -> tuple[bool, bool]:
 
 
 def _add_targets(
-    steps: dict[_Product, NextStep], due_releases: Mapping[_Product, _DueRelease], target_chooser: Targets, as_of: str
+    steps: dict[_Product, NextStep], due_releases: Mapping[_Product, _DueRelease], target_chooser: TargetChooser, as_of: str
 ) -> None:
     """Give each step the releases to move to. The order matters: each choice can change those after it."""
     products = [product for product in sorted(due_releases, key=_rank_product) if product in steps]
@@ -237,7 +237,9 @@ def _describe_due(due: _DueRelease, assessment: RuleEvaluation, as_of: str) -> N
     )
 
 
-def _finish_upgrade(step: NextStep, due: _DueRelease, target_chooser: Targets, assessment: RuleEvaluation, as_of: str) -> NextStep | None:
+def _finish_upgrade(
+    step: NextStep, due: _DueRelease, target_chooser: TargetChooser, assessment: RuleEvaluation, as_of: str
+) -> NextStep | None:
     """Return the step with the release that other nodes have already, if that will do."""
     catch_up = find_catch_up(due.field, with_derived(assessment.stated))
     if catch_up is None or catch_up.target is None:
@@ -255,14 +257,14 @@ def _list_failed_rules(due: _DueRelease, assessment: RuleEvaluation) -> tuple[st
     """Return the life-cycle rules of its vendor that an ended release fails."""
     if not due.ended:
         return ()
-    vendor_rules = [failure.judged for failure in assessment.failures if failure.judged.pack.issuer == due.rule.pack.issuer]
+    vendor_rules = [failure.outcome for failure in assessment.failures if failure.outcome.pack.issuer == due.rule.pack.issuer]
     return tuple(rule.clause.id for rule in vendor_rules if dated_field(rule) == due.field)
 
 
 def _find_ended(decision: Decision, assessment: RuleEvaluation) -> Iterator[_DueRelease]:
     """Yield the releases whose support has ended, unless an extension was bought or an update is enough."""
-    for failure in assessment.evaluated.counting:
-        rule = failure.judged
+    for failure in assessment.evaluated.decisive:
+        rule = failure.outcome
         field = dated_field(rule)
         if not field or failure.bought:
             continue
@@ -273,7 +275,7 @@ def _find_ended(decision: Decision, assessment: RuleEvaluation) -> Iterator[_Due
         last_day = min((problem.last_day for problem in problems if problem.last_day), default=None)
         values = dict(nodes[0])
         one_node = assessment.stated.with_nodes([Item("", {}, values)])._replace(values=values)
-        yield _DueRelease(field, release_name(rule, one_node), last_day, ended=True, nodes=nodes, rule=rule)
+        yield _DueRelease(field, name_dated_release(rule, one_node), last_day, ended=True, nodes=nodes, rule=rule)
 
 
 def _find_ending(assessment: RuleEvaluation, as_of: str) -> Iterator[_DueRelease]:
@@ -289,7 +291,7 @@ def _find_ending(assessment: RuleEvaluation, as_of: str) -> Iterator[_DueRelease
             )
 
 
-def _context_after(before: Context, waivers: Sequence[WaiverStatus], cache: SharedCache, deployment: Deployment) -> Context:
+def _context_after(before: RuleContext, waivers: Sequence[WaiverStatus], cache: SharedCache, deployment: Deployment) -> RuleContext:
     """Return the context of a system with other releases, to which more packs may apply."""
     packs = reopened(before.available, deployment)
     return context_for_packs(deployment, packs, applying=before.involved, waivers=waivers, memory=cache)._replace(as_of=before.as_of)

@@ -28,7 +28,7 @@ def name_deadline(text: str) -> str:
     return "an update is due" if text.startswith(TIME_TO_UPDATE) else "support ends"
 
 
-def coming_ends(assessment: RuleEvaluation) -> tuple[Ending, ...]:
+def list_coming_ends(assessment: RuleEvaluation) -> tuple[Ending, ...]:
     """Return the next end of each release that is in full or limited support, and the end of extended support that was bought."""
     limited_fields = _fields_with_limited_support(assessment) if any(end.is_later_phase for end in assessment.end_dates) else set()
     first_days: dict[str, str] = {}
@@ -47,25 +47,25 @@ def list_system_ends(answer: Answer) -> list[End]:
 
 def _fields_with_limited_support(assessment: RuleEvaluation) -> set[str | None]:
     """Return the fields of the releases that have limited support for certain, and no extended support."""
-    evaluator = Evaluator(assessment.stated, assessment.context.memory)
+    evaluator = Evaluator(assessment.stated, assessment.context.cache)
     limited_fields, other_fields = set(), set()
     for failure in assessment.failures:
-        if not failure.judged.clause.life_cycle:
+        if not failure.outcome.clause.life_cycle:
             continue
         if not failure.bought and all(problem.status == LIMITED and not problem.unless for problem in problems_of(failure, evaluator)):
-            limited_fields.add(release_field(failure.judged))
+            limited_fields.add(release_field(failure.outcome))
         else:
-            other_fields.add(release_field(failure.judged))
+            other_fields.add(release_field(failure.outcome))
     return limited_fields - other_fields
 
 
-def past_ends(assessment: RuleEvaluation) -> tuple[Problem, ...]:
+def list_past_ends(assessment: RuleEvaluation) -> tuple[Problem, ...]:
     """Return a problem for each release whose support has ended."""
-    evaluator = Evaluator(assessment.stated, assessment.context.memory)
+    evaluator = Evaluator(assessment.stated, assessment.context.cache)
     by_text: dict[str, Problem] = {}
     for failure in assessment.failures:
         # Which stream a node has depends on its application too.
-        if failure.judged.clause.life_cycle and not failure.bought and failure.basis is not FailureBasis.BY_OWN_STREAM:
+        if failure.outcome.clause.life_cycle and not failure.bought and failure.basis is not FailureBasis.BY_OWN_STREAM:
             by_text |= {problem.text: problem for problem in problems_of(failure, evaluator)}
     for program in assessment.dated_programs:
         by_text |= {problem.text: problem for problem in program.list_problems()}

@@ -14,15 +14,15 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import RuleEvaluation, assessment_of
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults, assumed_fields
-from supportable.answer.coverage.topics import open_condition
+from supportable.answer.coverage.topics import find_open_condition
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import IDENTITY, is_known
+from supportable.answer.evaluation.questions import IDENTITY_QUESTIONS, is_known
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.judgement import Judgement
 from supportable.answer.notes.hints import open_question
-from supportable.answer.notes.not_judged import Reads, reads_of
+from supportable.answer.notes.not_judged import FieldsByRule, list_fields_by_rule
 from supportable.answer.parts import OpenQuestion
-from supportable.answer.problems.findings import Failure, failing, failures, problem_of
+from supportable.answer.problems.findings import Failure, list_failed_rules, make_failures, problem_of
 from supportable.answer.problems.sentences import question_of
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.errors import UsageError, nearest
@@ -96,14 +96,14 @@ class Inspection:
         return apply_defaults(self._context, strict_outcomes=self._assessment.evaluated.strict)
 
     @cached_property
-    def _reads(self) -> Reads:
+    def _reads(self) -> FieldsByRule:
         # The answer also reports a rule that fails whatever an unstated fact is, or that applies to only one kind of node.
         reported = {problem.clause for problem in self._answer.findings}
-        outcomes = (*self._assessment.evaluated.strict, *(failure.judged for failure in self._assessment.failures))
+        outcomes = (*self._assessment.evaluated.strict, *(failure.outcome for failure in self._assessment.failures))
         by_clause = {outcome.clause.id: outcome for outcome in outcomes if outcome.clause.id in reported}
         failed = [outcome._replace(code=CODE_FALSE) for outcome in by_clause.values()]
-        others = [outcome for outcome in self._with_defaults.judged if outcome.clause.id not in reported]
-        return reads_of(self._context, [*failed, *others])
+        others = [outcome for outcome in self._with_defaults.outcomes if outcome.clause.id not in reported]
+        return list_fields_by_rule(self._context, [*failed, *others])
 
     def later_sources(self) -> tuple[str, ...]:
         """Return the title and date of each document that decides the status and was published after the answer's date, the latest first.
@@ -145,7 +145,7 @@ class Inspection:
 
         if uncovered:
             # Which rules count depends on what the system is.
-            missing += [identity.field for identity in IDENTITY if not is_known(identity.field, self._context.known)]
+            missing += [identity.field for identity in IDENTITY_QUESTIONS if not is_known(identity.field, self._context.known)]
         if any(rule.unless for rule in rules):
             # A purchase would lift a failure, so ask whether it was made.
             for question in self._answer.questions:
@@ -206,16 +206,16 @@ class Inspection:
         packs = [compiled.pack for verdict in self._judgement.verdicts for compiled in verdict.packs]
         if any(clause.id == name for pack in packs for clause in pack.clauses):
             return
-        suggestion = nearest(name, (*FIELDS, *TOPICS, *(outcome.clause.id for outcome in self._with_defaults.judged)))
+        suggestion = nearest(name, (*FIELDS, *TOPICS, *(outcome.clause.id for outcome in self._with_defaults.outcomes)))
         hint = f"did you mean `{suggestion}`? " if suggestion else ""
         raise UsageError(f"`{name}` is not a field, topic or current rule", hint=f"{hint}All fields: `supportable facts --fields`")
 
     def _describe(self, outcome: ClauseOutcome, fields: Collection[str]) -> list[FocusedRule]:
         """Return how a rule turned out: once for each problem if it fails, and not at all if it says nothing about the fields."""
         clause, pack, code = outcome
-        provided = open_condition(outcome, self._context.known)
+        provided = find_open_condition(outcome, self._context.known)
         rule = FocusedRule(pack.issuer, clause.part_of or clause.id, APPLIES, clause.says, provided=provided)
-        applies, requires = self._with_defaults.evaluator.at(outcome)
+        applies, requires = self._with_defaults.evaluator.evaluate_clause(outcome)
         # A complete node list is always assumed, but matters only to a rule on the number of nodes.
         uncounted_lists = LISTINGS.keys() - _find_counted_lists(outcome)
         assumed = tuple(sorted(assumed_fields(requires.reads) - uncounted_lists))
@@ -249,7 +249,7 @@ class Inspection:
             if failure is None:
                 return [rule._replace(outcome=WAIVED)]
             if failure.bought:
-                return [rule._replace(outcome=PASSED, text=f"Still covered by {failure.offered}.")]
+                return [rule._replace(outcome=PASSED, text=f"Still covered by {failure.offer_name}.")]
             # The answer shows only one of the rules that have the same text.
             problems = [problem_of(failure, self._with_defaults.evaluator)]
         return [
@@ -258,9 +258,9 @@ class Inspection:
         ]
 
     def _find_failure(self, outcome: ClauseOutcome) -> Failure | None:
-        outcomes = self._with_defaults.judged
-        for failure in failures(self._context.known, failing(outcomes), outcomes):
-            if failure.judged is outcome:
+        outcomes = self._with_defaults.outcomes
+        for failure in make_failures(self._context.known, list_failed_rules(outcomes), outcomes):
+            if failure.outcome is outcome:
                 return failure
         return None
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from supportable.answer.combining import all_of, rank
+from supportable.answer.combining import combine_systems, rank_decision
 from supportable.answer.decision import Decision
 from supportable.answer.judgement import Judgement
 from supportable.answer.next_step import NextStep
-from supportable.answer.points import Worst
+from supportable.answer.points import WorstSystems
 from supportable.answer.stack_row import Layer
 from supportable.answer.status import ONE_SYSTEM
 from supportable.facts.dates import NO_DATE
@@ -40,7 +40,7 @@ def order_instances(by_name: Mapping[str, Decision]) -> list[str]:
 
     def urgency(name: str) -> tuple[tuple[bool, int], str]:
         decision = by_name[name]
-        return rank(decision), decision.expiry.day if decision.expiry else NO_DATE
+        return rank_decision(decision), decision.expiry.day if decision.expiry else NO_DATE
 
     return sorted(by_name, key=urgency)
 
@@ -49,13 +49,13 @@ def combine_instances(by_name: Mapping[str, Decision]) -> Decision:
     """Return the decision for instances that come oldest first. Each has a row, and the worst is named unless all agree."""
     names = order_instances(by_name)
     worst = by_name[names[0]]
-    combined = all_of({name: _name_rows(by_name[name], name) for name in names})
+    combined = combine_systems({name: _name_rows(by_name[name], name) for name in names})
     combined = combined._replace(about=ONE_SYSTEM, next_steps=_choose_next_steps(by_name.values()))
     if combined.headline_subject is None:
         return combined
     # The headline gives the reason of one instance, even if others have the same status.
     return combined._replace(
-        headline_subject=Worst((f"{names[0][0].upper()}{names[0][1:]}",)),
+        headline_subject=WorstSystems((f"{names[0][0].upper()}{names[0][1:]}",)),
         caveats=worst.caveats,
         waiting_rule=worst.waiting_rule,
         leading_problems=tuple(problem.text for problem in worst.problems),

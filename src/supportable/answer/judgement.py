@@ -74,7 +74,7 @@ def make_judgement(
     return judgement._replace(verdicts=judge(judgement.in_effect, packs, waivers))
 
 
-def not_judged(judgement: Judgement) -> list[tuple[str, str]]:
+def list_unchecked_sources(judgement: Judgement) -> list[tuple[str, str]]:
     """Return what was not checked, with reasons: skipped documents, referenced documents, and facts of an unidentified machine."""
     rows = [(document, reason) for verdict in judgement.verdicts for document, reason in verdict.set_aside]
     judged_documents = {document for verdict in judgement.verdicts for document in verdict.cited}

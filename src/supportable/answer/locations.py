@@ -12,7 +12,7 @@ NAMES_MAX = 4
 """Longer lists of nodes are shortened to a count."""
 
 
-def nodes_named(names: Iterable[str]) -> str | None:
+def name_nodes(names: Iterable[str]) -> str | None:
     """Return nodes by name, or their number where they are many."""
     real_names = [name for name in dict.fromkeys(names) if name and name != UNNAMED and not is_placeholder_name(name)]
     if not real_names:

@@ -5,7 +5,7 @@ Setting the new release is not enough: facts that belonged to the old one, such 
 
 from collections.abc import Iterator
 
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Source
@@ -22,7 +22,7 @@ from supportable.upgrades.outdated import carries_over, outdated_by_upgrade
 _PROPOSED = Source("the proposed release")
 
 
-def moved(deployment: Deployment, facts: KnownValues) -> Deployment:
+def with_new_releases(deployment: Deployment, facts: KnownValues) -> Deployment:
     """Return the deployment with other releases, and without what belonged to the old ones. Editions stay if they still exist."""
     outdated_fields = set(facts)
     for node in deployment.node_views():
@@ -37,7 +37,7 @@ def moved(deployment: Deployment, facts: KnownValues) -> Deployment:
         nodes_by_release = deployment.nodes_by_release()
         if len(nodes_by_release) == 1:
             kept_values[WORKLOAD_RELEASE] = next(iter(nodes_by_release))
-    changed = supposing(deployment.without(outdated_fields), {**kept_values, **facts}, source=_PROPOSED)
+    changed = suppose_values(deployment.without(outdated_fields), {**kept_values, **facts}, source=_PROPOSED)
     changed = changed.without(list(discontinued_editions(changed)))
     return derive_again(changed, newer=list(facts), before=deployment)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
-from supportable.answer.locations import nodes_named
+from supportable.answer.locations import name_nodes
 from supportable.answer.problem import Problem
 from supportable.facts.fact import Absence, Value
 from supportable.upgrades.parts import Method
@@ -39,7 +39,7 @@ class Target(NamedTuple):
     """The releases that cannot be skipped."""
     together_with: tuple[str, ...] = ()
     """The releases of other products that it needs."""
-    also: tuple[str, ...] = ()
+    further_work: tuple[str, ...] = ()
     """The fixes of the rules that the system would then break, the prerequisites that it does not meet, and any interim migration."""
     is_covered: bool = True
     """False if the move raises a question that no rule answers."""
@@ -133,4 +133,4 @@ class NextStep(NamedTuple):
 
 def describe_finishing(behind: Iterable[str]) -> str:
     """Return the words between "Finish" and the release to move to."""
-    return f"the upgrade: move {nodes_named(behind) or 'the remaining nodes'}"
+    return f"the upgrade: move {name_nodes(behind) or 'the remaining nodes'}"

@@ -8,7 +8,7 @@ from supportable.answer.status import SUPPORTED, Status
 from supportable.facts.truth import Truth
 
 
-class Cited(NamedTuple):
+class CitedDocument(NamedTuple):
     """The document that decides a point."""
 
     issuer: str
@@ -19,9 +19,9 @@ class Cited(NamedTuple):
 class TableResult(NamedTuple):
     """Whether a document's table lists this release of the application on this operating system."""
 
-    document: Cited
+    document: CitedDocument
     clause: str
-    lists: Truth
+    is_listed: Truth
     """Whether the table lists the pair."""
     is_for_clusters: bool
     assumed: tuple[Assumption, ...]
@@ -35,7 +35,7 @@ class TableResult(NamedTuple):
 class Objection(NamedTuple):
     """The worst problem. `grade` is the vendor's own name for the limited support that it leaves, if any."""
 
-    document: Cited
+    document: CitedDocument
     problem: Problem
     grade: str
 
@@ -58,7 +58,7 @@ class PartialResult(NamedTuple):
             return True
         if self.objection is not None:
             return bool(self.objection.grade)
-        if table is not None and table.lists is Truth.TRUE:
+        if table is not None and table.is_listed is Truth.TRUE:
             # Whoever runs two releases knows that they are compatible.
             return is_asked
         return self.status != SUPPORTED or (self.ended_releases == 1 and not has_advice)

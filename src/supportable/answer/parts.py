@@ -129,7 +129,7 @@ class ComponentNote(NamedTuple):
     """The text before the names of the component and its maker were filled in."""
 
 
-class Understood(NamedTuple):
+class UnderstoodPhrase(NamedTuple):
     """Typed words and their interpretation. With `implied`, `words` is the reason for an inferred fact instead."""
 
     words: str
@@ -175,7 +175,7 @@ class Assumption(NamedTuple):
     value: Value | Absence | None
     ask: bool
     why: str
-    if_so: str = ""
+    condition: str = ""
     is_release_choice: bool = False
     """Whether it assumes a release for an application or for hosts whose release was not named, and some releases have ended."""
     is_from_line: bool = False
@@ -253,12 +253,12 @@ class ApartFromEnd(NamedTuple):
 
 def list_requirements(assumed: Iterable[Assumption]) -> tuple[str, ...]:
     """Return the assumptions that are often wrong, and without which support is lost."""
-    return tuple(dict.fromkeys(assumption.if_so for assumption in assumed if assumption.ask and assumption.if_so))
+    return tuple(dict.fromkeys(assumption.condition for assumption in assumed if assumption.ask and assumption.condition))
 
 
 def list_situations(assumed: Iterable[Assumption]) -> tuple[str, ...]:
     """Return the assumptions that are often wrong, and that only decide which rules apply."""
-    return tuple(dict.fromkeys(assumption.text for assumption in assumed if assumption.ask and not assumption.if_so))
+    return tuple(dict.fromkeys(assumption.text for assumption in assumed if assumption.ask and not assumption.condition))
 
 
 class Update(NamedTuple):

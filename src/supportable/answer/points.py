@@ -54,7 +54,7 @@ class Pairings(NamedTuple):
     """The combinations in words, where a table also gives editions and service packs."""
 
 
-class Worst(NamedTuple):
+class WorstSystems(NamedTuple):
     """The names of the systems, among several, that decide the overall status."""
 
     names: tuple[str, ...]

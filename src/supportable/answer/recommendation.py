@@ -65,7 +65,7 @@ def _join_targets(targets: Sequence[Target]) -> Target:
                 until=min(filter(None, (joined.until, target.until)), default=None),
                 facts=(*joined.facts, *target.facts),
                 together_with=(*joined.together_with, target.release, *target.together_with),
-                also=tuple(dict.fromkeys((*joined.also, *target.also))),
+                further_work=tuple(dict.fromkeys((*joined.further_work, *target.further_work))),
                 purchases=tuple(dict.fromkeys((*joined.purchases, *target.purchases))),
                 also_fixes=(*joined.also_fixes, *target.also_fixes),
                 is_covered=joined.is_covered and target.is_covered,

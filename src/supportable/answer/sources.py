@@ -13,7 +13,7 @@ from supportable.policy.engine.documents import Document
 from supportable.verdict.words import CONFIDENCE_WORDS
 
 
-class Cited(NamedTuple):
+class AnswerSource(NamedTuple):
     """A document, its pack, and the first of its rules that the answer rests on."""
 
     document: Document
@@ -42,10 +42,10 @@ def rules_behind(answer: Answer) -> list[str]:
     return rules
 
 
-def documents_of(rules: Iterable[str], packs: Iterable[Pack]) -> tuple[Cited, ...]:
+def documents_of(rules: Iterable[str], packs: Iterable[Pack]) -> tuple[AnswerSource, ...]:
     """Return the document of each rule, once. A rule on a topic cites that of its parent, whose id its own begins with."""
     citations = {clause.id: (pack, clause.citation.document) for pack in packs for clause in pack.clauses}
-    cited: dict[str, Cited] = {}
+    cited: dict[str, AnswerSource] = {}
     for rule in rules:
         citation = citations.get(rule) or citations.get(rule.rpartition(".")[0])
         if citation is None and rule.startswith(PROGRAM_DATES):
@@ -55,5 +55,5 @@ def documents_of(rules: Iterable[str], packs: Iterable[Pack]) -> tuple[Cited, ..
             citation = find_cited_pack(rule), rule
         if citation is not None:
             pack, document = citation
-            cited.setdefault(document, Cited(pack.document(document), pack.id, rule))
+            cited.setdefault(document, AnswerSource(pack.document(document), pack.id, rule))
     return tuple(cited.values())

@@ -14,7 +14,16 @@ from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.next_step import BY_EFFORT, Leg, Target
 from supportable.answer.problems.findings import Failure, problem_of
-from supportable.answer.target_trials import IN_PLACE, PRODUCT_FIELDS, Move, Proposal, Trial, Trials, facts_of, find_way
+from supportable.answer.target_trials import (
+    IN_PLACE,
+    PRODUCT_FIELDS,
+    Proposal,
+    ReleaseMove,
+    ReleaseTrial,
+    TrialRunner,
+    facts_of,
+    find_path_for,
+)
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
@@ -39,7 +48,12 @@ _RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *UPDATES_OF, "workload.version", W
 
 
 def describe_target(
-    trial: Trial, nodes: Sequence[KnownValues], *, today: RuleEvaluation, application_first: Move | None, on_present_hosts: Trials | None
+    trial: ReleaseTrial,
+    nodes: Sequence[KnownValues],
+    *,
+    today: RuleEvaluation,
+    application_first: ReleaseMove | None,
+    on_present_hosts: TrialRunner | None,
 ) -> Target:
     """Describe a trial as the target of some nodes.
 
@@ -74,7 +88,7 @@ def describe_target(
         also_fixes=_list_fixed_rules(trial, today),
         needs_newer_hosts=_needs_newer_hosts(trial, on_present_hosts),
         together_with=tuple(move.successor.name for move in proposal.companions),
-        also=_list_further_work(conflicts, paths, trial.after.stated),
+        further_work=_list_further_work(conflicts, paths, trial.after.stated),
         is_way_confirmed=is_confirmed,
         reinstalls=any(path.reinstalls for path in paths),
         purchases=tuple(dict.fromkeys(purchases)),
@@ -83,17 +97,17 @@ def describe_target(
     )
 
 
-def _find_path_of_each_move(trial: Trial, nodes: Sequence[KnownValues], *, new_cluster: bool = False) -> list[Way]:
+def _find_path_of_each_move(trial: ReleaseTrial, nodes: Sequence[KnownValues], *, new_cluster: bool = False) -> list[Way]:
     """Return an upgrade path for each move, that of the main move first. Each has the other moves as its goal."""
     moves = trial.proposal.moves
     paths = []
     for index, move in enumerate(moves):
         others = (*moves[index + 1 :], *moves[:index])
-        paths.append(find_way(trial.before, nodes, Proposal(move, others), new_cluster=new_cluster))
+        paths.append(find_path_for(trial.before, nodes, Proposal(move, others), new_cluster=new_cluster))
     return paths
 
 
-def _choose_method(trial: Trial, paths: Sequence[Way], node: KnownValues, application_first: Move | None) -> Method:
+def _choose_method(trial: ReleaseTrial, paths: Sequence[Way], node: KnownValues, application_first: ReleaseMove | None) -> Method:
     """Return the method of the hardest hop on the paths, or a new cluster if no order in place is known to work."""
     proposal = trial.proposal
     hardest = max((hop.method for path in paths for hop in path.hops), key=BY_EFFORT.index, default=Method.UNKNOWN)
@@ -120,8 +134,8 @@ def _passes_omitted_pair(path: Way, node: KnownValues, before: RuleEvaluation) -
 
 def _is_fixed_anyway(conflict: Failure, before: RuleEvaluation) -> bool:
     """Return whether the fix of a present failure makes the settings that a later release's rule asks for."""
-    settings = conflict.judged.clause.general_fix.effects.sets
-    return bool(settings) and any(settings == old.judged.clause.general_fix.effects.sets for old in before.failures)
+    settings = conflict.outcome.clause.general_fix.effects.sets
+    return bool(settings) and any(settings == old.outcome.clause.general_fix.effects.sets for old in before.failures)
 
 
 def _list_legs(path: Way, node: KnownValues) -> list[Leg]:
@@ -135,16 +149,16 @@ def _list_legs(path: Way, node: KnownValues) -> list[Leg]:
     return legs
 
 
-def _list_fixed_rules(trial: Trial, today: RuleEvaluation) -> tuple[str, ...]:
+def _list_fixed_rules(trial: ReleaseTrial, today: RuleEvaluation) -> tuple[str, ...]:
     """Return the ids of the rules that fail today, and that the new releases fix."""
     if trial.conflicts or trial.is_omitted:
         return ()
-    still_failing = {failure.judged.clause.id for failure in trial.after.failures}
-    no_longer_failing = [failure.judged for failure in today.evaluated.counting if failure.judged.clause.id not in still_failing]
+    still_failing = {failure.outcome.clause.id for failure in trial.after.failures}
+    no_longer_failing = [failure.outcome for failure in today.evaluated.decisive if failure.outcome.clause.id not in still_failing]
     return tuple(rule.clause.id for rule in no_longer_failing if _is_fixed_by_upgrade(rule, trial))
 
 
-def _is_fixed_by_upgrade(rule: ClauseOutcome, trial: Trial) -> bool:
+def _is_fixed_by_upgrade(rule: ClauseOutcome, trial: ReleaseTrial) -> bool:
     """Return whether a rule that no longer fails asked for another release.
 
     Any other may be merely escaped, as a rule on shared disks is by a move to hosts whose guide is not known.
@@ -159,7 +173,7 @@ def _is_fixed_by_upgrade(rule: ClauseOutcome, trial: Trial) -> bool:
     return len(products) == 1 or trial.fits
 
 
-def _needs_newer_hosts(trial: Trial, on_present_hosts: Trials | None) -> bool:
+def _needs_newer_hosts(trial: ReleaseTrial, on_present_hosts: TrialRunner | None) -> bool:
     """Return whether the same moves meet more obstacles on the present hosts, and their hypervisor is among these."""
     if on_present_hosts is None or HYPERVISOR_VERSION in trial.proposal.fields:
         return False
@@ -182,5 +196,5 @@ def _list_further_work(conflicts: Sequence[Failure], paths: Sequence[Way], after
 
 def _rejects_release(before: RuleEvaluation, field: str) -> bool:
     """Return whether a rule other than a life cycle fails and requires another value of a field. A trial that fits meets it."""
-    failed = (failure.judged for failure in before.evaluated.counting)
+    failed = (failure.outcome for failure in before.evaluated.decisive)
     return any(field in rule.required and not rule.gives_end_date for rule in failed)

@@ -13,7 +13,17 @@ from typing import NamedTuple
 
 from supportable.answer.life_cycle.general_fixes import oldest_first
 from supportable.answer.next_step import BY_EFFORT, NOTICE_DAYS
-from supportable.answer.target_trials import CLUSTER_VERSION, IN_PLACE, PRODUCT_FIELDS, Move, Proposal, Trial, Trials, facts_of, find_way
+from supportable.answer.target_trials import (
+    CLUSTER_VERSION,
+    IN_PLACE,
+    PRODUCT_FIELDS,
+    Proposal,
+    ReleaseMove,
+    ReleaseTrial,
+    TrialRunner,
+    facts_of,
+    find_path_for,
+)
 from supportable.facts.dates import add_days
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
@@ -27,32 +37,34 @@ TRIES_MAX = 3
 """The number of releases of one product that are tried for each purpose."""
 
 
-class Choice(NamedTuple):
+class SuccessorChoice(NamedTuple):
     """The trial of the release that is easiest to reach, which may have obstacles, and that of a release that fits and lasts longer."""
 
-    easiest: Trial
-    longer_lasting: Trial | None
+    easiest: ReleaseTrial
+    longer_lasting: ReleaseTrial | None
 
 
-class Search:
+class SuccessorSearch:
     """A search for the release that follows the one that some nodes have in a field.
 
     `application_first` is a move of the application that can be made in place before any other, if there is one.
     """
 
-    def __init__(self, trials: Trials, field: str, nodes: Sequence[KnownValues], *, as_of: str, application_first: Move | None) -> None:
+    def __init__(
+        self, trials: TrialRunner, field: str, nodes: Sequence[KnownValues], *, as_of: str, application_first: ReleaseMove | None
+    ) -> None:
         self._trials = trials
         self._field = field
         self._nodes = nodes
         self._as_of = as_of
         self._application_first = application_first
 
-    def choose(self, deadline: str) -> Choice | None:
+    def choose(self, deadline: str) -> SuccessorChoice | None:
         """Choose among the releases that last a year beyond the deadline, or else among those that outlast it at all."""
         choice = self._choose_lasting_until(add_days(deadline, NOTICE_DAYS), accept_omitted=False)
         return choice or self._choose_lasting_until(add_days(deadline, 1), accept_omitted=True)
 
-    def _choose_lasting_until(self, needed_until: str, *, accept_omitted: bool) -> Choice | None:
+    def _choose_lasting_until(self, needed_until: str, *, accept_omitted: bool) -> SuccessorChoice | None:
         candidates = [Proposal(move) for move in self._list_moves(self._field, self._nodes[0], needed_until)]
         paths = {candidate: self._find_path(candidate) for candidate in candidates}
         by_effort = sorted(candidates, key=lambda candidate: _rank_by_effort(paths[candidate]))
@@ -60,11 +72,11 @@ class Search:
         if easiest is None or (easiest.is_omitted and not accept_omitted):
             return None
         if not easiest.fits:
-            return Choice(easiest, longer_lasting=None)
+            return SuccessorChoice(easiest, longer_lasting=None)
         direct = [candidate for candidate in candidates if _is_direct(paths[candidate])]
-        return Choice(easiest, self._find_longer_lasting(direct, easiest))
+        return SuccessorChoice(easiest, self._find_longer_lasting(direct, easiest))
 
-    def _list_moves(self, field: str, node: KnownValues, needed_until: str) -> list[Move]:
+    def _list_moves(self, field: str, node: KnownValues, needed_until: str) -> list[ReleaseMove]:
         """Return the moves to the releases that are out, may last long enough, and take no node back."""
         moves = []
         for successor in list_advisable(field, node, self._as_of):
@@ -74,12 +86,12 @@ class Search:
             is_service_pack = field not in dict(successor.facts)
             until = successor.extended_until if is_service_pack else successor.until
             if until >= needed_until and not goes_back:
-                moves.append(Move(field, successor))
+                moves.append(ReleaseMove(field, successor))
         return moves
 
-    def _find_easiest(self, candidates: Sequence[Proposal], needed_until: str) -> Trial | None:
+    def _find_easiest(self, candidates: Sequence[Proposal], needed_until: str) -> ReleaseTrial | None:
         """Return the first candidate that fits alone, or else with other releases, or else that with the fewest obstacles."""
-        hindered_trials: list[Trial] = []
+        hindered_trials: list[ReleaseTrial] = []
         for trial in self._try_first_few(candidates, needed_until):
             if trial.fits:
                 return self._find_better_stop(trial, hindered_trials) or trial
@@ -103,7 +115,7 @@ class Search:
                 break
         return min(with_companions, key=lambda trial: trial.obstacles, default=None)
 
-    def _find_better_stop(self, fitting: Trial, hindered_trials: Sequence[Trial]) -> Trial | None:
+    def _find_better_stop(self, fitting: ReleaseTrial, hindered_trials: Sequence[ReleaseTrial]) -> ReleaseTrial | None:
         """Return a release that lies on the path to the fitting one, that lasts longer, and whose only obstacles are gaps."""
         for stop in hindered_trials:
             if stop.conflicts or stop.is_omitted or stop.until <= fitting.until:
@@ -112,7 +124,7 @@ class Search:
                 return stop
         return None
 
-    def _find_upgrade_after(self, application: Move, hindered_trials: Sequence[Trial]) -> Trial | None:
+    def _find_upgrade_after(self, application: ReleaseMove, hindered_trials: Sequence[ReleaseTrial]) -> ReleaseTrial | None:
         """Return the first upgrade of the operating system in place that adds no obstacle once the application has moved."""
         for trial in hindered_trials:
             if self._find_path(trial.proposal).method in IN_PLACE:
@@ -121,11 +133,11 @@ class Search:
                     return combined
         return None
 
-    def _count_interim_releases(self, trial: Trial) -> int:
+    def _count_interim_releases(self, trial: ReleaseTrial) -> int:
         """Return how many releases of the application even a new cluster cannot skip."""
         return sum(WORKLOAD_RELEASE in hop.change for hop in self._find_path(trial.proposal, new_cluster=True).through)
 
-    def _find_longer_lasting(self, candidates: Sequence[Proposal], easiest: Trial) -> Trial | None:
+    def _find_longer_lasting(self, candidates: Sequence[Proposal], easiest: ReleaseTrial) -> ReleaseTrial | None:
         """Return a release that fits and lasts a year longer. It may take along only what is due, or adds little work."""
         needed_until = add_days(easiest.until, NOTICE_DAYS)
         lasting = [candidate for candidate in candidates if candidate.main.successor.until >= needed_until]
@@ -140,7 +152,7 @@ class Search:
                 return combined
         return None
 
-    def _add_companions(self, trial: Trial, fields: Sequence[str], needed_until: str) -> Trial:
+    def _add_companions(self, trial: ReleaseTrial, fields: Sequence[str], needed_until: str) -> ReleaseTrial:
         """Return the trial with a later release in each of the fields where that removes an obstacle."""
         best = trial
         for field in fields:
@@ -160,21 +172,21 @@ class Search:
                     return best
         return best
 
-    def _keep_best_prepared(self, companions: Sequence[Move], node: KnownValues, proposal: Proposal) -> list[Move]:
+    def _keep_best_prepared(self, companions: Sequence[ReleaseMove], node: KnownValues, proposal: Proposal) -> list[ReleaseMove]:
         """Return the companions after which the fewest prerequisites of the proposal's path are unmet."""
         unmet = {}
         for companion in companions:
             node_after = view_after(node, facts_of([companion]))
-            unmet[companion] = _count_unmet(find_way(self._trials.start, [node_after], proposal))
+            unmet[companion] = _count_unmet(find_path_for(self._trials.start, [node_after], proposal))
         return [companion for companion, count in unmet.items() if count == min(unmet.values())]
 
-    def _try_first_few(self, proposals: Sequence[Proposal], needed_until: str) -> Iterator[Trial]:
+    def _try_first_few(self, proposals: Sequence[Proposal], needed_until: str) -> Iterator[ReleaseTrial]:
         """Yield the first few trials that last long enough. Each is made only when it is needed."""
         trials = map(self._trials.run, proposals)
         return islice((trial for trial in trials if trial.until >= needed_until), TRIES_MAX)
 
     def _find_path(self, proposal: Proposal, *, new_cluster: bool = False) -> Way:
-        return find_way(self._trials.start, self._nodes, proposal, new_cluster=new_cluster)
+        return find_path_for(self._trials.start, self._nodes, proposal, new_cluster=new_cluster)
 
 
 def _rank_by_effort(path: Way) -> tuple[int, int, bool]:

@@ -14,7 +14,7 @@ from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.end_dates import EndDate
-from supportable.answer.moved_deployment import moved
+from supportable.answer.moved_deployment import with_new_releases
 from supportable.answer.problems.findings import Failure
 from supportable.answer.steps.assume import Assumed
 from supportable.facts.fact import Value
@@ -35,7 +35,7 @@ _ALREADY_ENDED = ""
 """The last day of a release that is out of support. It sorts before every date, so that such a release never lasts long enough."""
 
 
-class Move(NamedTuple):
+class ReleaseMove(NamedTuple):
     """A later release for the product in a field."""
 
     field: str
@@ -45,11 +45,11 @@ class Move(NamedTuple):
 class Proposal(NamedTuple):
     """The move of the product that has to change, and those of other products that come with it."""
 
-    main: Move
-    companions: tuple[Move, ...] = ()
+    main: ReleaseMove
+    companions: tuple[ReleaseMove, ...] = ()
 
     @property
-    def moves(self) -> tuple[Move, ...]:
+    def moves(self) -> tuple[ReleaseMove, ...]:
         return (self.main, *self.companions)
 
     @property
@@ -62,11 +62,11 @@ class Proposal(NamedTuple):
         """The values that state the new releases."""
         return facts_of(self.moves)
 
-    def with_companion(self, move: Move) -> "Proposal":
+    def with_companion(self, move: ReleaseMove) -> "Proposal":
         return Proposal(self.main, (*self.companions, move))
 
 
-class Trial(NamedTuple):
+class ReleaseTrial(NamedTuple):
     """A system `before` and `after` the moves of a proposal, and the obstacles to them."""
 
     proposal: Proposal
@@ -91,7 +91,7 @@ class Trial(NamedTuple):
 
     def is_hindered_by(self, field: str) -> bool:
         """Return whether a conflict or a gap is about a field."""
-        return field in self.gap_fields or any(field in failure.judged.fields for failure in self.conflicts)
+        return field in self.gap_fields or any(field in failure.outcome.fields for failure in self.conflicts)
 
     def list_new_conflicts(self) -> list[Failure]:
         """Return the conflicts that repeat no present failure.
@@ -106,27 +106,27 @@ class Trial(NamedTuple):
         return new_conflicts
 
 
-class Trials:
+class TrialRunner:
     """Tries proposals on the system `start`, and remembers the results. The releases in the `due` fields have to change anyway."""
 
     def __init__(self, start: RuleEvaluation, context_for: ContextFor, due: Collection[str]) -> None:
         self.start = start
         self.due = frozenset(due)
         self._context_for = context_for
-        self._by_moves: dict[frozenset[Move], Trial] = {}
+        self._by_moves: dict[frozenset[ReleaseMove], ReleaseTrial] = {}
 
-    def run(self, proposal: Proposal) -> Trial:
+    def run(self, proposal: Proposal) -> ReleaseTrial:
         """Return the trial of a proposal. The same moves are assessed once, whichever is the main one."""
         key = frozenset(proposal.moves)
         if key not in self._by_moves:
             self._by_moves[key] = self._make_trial(proposal)
         return self._by_moves[key]._replace(proposal=proposal)
 
-    def _make_trial(self, proposal: Proposal) -> Trial:
+    def _make_trial(self, proposal: Proposal) -> ReleaseTrial:
         facts = {**_find_cluster_software_needed(self.start, proposal), **proposal.facts}
-        after = assess(moved(self.start.stated, facts), self._context_for)
+        after = assess(with_new_releases(self.start.stated, facts), self._context_for)
         conflicts = _find_conflicts(proposal, self.start, after)
-        trial = Trial(proposal, self.start, after, _find_last_day(proposal, after, end_dates=()), conflicts)
+        trial = ReleaseTrial(proposal, self.start, after, _find_last_day(proposal, after, end_dates=()), conflicts)
         if _makes_omitted_pair(proposal, after):
             return trial._replace(new_gaps=1, gap_fields=(OS_RELEASE, WORKLOAD_RELEASE), is_omitted=True)
         if conflicts or trial.until == _ALREADY_ENDED:
@@ -153,7 +153,7 @@ class Trials:
             gaps -= _list_gaps(self.start.assumed)
         if not gaps:
             return 0, ()
-        return len(gaps), assumed.outcome_with_defaults.completeness.about
+        return len(gaps), assumed.outcome_with_defaults.completeness.gap_fields
 
     def _leaves_half_of_pair(self, proposal: Proposal) -> bool:
         """Return whether only one of the operating system and the application moves, though the other is due."""
@@ -161,12 +161,12 @@ class Trials:
         return len(unmoved_fields) == 1 and unmoved_fields <= self.due
 
 
-def facts_of(moves: Sequence[Move]) -> dict[str, Value]:
+def facts_of(moves: Sequence[ReleaseMove]) -> dict[str, Value]:
     """Return the values that state the releases of some moves."""
     return {field: value for move in moves for field, value in move.successor.facts}
 
 
-def find_way(start: RuleEvaluation, nodes: Sequence[KnownValues], proposal: Proposal, *, new_cluster: bool = False) -> Way:
+def find_path_for(start: RuleEvaluation, nodes: Sequence[KnownValues], proposal: Proposal, *, new_cluster: bool = False) -> Way:
     """Return the chain of upgrades (hops) that takes nodes to the release of the main move, with the companions as its goal."""
     node_list = start.stated.node_list
     node_count = len(node_list.items) if node_list.complete else 0
@@ -182,7 +182,7 @@ def _find_cluster_software_needed(start: RuleEvaluation, proposal: Proposal) -> 
     application = next((move for move in proposal.moves if move.field == WORKLOAD_RELEASE), None)
     if application is None or CLUSTER_VERSION not in known.values:
         return {}
-    path = find_way(start, known.node_views(), Proposal(application))
+    path = find_path_for(start, known.node_views(), Proposal(application))
     versions = [hop.change[CLUSTER_VERSION] for hop in path.through if CLUSTER_VERSION in hop.change]
     return {CLUSTER_VERSION: versions[-1]} if versions else {}
 
@@ -190,8 +190,8 @@ def _find_cluster_software_needed(start: RuleEvaluation, proposal: Proposal) -> 
 def _find_conflicts(proposal: Proposal, before: RuleEvaluation, after: RuleEvaluation) -> list[Failure]:
     """Return the failures that are about the new releases or come with them. An end of support is no conflict."""
     conflicts = []
-    for failure in after.evaluated.counting:
-        rule = failure.judged
+    for failure in after.evaluated.decisive:
+        rule = failure.outcome
         if rule.gives_end_date:
             continue
         is_about_the_move = not rule.required.isdisjoint(proposal.facts)
@@ -203,7 +203,7 @@ def _find_conflicts(proposal: Proposal, before: RuleEvaluation, after: RuleEvalu
 def _fails_already(clause: Clause, before: RuleEvaluation) -> bool:
     """Return whether a rule fails before any move, perhaps as that of an older release's guide, with the same problem and fix."""
     for failure in before.failures:
-        old = failure.judged.clause
+        old = failure.outcome.clause
         if old.id == clause.id:
             return True
         if old.failed and (old.failed, old.fix) == (clause.failed, clause.fix):
@@ -214,7 +214,7 @@ def _fails_already(clause: Clause, before: RuleEvaluation) -> bool:
 def _find_last_day(proposal: Proposal, after: RuleEvaluation, end_dates: Sequence[EndDate]) -> str:
     """Return until when all new releases are supported: by the `end_dates` of the rules, or else by the list of releases."""
     for failure in after.failures:
-        if failure.judged.gives_end_date and release_field(failure.judged) in proposal.fields and not failure.included:
+        if failure.outcome.gives_end_date and release_field(failure.outcome) in proposal.fields and not failure.included:
             return _ALREADY_ENDED
     first_end_by_field = {end.field: end.day for end in reversed(end_dates) if end.rule.gives_end_date}
     return min(first_end_by_field.get(move.field, move.successor.until) for move in proposal.moves)
@@ -223,7 +223,7 @@ def _find_last_day(proposal: Proposal, after: RuleEvaluation, end_dates: Sequenc
 def _makes_omitted_pair(proposal: Proposal, after: RuleEvaluation) -> bool:
     """Return whether the application's table omits the operating system after the moves, and no failed rule says so already."""
     pair = {OS_RELEASE, WORKLOAD_RELEASE}
-    if pair.isdisjoint(proposal.facts) or any(pair <= failure.judged.required for failure in after.failures):
+    if pair.isdisjoint(proposal.facts) or any(pair <= failure.outcome.required for failure in after.failures):
         return False
     return any(look_up_pair(node, after.context.packs) is Pair.OMITTED for node in after.context.known.node_views())
 
@@ -232,7 +232,7 @@ def _find_silent_rules(assessment: RuleEvaluation, proposal: Proposal) -> set[st
     """Return the ids of the rules on the moved releases that no further fact can decide."""
     new_facts = proposal.facts
     release_rules = [rule for rule in assessment.evaluated.strict if not rule.required.isdisjoint(new_facts)]
-    undecided = list_undecided(release_rules, Evaluator(assessment.context.known, assessment.context.memory))
+    undecided = list_undecided(release_rules, Evaluator(assessment.context.known, assessment.context.cache))
     return {rule.clause.id for rule, missing in undecided if not missing}
 
 

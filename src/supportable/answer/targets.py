@@ -13,11 +13,11 @@ from collections.abc import Collection, Sequence
 
 from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.evaluation.context import ContextFor
-from supportable.answer.moved_deployment import moved
+from supportable.answer.moved_deployment import with_new_releases
 from supportable.answer.next_step import Target
 from supportable.answer.target_description import describe_target
-from supportable.answer.target_search import Search
-from supportable.answer.target_trials import IN_PLACE, Move, Proposal, Trial, Trials, find_way
+from supportable.answer.target_search import SuccessorSearch
+from supportable.answer.target_trials import IN_PLACE, Proposal, ReleaseMove, ReleaseTrial, TrialRunner, find_path_for
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
@@ -25,7 +25,7 @@ from supportable.upgrades.successors import Successor
 from supportable.upgrades.way import view_after, way_between
 
 
-class Targets:
+class TargetChooser:
     """Chooses the targets for the products of a system. The releases in the `due` fields have to change anyway.
 
     Each choice builds on the earlier ones, so make them in the order of the work:
@@ -41,16 +41,16 @@ class Targets:
         self._as_of = as_of
 
         # Steps 1 and 2 change these.
-        self._trials = Trials(today, context_for, due)
+        self._trials = TrialRunner(today, context_for, due)
         self._upgrades_done: dict[str, Value] = {}
         """The releases in which `start` differs from the system of today."""
-        self._on_present_hosts: Trials | None = None
+        self._on_present_hosts: TrialRunner | None = None
         """The trials without the upgrade of the hosts, once `start` has it."""
 
         # The choice for the application sets these.
         self._for_ended_application: Proposal | None = None
         """The easiest move of an application that has ended, with the other products that it takes along."""
-        self._application_first: Move | None = None
+        self._application_first: ReleaseMove | None = None
         """The application's move, if it can be made in place before any other."""
 
     @property
@@ -63,11 +63,11 @@ class Targets:
 
         Later targets then start from there, as a plan does.
         """
-        trial = self._trials.run(Proposal(Move(field, reached)))
+        trial = self._trials.run(Proposal(ReleaseMove(field, reached)))
         if trial.until <= deadline or trial.is_omitted or trial.list_new_conflicts():
             return ()
         target = self._describe(trial, nodes)
-        self._trials = Trials(trial.after, self._context_for, self._trials.due - {field})
+        self._trials = TrialRunner(trial.after, self._context_for, self._trials.due - {field})
         self._upgrades_done.update(reached.facts)
         return (target,)
 
@@ -85,9 +85,9 @@ class Targets:
         if not stops:
             return
         facts = {field: value for field, value in stops[0].change.items() if not isinstance(value, Absence)}
-        on_newer_hosts = assess(moved(self.start.stated, facts), self._context_for)
-        self._on_present_hosts = Trials(self.start, self._context_for, self._trials.due)
-        self._trials = Trials(on_newer_hosts, self._context_for, self._trials.due)
+        on_newer_hosts = assess(with_new_releases(self.start.stated, facts), self._context_for)
+        self._on_present_hosts = TrialRunner(self.start, self._context_for, self._trials.due)
+        self._trials = TrialRunner(on_newer_hosts, self._context_for, self._trials.due)
         self._upgrades_done.update(facts)
 
     def choose(self, field: str, nodes: Sequence[KnownValues], deadline: str) -> tuple[Target, ...]:
@@ -98,7 +98,7 @@ class Targets:
         if taken_along is not None:
             return (self._describe(self._trials.run(taken_along), nodes),)
 
-        choice = Search(self._trials, field, nodes, as_of=self._as_of, application_first=self._application_first).choose(deadline)
+        choice = SuccessorSearch(self._trials, field, nodes, as_of=self._as_of, application_first=self._application_first).choose(deadline)
         if choice is None:
             return ()
         if field == WORKLOAD_RELEASE:
@@ -122,14 +122,14 @@ class Targets:
                 return Proposal(companion, tuple(move for move in proposal.moves if move.field != field))
         return None
 
-    def _describe(self, trial: Trial, nodes: Sequence[KnownValues]) -> Target:
+    def _describe(self, trial: ReleaseTrial, nodes: Sequence[KnownValues]) -> Target:
         return describe_target(
             trial, nodes, today=self._today, application_first=self._application_first, on_present_hosts=self._on_present_hosts
         )
 
 
-def _can_go_first(application: Trial, nodes: Sequence[KnownValues]) -> bool:
+def _can_go_first(application: ReleaseTrial, nodes: Sequence[KnownValues]) -> bool:
     """Return whether the application can be upgraded in place, on the present operating system and with no other product."""
     if application.proposal.companions or application.new_gaps or application.is_hindered_by(OS_RELEASE):
         return False
-    return find_way(application.before, nodes, application.proposal).method in IN_PLACE
+    return find_path_for(application.before, nodes, application.proposal).method in IN_PLACE

@@ -15,7 +15,7 @@ from supportable.answer.decision import Decision
 from supportable.answer.notes.releases import with_unsigned
 from supportable.answer.parts import PassedCheck, Rule
 from supportable.answer.status import SUPPORTED, VERDICT
-from supportable.answer.steps.put_into_words import Frame
+from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.deployments.confirmed_assumptions import without
 from supportable.ask.deployments.reading import Parsed, parse
 from supportable.ask.deployments.system_building import System
@@ -122,7 +122,7 @@ def reply(
     return Reply(chosen_reply.judgement._replace(asked=redact(typed)), _name_unsigned(chosen_reply, compiled), frame)
 
 
-def _describe_wording(frame: Frame, parsed: Parsed) -> Frame:
+def _describe_wording(frame: ReplyFrame, parsed: Parsed) -> ReplyFrame:
     """Note in the frame whether the text asks anything, and which harmless words of it were skipped."""
     is_question = bool(parsed.asking_sentences)
     stray = [quotation for quotation in parsed.quotations if quotation.is_stray]

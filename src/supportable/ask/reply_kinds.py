@@ -17,7 +17,7 @@ from supportable.answer.decision import Decision
 from supportable.answer.parts import Assumption, Rule
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN, PROCESS, RULES
-from supportable.answer.steps.put_into_words import Frame
+from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.replying.certainty import (
     Asked,
     Doubt,
@@ -115,7 +115,7 @@ def _fails_on_what_is_asked(asked: Asked, failures: Sequence[Problem]) -> bool:
     return decision.problems[0].rule in {rule.clause for rule in search_result.rules[:LEADING]}
 
 
-def _add_closest_rules(frame: Frame, asked: Asked) -> Frame:
+def _add_closest_rules(frame: ReplyFrame, asked: Asked) -> ReplyFrame:
     """Add the rules to quote below a verdict, with the one that the question is about in front."""
     closest = asked.found.rules
     if (unused := unused_rule_asked(asked)) is not None:
@@ -141,7 +141,7 @@ def _show_closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Probl
     without_verdict = withhold_verdict(asked.decision, failures)
     # "Does SQL Server 2014 need the blorf buffer?": a rule may answer that, so it comes before the details of the failure.
     rules_come_first = bool(failures and passages and asked.parsed.asking_sentences)
-    frame = Frame(
+    frame = ReplyFrame(
         kind=RULES,
         headline=head_closest_rules(asked.decision, without_verdict, has_rules=bool(passages)),
         notes=_list_notes(asked, doubt, failures, without_verdict),
@@ -185,7 +185,7 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
     shown = withhold_verdict(asked.decision, failures)
     if is_recognised:
         shown = shown._replace(status=asked.decision.status, assumed=asked.decision.assumed)
-    frame = Frame(
+    frame = ReplyFrame(
         document_hits[0].entry.procedure, kind=PROCESS, notes=describe_unknown_names(asked), passages=passages, more_rules=remaining
     )
     return Reply(asked.judgement, shown, frame)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from supportable.answer.assuming.missing_nodes import fill_missing_nodes, missing_nodes
+from supportable.answer.assuming.missing_nodes import fill_missing_nodes, list_undescribed_nodes
 from supportable.answer.moved_deployment import discontinued_editions
 from supportable.change.parts import Change, Facts
 from supportable.errors import UsageError
@@ -72,7 +72,7 @@ def changed(deployment: Deployment, change: Change) -> Deployment:
         return deployment
     cleared = _without_outdated(deployment, change)
     # A node without evidence stays one, so that the answer still says what it assumes about it.
-    undescribed = [node.name for node in missing_nodes(deployment)]
+    undescribed = [node.name for node in list_undescribed_nodes(deployment)]
     after = _with_values(cleared, change.facts, source).without([OS_RELEASE], on=undescribed)
     if OS_RELEASE in change.facts:
         after = after.without(set(discontinued_editions(after)).difference(change.facts))

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.answer.focus import PASSED
 from supportable.answer.problem import Problem
-from supportable.answer.problems.comparing import not_among
+from supportable.answer.problems.comparing import subtract_problems
 from supportable.change.applying import changed
 from supportable.change.checker import Checked, Checker
 from supportable.change.parts import Change, Facts, Permission, Reason, Ruling, cited, strictest
@@ -48,9 +48,9 @@ def _judge_by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker
         return None
     halfway = checker.try_out(_upgrade_first_node(upgrade))
     # An end of support is never due to the mixture.
-    ended = {failure.judged.clause.id for failure in halfway.assessment.failures if failure.judged.clause.life_cycle}
+    ended = {failure.outcome.clause.id for failure in halfway.assessment.failures if failure.outcome.clause.life_cycle}
     reasons = {}
-    for problem in not_among(halfway.answer.findings, other_problems):
+    for problem in subtract_problems(halfway.answer.findings, other_problems):
         if problem.clause in ended:
             continue
         was_mixed_already = any(differ_in(upgrade.before, field) for field in problem.fields)

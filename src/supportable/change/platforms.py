@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.answer.problems.comparing import not_among
+from supportable.answer.problems.comparing import subtract_problems
 from supportable.change.applying import changed, is_another_platform, node_views
 from supportable.change.checker import Checked, Checker
 from supportable.change.parts import Change, Facts, Replacement
@@ -60,7 +60,7 @@ def _replacement(old: PlatformValue, after: Checked, checker: Checker) -> Replac
     options = []
     for entry in possible:
         tried = checker.try_out(changed(deployment, Change(_name(entry), {entry.field: entry.value})))
-        if not not_among(tried.answer.findings, after.answer.findings):
+        if not subtract_problems(tried.answer.findings, after.answer.findings):
             options.append(_name(entry))
     return Replacement(old.replaced_by, _name(old), tuple(options))
 

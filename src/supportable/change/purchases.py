@@ -101,7 +101,7 @@ def _find_first_days_of_need(offer_values: Facts, assessment: RuleEvaluation, to
     """Return the fields in which the system's vendors know the offer, each with the day from which it is needed."""
     # Reversed, so that the earliest end of each rule wins.
     end_by_rule = {end.rule.clause.id: end.day for end in reversed(assessment.end_dates)}
-    end_by_rule |= {failure.judged.clause.id: today for failure in assessment.failures}
+    end_by_rule |= {failure.outcome.clause.id: today for failure in assessment.failures}
     lifting_an_end: dict[str, str] = {}
     only_known: dict[str, str] = {}
     for compiled in assessment.context.packs:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.answer.problem import Problem
-from supportable.answer.problems.comparing import find_new_or_worse, not_among
+from supportable.answer.problems.comparing import find_new_or_worse, subtract_problems
 from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.change.applying import differing_fields, node_views
@@ -57,7 +57,7 @@ def _new_problems(before: Checked, after: Checked) -> tuple[Problem, ...]:
 
 def _eased_problems(before: Checked, after: Checked) -> tuple[Problem, ...]:
     """Return the problems that are gone or milder. One whose rule can no longer be decided is not among them."""
-    gone = not_among(before.answer.findings, after.answer.findings)
+    gone = subtract_problems(before.answer.findings, after.answer.findings)
     if not gone or after.answer.status == SUPPORTED:
         return gone
     undecided = {rule.clause.id for rule in after.assessment.evaluated.strict if rule.code == CODE_UNKNOWN and rule.can_lower_status}
@@ -114,7 +114,7 @@ def _with_extended_support(system: Checked, checker: Checker) -> Checked | None:
     if today.until is None or all(node.get(field, ABSENT) is ABSENT for field in EXTENDED_RELEASES):
         return None
     after_end = checker.on(add_days(today.until, 1)).check(deployment)
-    is_lifted = after_end.answer.status == today.status and not not_among(after_end.answer.findings, today.findings)
+    is_lifted = after_end.answer.status == today.status and not subtract_problems(after_end.answer.findings, today.findings)
     return after_end if is_lifted and after_end.answer.outlook.bought_offers else None
 
 

@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.answer import Answer
 from supportable.answer.judgement import Judgement
-from supportable.answer.output.entries import closing
+from supportable.answer.output.entries import describe_closing
 from supportable.answer.output.headline import as_sentence
-from supportable.answer.output.layout import indented, problem_lines
+from supportable.answer.output.layout import indent_paragraphs, problem_lines
 from supportable.answer.output.rule_text import Paint, painter
 from supportable.answer.output.stack_text import stack_lines
 from supportable.answer.output.stack_words import describe_stack
-from supportable.answer.problems.comparing import not_among
+from supportable.answer.problems.comparing import subtract_problems
 from supportable.answer.status import OPEN
 from supportable.change.parts import Comparison, Effect
 from supportable.change.words import changes_in_words, effect_note, end_of_support, headline, instruction_sections, ruling_sections
@@ -40,13 +40,13 @@ def render(comparison: Comparison, judgement: Judgement, width: int = 80, colour
         _with_title("Newly failing", problem_lines(new, width, paint)),
         _list_section("To be supported afterwards, also", comparison.also_needed, width),
         _list_section("Fixed", [problem.text for problem in comparison.fixed], width),
-        _list_section("Still failing", [problem.text for problem in not_among(after.findings, comparison.new_problems)], width),
+        _list_section("Still failing", [problem.text for problem in subtract_problems(after.findings, comparison.new_problems)], width),
         _list_section("Not covered", after.not_covered, width),
         _list_section("Questions that decide it", [question.text for question in after.questions if after.status == OPEN], width),
         list(_rulings(comparison, width)),
         instructions,
         _wrap(end_of_support(comparison), width, 0),
-        indented([closing(after)], width),
+        indent_paragraphs([describe_closing(after)], width),
     )
     lines += [line for section in sections if section for line in ("", *section)]
     return "\n".join(lines) + "\n"

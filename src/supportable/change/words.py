@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.output.entries import validity
+from supportable.answer.output.entries import describe_validity
 from supportable.answer.output.headline import as_sentence
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import RowStatus
@@ -214,11 +214,11 @@ def end_of_support(comparison: Comparison) -> str:
         offer = f"After {day_in_words(after.until)}, support continues with {joined(extended.outlook.bought_offers)}."
         is_dated = extended.until and not comparison.result.end.unknown
         caveats = [as_sentence(caveat) for caveat in extended.remarks.caveats if caveat not in after.remarks.caveats]
-        return " ".join(filter(None, (offer, *caveats, validity(extended) if is_dated else "")))
+        return " ".join(filter(None, (offer, *caveats, describe_validity(extended) if is_dated else "")))
     if comparison.result.end.unknown:
         return f"Valid until {day_in_words(after.until)} at most: no end of support is known for {joined(comparison.result.end.unknown)}."
     # The date of a system with a problem says only when it gets worse still.
     if before.until is None or (before.findings and before.status != after.status):
-        return validity(after)
+        return describe_validity(after)
     was = "As before." if before.until == after.until else f"Before the change: {day_in_words(before.until)}."
-    return f"{validity(after)} {was}"
+    return f"{describe_validity(after)} {was}"

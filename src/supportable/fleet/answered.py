@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.answer.age import age_warnings
 from supportable.answer.answer import Answer
 from supportable.answer.groups import Group
-from supportable.answer.sources import Cited
+from supportable.answer.sources import AnswerSource
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.fleet.statement import ListedSystem, Section
 from supportable.report.system_rows import SystemRow
@@ -214,7 +214,7 @@ class FleetAnswers(NamedTuple):
     """The same deployments, sorted by urgency and date."""
     urgency: Mapping[Group, int] = {}
     """The number of deployments in each of the four groups."""
-    sources: tuple[Cited, ...] = ()
+    sources: tuple[AnswerSource, ...] = ()
     """The documents behind the problems and the ends of support."""
     dates_as_of: str = ""
     """The date of the least current life cycle in the answers."""

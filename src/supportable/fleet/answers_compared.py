@@ -22,7 +22,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.groups import Group
 from supportable.answer.problem import Problem
-from supportable.answer.problems.comparing import find_new_or_worse, find_same, has_spread, not_among
+from supportable.answer.problems.comparing import find_new_or_worse, find_same_problems, has_spread, subtract_problems
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.fleet.answered import KEYS_MAX, AnswerChange
@@ -94,7 +94,7 @@ def _compare_system(key: str, before: Answer, after: Answer, row: SystemRow, los
     if kind is None:
         return None
     new_problems = find_new_or_worse(before.findings, after.findings)
-    resolved_problems = not_among(before.findings, after.findings)
+    resolved_problems = subtract_problems(before.findings, after.findings)
     # An emptied cell can make a system less urgent, or turn its problem into a question. It never excuses a change for the worse.
     lost_facts = _describe_lost_facts(before, after, lost_fields_of(key)) if kind != "worse" else ""
     if lost_facts:
@@ -114,7 +114,7 @@ def _compare_system(key: str, before: Answer, after: Answer, row: SystemRow, los
 
 def _note_problem(problems: Sequence[Problem], before: Answer, after: Answer) -> str:
     """Return the note on the first new problem, or else on the first that got worse. It leaves out the text that the row already shows."""
-    added_problems = [problem for problem in problems if not find_same(problem, after.findings, before.findings)]
+    added_problems = [problem for problem in problems if not find_same_problems(problem, after.findings, before.findings)]
     problem = (added_problems or problems)[0]
     is_in_row = problem == worst_finding(after)
     if not added_problems:
@@ -158,7 +158,7 @@ def has_only_older_doubts(before: Answer, after: Answer) -> bool:
     # `has_doubt`: it would not have been Fine even without a near end. `blind_spots`: words and releases that could hide an end.
     if not before.certainty.has_doubt or not set(after.certainty.blind_spots) <= set(before.certainty.blind_spots):
         return False
-    vanished_problems = not_among(before.findings, after.findings)
+    vanished_problems = subtract_problems(before.findings, after.findings)
     # If two cells name different ended releases, there is a problem but no fact. Emptying both loses no fact; only a question shows it.
     fields_in_doubt: set[str] = set()
     for question in after.questions:
@@ -189,7 +189,7 @@ def compare_answers(
 
 def _describe_lost_facts(before: Answer, after: Answer, lost_fields: list[str]) -> str:
     """Return a note such as "Not known to be fixed: ...", or "" if the lost fields do not explain the change."""
-    return describe_loss(lost_fields, {problem.text: problem.fields for problem in not_among(before.findings, after.findings)})
+    return describe_loss(lost_fields, {problem.text: problem.fields for problem in subtract_problems(before.findings, after.findings)})
 
 
 def change_between(before: Answer | None, after: Answer | None) -> tuple[str, str] | None:
@@ -207,7 +207,7 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     if new_problems and not has_better_status:
         return "worse", f"{new_problems[0].text} {_describe_worsening(new_problems[0], before, after)}".rstrip()
 
-    resolved_problems = not_among(before.findings, after.findings)
+    resolved_problems = subtract_problems(before.findings, after.findings)
     # A problem that gave way to a question may still be there. But a machine whose releases are in support has the status "open"
     # only because it may be in a cluster, and an older doubt hides nothing new.
     is_in_support = after.group in (Group.FINE, Group.ENDS_SOON)
@@ -232,7 +232,7 @@ def _describe_move_to_extendable_release(before: Answer, after: Answer, new_prob
     """Describe an upgrade to a release that has also ended, but for which extended support is available. Return "" if there was none."""
     certain_before = [problem for problem in before.findings if not problem.unless]
     certain_after = [problem for problem in after.findings if not problem.unless]
-    no_longer_certain = not_among(certain_before, certain_after)
+    no_longer_certain = subtract_problems(certain_before, certain_after)
     candidates = new_problems or after.findings
     extendable = [problem for problem in candidates if problem.unless]
     are_new_ones_extendable = all(problem.unless for problem in new_problems)
@@ -243,7 +243,7 @@ def _describe_move_to_extendable_release(before: Answer, after: Answer, new_prob
 
 def _describe_worsening(problem: Problem, before: Answer, after: Answer) -> str:
     """Say that a problem has lost its extended support or has spread. Return "" if it is new, or worse in another way."""
-    earlier = find_same(problem, after.findings, before.findings)
+    earlier = find_same_problems(problem, after.findings, before.findings)
     was_extendable = all(old.unless and old.last_day in ("", problem.last_day) for old in earlier)
     if earlier and was_extendable and not problem.unless:
         return "Extended support no longer covers it."

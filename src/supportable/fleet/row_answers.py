@@ -48,7 +48,7 @@ class RowAnswerer:
         return PortableAnswerer(vocabulary.added_vocabularies(), packs, self._as_of, self.names_releases, self._needs_rows)
 
     def _answer(self, deployment: Deployment) -> Answer:
-        if self._shared_cache.full:
+        if self._shared_cache.is_full:
             self._shared_cache, self._packs_by_outcomes = SharedCache(), {}
         deployment = derive(deployment)
         packs = self._packs_for(deployment)

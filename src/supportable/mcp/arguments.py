@@ -14,7 +14,7 @@ import re
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from supportable.answer.coverage.other_systems import other_systems
+from supportable.answer.coverage.other_systems import list_uncovered_systems
 from supportable.errors import DeploymentFileError, ErrorDetail, Place, UsageError, WrittenEvidenceError, nearest
 from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.acceptance import list_accepted_words
@@ -153,7 +153,7 @@ def unrecognised_in(facts: Mapping[str, Any]) -> list[ErrorDetail]:
     tree, node_facts = _split_facts(facts, has_evidence=False)
     deployment = with_answers(deployment_from(tree, name=NAME), node_facts)
     accepted = list_accepted_words(deployment)
-    if other_systems(deployment):  # A node has no release, and the words name an operating system that no pack knows.
+    if list_uncovered_systems(deployment):  # A node has no release, and the words name an operating system that no pack knows.
         return []
     problems = []
     for phrase in deployment.parsed_phrases:

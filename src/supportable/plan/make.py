@@ -11,7 +11,7 @@ from pathlib import Path
 
 from supportable.answer.answer import Answer
 from supportable.answer.evaluation.same_facts import identify_facts
-from supportable.answer.moved_deployment import moved
+from supportable.answer.moved_deployment import with_new_releases
 from supportable.answer.programs.main_program import with_named_programs
 from supportable.answer.recommendation import YEARS as YEARS
 from supportable.checking import check_reading
@@ -116,7 +116,7 @@ def _find_unfit_systems(others: Iterable[Reading], question: PolicyQuery) -> lis
         for family in FIELDS[OS_RELEASE].families:
             newest = max((position for position, release in enumerate(family) if release in installed), default=len(family))
             for release in long_term_only(OS_RELEASE, family[newest + 1 :]):
-                upgraded = moved(deployment, {OS_RELEASE: release})
+                upgraded = with_new_releases(deployment, {OS_RELEASE: release})
                 if _list_failed_rules(reading._replace(deployment=upgraded), question) - failed:
                     unfit[release] = None
     return list(unfit)

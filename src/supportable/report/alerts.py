@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.gate import GateResult
-from supportable.answer.judgement import Judgement, not_judged
-from supportable.answer.output.headline import NO_RULE, as_sentence, verdict_on
+from supportable.answer.judgement import Judgement, list_unchecked_sources
+from supportable.answer.output.headline import NO_RULE, as_sentence, describe_verdict
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.verdict.judge import Finding
@@ -72,7 +72,7 @@ def of_involved(judgement: Judgement) -> Judgement:
 def not_checked(judgement: Judgement) -> list[tuple[str, str]]:
     """Return what an answer did not check, with reasons. Rules that their dates exclude are left out: most are for other products."""
     excluded = {entry for verdict in judgement.verdicts for entry in verdict.set_aside}
-    return [entry for entry in not_judged(of_involved(judgement)) if entry not in excluded]
+    return [entry for entry in list_unchecked_sources(of_involved(judgement)) if entry not in excluded]
 
 
 def default_result(judgement: Judgement) -> GateResult:
@@ -104,7 +104,7 @@ def describe_beyond_limits(judgement: Judgement, outcome: GateResult | None) -> 
 
 
 def _alert_for_problem(problem: Problem, finding: Finding | None) -> Alert:
-    verdict = verdict_on([problem])
+    verdict = describe_verdict([problem])
     if problem.unless:
         # Something can still lift the problem, such as extended support, so the level is undecided.
         text, level = f"{problem.text_with_unless}.", ""

@@ -11,7 +11,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from supportable.answer.judgement import Judgement, not_judged
+from supportable.answer.judgement import Judgement, list_unchecked_sources
 from supportable.answer.problems.findings import describe_failure
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import describe_fact_ref, format_fact, how_to_collect
@@ -74,7 +74,7 @@ def outline(judgement: Judgement, every_clause: bool = True, *, by_vendor: bool 
     sections, left_out = [], []
     if not judgement.empty:
         sections = _issuer_reports(judgement, every_clause=every_clause)
-        left_out = [(what, _long_dates(why)) for what, why in not_judged(judgement)]
+        left_out = [(what, _long_dates(why)) for what, why in list_unchecked_sources(judgement)]
     attested = attestation_ages(judgement.deployment.facts, judgement.as_of)
     return Report(
         deployment=printable(judgement.deployment.name),

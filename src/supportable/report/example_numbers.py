@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from supportable.answer.evaluation.context import context_of
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.judgement import Judgement
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.facts.builds import builds_by_release
 from supportable.facts.conditions import Is, Order
 from supportable.facts.fact import Absence, Value
@@ -43,10 +43,10 @@ def find_allowed_number(field: str, judgement: Judgement) -> Value | None:
     candidates = _list_values_in_rules(field, rules)
     if is_one_for_each_node(field):
         candidates.insert(0, max(len(context.known.nodes), 2))
-    codes_of = context.runner([rule for rule in rules if rule.can_lower_status])
+    codes_of = context.make_runner([rule for rule in rules if rule.can_lower_status])
     rules_met: dict[Value, int] = {}
     for value in candidates:
-        codes = list(codes_of(supposing(context.known, {field: value})))
+        codes = list(codes_of(suppose_values(context.known, {field: value})))
         if CODE_FALSE not in codes:
             rules_met[value] = codes.count(CODE_TRUE)
     return max(rules_met, key=lambda value: rules_met[value], default=None)

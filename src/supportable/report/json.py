@@ -9,7 +9,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from supportable.answer.judgement import Judgement, not_judged
+from supportable.answer.judgement import Judgement, list_unchecked_sources
 from supportable.answer.output.json import answer_to_json
 from supportable.evidence.output.formatting import how_to_collect
 from supportable.facts.attestations import attestation_ages
@@ -50,7 +50,7 @@ def plain_judgement(judgement: Judgement) -> dict[str, Any]:
         "verdicts": [verdict_of(verdict, search=verdict.issuer in involved) for verdict in judgement.verdicts],
         "read": [{"file": file, "reader": reader} for file, reader in judgement.read],
         "unread": [{"file": unread.file, "reason": unread.reason} for unread in judgement.unread],
-        "not_judged": [{"what": what, "reason": reason} for what, reason in not_judged(judgement)],
+        "not_judged": [{"what": what, "reason": reason} for what, reason in list_unchecked_sources(judgement)],
         "attestations": attestations,
         "waivers": [_waiver_of(waiver) for waiver in judgement.waivers],
     }

@@ -18,7 +18,7 @@ from xml.etree import ElementTree
 
 from supportable.answer.answer import Answer
 from supportable.answer.gate import GateResult
-from supportable.answer.judgement import Judgement, not_judged
+from supportable.answer.judgement import Judgement, list_unchecked_sources
 from supportable.answer.output.stack_words import describe_stack
 from supportable.errors import SupportableError
 from supportable.evidence.output.formatting import format_fact, how_to_collect
@@ -59,7 +59,9 @@ def _list_suites(judgement: Judgement, full: bool, outcome: GateResult | None, p
         suites = list(_suites_of_answer(judgement, outcome or default_result(judgement), locate))
     else:
         suites = [_strict_suite(verdict, judgement, locate) for verdict in judgement.verdicts]
-    return suites or [_suite("supportable", {}, (), ["no policy pack was selected", *_list_notes(judgement, not_judged(judgement))])]
+    return suites or [
+        _suite("supportable", {}, (), ["no policy pack was selected", *_list_notes(judgement, list_unchecked_sources(judgement))])
+    ]
 
 
 def make_system_suite(
@@ -165,7 +167,7 @@ def _strict_suite(verdict: Verdict, judgement: Judgement, locate: Locate) -> Ele
             cases.append(_case(_class_of(finding), finding.clause.id, result, _explain_finding(finding), locate(finding)))
         else:
             cases.append(_case(_class_of(finding), finding.clause.id, result))
-    notes = _list_notes(judgement, not_judged(judgement))
+    notes = _list_notes(judgement, list_unchecked_sources(judgement))
     return _suite(verdict.issuer, _properties(judgement, answer_for_programs(verdict), verdict.label), cases, notes)
 
 

@@ -10,10 +10,16 @@ import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
-from supportable.answer.age import life_cycles_note
+from supportable.answer.age import describe_dates_age
 from supportable.answer.answer import Answer
 from supportable.answer.judgement import Judgement
-from supportable.answer.output.entries import describe_expiry, describe_missing_documents, describe_other_ages, list_asked, merge_case_notes
+from supportable.answer.output.entries import (
+    describe_expiry,
+    describe_missing_documents,
+    describe_other_ages,
+    list_shown_questions,
+    merge_case_notes,
+)
 from supportable.answer.output.evidence_words import describe_evidence
 from supportable.answer.output.headline import NO_RULE
 from supportable.answer.output.next_step_words import next_entries
@@ -218,7 +224,7 @@ def _write_answer(answer: Answer) -> Iterator[str]:
     yield from (f"- {prose(printable(note))}" for note in merge_case_notes(answer.third_party))
     yield from (f"- {prose(printable(advice.text))}" for advice in answer.other_advice)
     yield from (f"- {prose(printable(contradiction.text))}" for contradiction in answer.contradictions)
-    yield from (f"- Question: {prose(question.with_rule)}" for question in list_asked(answer))
+    yield from (f"- Question: {prose(question.with_rule)}" for question in list_shown_questions(answer))
     yield from (f"- Passed: {prose(printable(check.text))}" for check in answer.other_checks)
     assumptions = list(dict.fromkeys(assumption.text for assumption in answer.assumed if not assumption.ask))
     if assumptions:
@@ -227,7 +233,7 @@ def _write_answer(answer: Answer) -> Iterator[str]:
         yield f"- {prose(printable(expiry))}"
     yield from (f"- {prose(printable(sentence))}" for sentence in describe_evidence(answer))
     if answer.policy_data.dates_as_of:
-        yield f"- {life_cycles_note(answer.policy_data.dates_as_of)}"
+        yield f"- {describe_dates_age(answer.policy_data.dates_as_of)}"
     yield from (f"- {sentence}" for sentence in describe_other_ages(answer))
     yield ""
 

@@ -19,10 +19,10 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.judgement import Judgement
-from supportable.answer.output.sections import Item, ListSection, RuleSection, build_sections, list_texts
+from supportable.answer.output.sections import ListItem, ListSection, RuleSection, build_sections, list_texts
 from supportable.answer.parts import ComponentNote, Passage, Rule
 from supportable.answer.problem import Problem
-from supportable.answer.sources import Cited, documents_of, rules_behind
+from supportable.answer.sources import AnswerSource, documents_of, rules_behind
 from supportable.answer.status import SEVERAL, VERDICT
 from supportable.evidence.names import name_of
 from supportable.evidence.output.formatting import summarise_files_read
@@ -66,7 +66,7 @@ class Record(NamedTuple):
     reading: ListSection
     facts: Sequence[FactGroup]
     waivers: ListSection
-    sources: Sequence[Cited]
+    sources: Sequence[AnswerSource]
     other_sources: Sequence[NamedSource]
 
 
@@ -77,7 +77,7 @@ def build_record(judgement: Judgement, answer: Answer, report: Report) -> Record
     for row in answer.stack:
         rules += row.clauses
     sources = documents_of(rules, packs)
-    waivers = [Item(f"{waiver.clause}: {waiver.state}", f"{waiver.description} ({waiver.place})") for waiver in report.waivers]
+    waivers = [ListItem(f"{waiver.clause}: {waiver.state}", f"{waiver.description} ({waiver.place})") for waiver in report.waivers]
     has_judged_facts = answer.kind == VERDICT and not answer.in_headline.asked_date
     return Record(
         nodes=_name_nodes(judgement.deployment),
@@ -108,7 +108,7 @@ def _describe_reading(answer: Answer, report: Report) -> Iterator[str]:
     yield from report.attested
 
 
-def _find_other_sources(answer: Answer, sources: Sequence[Cited]) -> list[NamedSource]:
+def _find_other_sources(answer: Answer, sources: Sequence[AnswerSource]) -> list[NamedSource]:
     """Return the other documents that the answer cites. Their packs need not be among those that judged the system."""
     parts: list[Problem | Passage | ComponentNote | Rule] = [*answer.findings, *answer.silent, *answer.advice, *answer.third_party]
     for problems in answer.forbidden_elsewhere:

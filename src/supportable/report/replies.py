@@ -12,8 +12,8 @@ from functools import partial
 from typing import NamedTuple
 
 from supportable.answer.judgement import Judgement
-from supportable.answer.locations import nodes_named
-from supportable.answer.output.follow_up import NO_FOLLOW_UP, Addition, FollowUp, OpenPoint
+from supportable.answer.locations import name_nodes
+from supportable.answer.output.follow_up import NO_FOLLOW_UP, FollowUp, InputAddition, OpenPoint
 from supportable.evidence.names import name_of
 from supportable.evidence.names.written import PRODUCT_FIELDS, absent_text
 from supportable.facts.deployment import Deployment
@@ -110,7 +110,7 @@ def _advise_on_unread(judgement: Judgement, file: str, unknown: Sequence[str]) -
     return [*advise_on_values(unknown, judgement.deployment), *offer_acceptance(acceptable, judgement.deployment, file)]
 
 
-def _spell_lines(judgement: Judgement, file: str, point: OpenPoint) -> Sequence[Addition]:
+def _spell_lines(judgement: Judgement, file: str, point: OpenPoint) -> Sequence[InputAddition]:
     """Return the lines for a point. Only a `file` that describes the whole system can take a line under one of its nodes."""
     deployment = judgement.deployment
     if point.fields == (NODES,) and point.assumption is not None:
@@ -119,7 +119,7 @@ def _spell_lines(judgement: Judgement, file: str, point: OpenPoint) -> Sequence[
         line = _spell_line(Stated(OS_RELEASE, systems[0], is_example=True), deployment, file) if systems else None
         return [line] if line else []
     if not file and (command := _find_command(point)):
-        return [Addition(command, is_command=True)]
+        return [InputAddition(command, is_command=True)]
     lines = (_spell_line(fact, deployment, file) for fact in choose_values(point, judgement))
     return [line for line in lines if line is not None]
 
@@ -137,7 +137,7 @@ def _find_command(point: OpenPoint) -> str:
     return "` or `".join(commands) if len(commands) <= _COMMANDS_MAX else ""
 
 
-def _spell_line(fact: Stated, deployment: Deployment, file: str) -> Addition | None:
+def _spell_line(fact: Stated, deployment: Deployment, file: str) -> InputAddition | None:
     """Return the line that states a fact, and where it goes; `None` if that means editing a file and there is none."""
     field = fact.field
     value = fact.placeholder or _spell_value(field, fact.value)
@@ -153,15 +153,15 @@ def _spell_line(fact: Stated, deployment: Deployment, file: str) -> Addition | N
     line = f"{field.removeprefix(f'{listing}.')}: {value}"
     if not items:
         return fact.as_addition(f"{listing}: [{{{line}}}]")
-    names = nodes_named(lacking) or f"each item of `{listing}` that lacks it"
+    names = name_nodes(lacking) or f"each item of `{listing}` that lacks it"
     return fact.as_addition(line, f"under {names} in {file}") if file else None
 
 
-def _spell_list(listing: str, line: Addition, deployment: Deployment, file: str) -> Addition | None:
+def _spell_list(listing: str, line: InputAddition, deployment: Deployment, file: str) -> InputAddition | None:
     """Return the line for a whole list. If the list has items already, tell the reader to mark it as complete instead."""
     if all(item.name == UNNAMED_MACHINE for item in deployment.listing(listing).items):
         return line
-    return Addition("false", replaces="partial") if file else None
+    return InputAddition("false", replaces="partial") if file else None
 
 
 def _find_contradicted_text(field: str, deployment: Deployment) -> str:

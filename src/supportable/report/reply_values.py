@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.answer.coverage.other_systems import find_system_without_release
 from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.release_sets import list_possible_releases
-from supportable.answer.output.follow_up import Addition, OpenPoint
+from supportable.answer.output.follow_up import InputAddition, OpenPoint
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
@@ -59,9 +59,9 @@ class Stated(NamedTuple):
     is_example: bool = False
     placeholder: str = ""
 
-    def as_addition(self, text: str, place: str = "", *, replaces: str = "") -> Addition:
+    def as_addition(self, text: str, place: str = "", *, replaces: str = "") -> InputAddition:
         """Return the words or the line that state the fact."""
-        return Addition(text, self.is_example, place, replaces, _name_subject(self.field), bool(self.placeholder))
+        return InputAddition(text, self.is_example, place, replaces, _name_subject(self.field), bool(self.placeholder))
 
 
 def _name_subject(field: str) -> str:

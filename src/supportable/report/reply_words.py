@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.judgement import Judgement
-from supportable.answer.output.follow_up import Addition, OpenPoint
+from supportable.answer.output.follow_up import InputAddition, OpenPoint
 from supportable.ask.deployments.reading import Parsed, parse, reads_as_well
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
@@ -30,7 +30,7 @@ _PRODUCT_OF_VERSION = {HYPERVISOR_VERSION: HYPERVISOR, "cluster.version": SERVIC
 """People write these versions after the name of a product."""
 
 
-def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[Addition]:
+def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[InputAddition]:
     """Return the words or options that settle a point, which is an open question or an assumption."""
     facts = list(choose_values(point, judgement))
     if not facts:
@@ -47,7 +47,7 @@ def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[Addition]:
 
     for words in _list_assumption_wordings(point, facts[0], judgement.deployment):
         if does_state(words, facts):
-            return [Addition(words)]
+            return [InputAddition(words)]
     additions = []
     for fact in facts:
         value = _spell_value(fact)
@@ -61,7 +61,7 @@ def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[Addition]:
     return additions
 
 
-def spell_ask_command(question: str, options: str, additions: Sequence[Addition]) -> str:
+def spell_ask_command(question: str, options: str, additions: Sequence[InputAddition]) -> str:
     """Return the command that asks a question again with some words and options more."""
     words = [addition.text for addition in additions if not addition.place]
     answers = [addition.text for addition in additions if addition.place]
@@ -76,7 +76,7 @@ def _list_assumption_wordings(point: OpenPoint, fact: Stated, deployment: Deploy
         return []
     if not isinstance(fact.value, bool) and not point.value and find_assumed(point, deployment) is None:
         return []
-    wordings = dict.fromkeys((point.assumption.if_so, point.assumption.text))
+    wordings = dict.fromkeys((point.assumption.condition, point.assumption.text))
     return [words for words in wordings if 0 < len(words) <= _WORDS_MAX]
 
 

@@ -23,7 +23,7 @@ from urllib.parse import quote
 
 from supportable.answer.answer import Answer
 from supportable.answer.gate import GateResult
-from supportable.answer.judgement import Judgement, not_judged
+from supportable.answer.judgement import Judgement, list_unchecked_sources
 from supportable.answer.output.json import stack_to_json
 from supportable.errors import SupportableError
 from supportable.evidence.output.formatting import format_fact, how_to_collect
@@ -83,7 +83,7 @@ def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], outcome:
         notifications = list(_notifications(of_involved(judgement), not_checked(judgement), files, outcome))
     else:
         rules, results = _convert_verdicts(judgement, files, full=full)
-        notifications = list(_notifications(judgement, not_judged(judgement), files, outcome))
+        notifications = list(_notifications(judgement, list_unchecked_sources(judgement), files, outcome))
     properties = {
         "answer": _answer_summary(answer) if answer else None,
         "deployment": judgement.deployment.name,

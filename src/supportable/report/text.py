@@ -9,9 +9,9 @@ from collections.abc import Iterator
 
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.full_text import add_title, full_lines, lay_out_item, lay_out_list
-from supportable.answer.output.layout import indented, separated
+from supportable.answer.output.layout import indent_paragraphs, join_sections
 from supportable.answer.output.rule_text import painter
-from supportable.answer.output.sections import Item
+from supportable.answer.output.sections import ListItem
 from supportable.answer.output.servers import servers_of
 from supportable.answer.status import ONE_SYSTEM, VERDICT
 from supportable.pages.html import sentence
@@ -41,22 +41,22 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False, invocati
         full_lines(answer, deployment.name, judgement.as_of, width, paint, servers_of(deployment), follow_up_for(judgement, invocation))
     ]
     blocks += [add_title(title, body, width, paint) for title, body in bodies.items()]
-    return "\n".join(separated(blocks)) + "\n"
+    return "\n".join(join_sections(blocks)) + "\n"
 
 
 def _lay_out_facts(record: Record, width: int) -> Iterator[str]:
     if record.facts and record.nodes:
-        yield from indented([f"Nodes: {record.nodes}"], width)
+        yield from indent_paragraphs([f"Nodes: {record.nodes}"], width)
     for origin, facts in record.facts:
-        yield from indented([f"{origin}:"], width)
+        yield from indent_paragraphs([f"{origin}:"], width)
         for fact in facts:
             items = f" ({fact.of})" if fact.of else ""
-            yield from lay_out_item(Item(f"{sentence(fact.label)}: {fact.value}{items}"), width, "  -")
+            yield from lay_out_item(ListItem(f"{sentence(fact.label)}: {fact.value}{items}"), width, "  -")
 
 
 def _lay_out_sources(record: Record, width: int) -> Iterator[str]:
     for cited in record.sources:
         title = cited.document.title.rstrip(".")
-        yield from lay_out_item(Item(f"{title}. {cited.how_read}", cited.document.address), width)
+        yield from lay_out_item(ListItem(f"{title}. {cited.how_read}", cited.document.address), width)
     for source in record.other_sources:
-        yield from lay_out_item(Item(source.name, source.address), width)
+        yield from lay_out_item(ListItem(source.name, source.address), width)

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.answer.output.headline import join_vendors, verdict_on
+from supportable.answer.output.headline import describe_verdict, join_vendors
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.facts.dates import add_days
@@ -99,7 +99,7 @@ def _describe_status(answer: Answer) -> str:
     issuers = answer.supporting if answer.status == SUPPORTED else [problem.issuer for problem in deciding]
     if answer.status == LIMITED and deciding:
         # Limited support is worded as in the headline of `check`, for the basis of the first problem.
-        verdict = verdict_on([problem for problem in deciding if problem.basis == deciding[0].basis])
+        verdict = describe_verdict([problem for problem in deciding if problem.basis == deciding[0].basis])
         label = verdict[0].lower() + verdict[1:]
     elif issuers:
         label = f"{_STATUS[answer.status]} by {join_vendors(issuers)}"

@@ -143,7 +143,7 @@ def test_the_named_nodes_stand_for_all_unless_their_list_is_in_doubt():
     assert fill_defaults(partial).deployment.node_list.complete
     assert not fill_defaults(partial, [NODES]).deployment.node_list.complete
     assert not fill_defaults(disputed).deployment.node_list.complete
-    assert not fill_defaults(pair()).nodes
+    assert not fill_defaults(pair()).assumes_all_nodes
 
 
 NEEDS_FENCING = rule(FENCING, True)

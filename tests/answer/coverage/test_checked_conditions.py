@@ -10,7 +10,7 @@ import yaml
 
 from shipped import shipped_packs
 from supportable import Advisor, deployment_from
-from supportable.answer.coverage.topics import open_condition
+from supportable.answer.coverage.topics import find_open_condition
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.authoring.checks.flaws import NOTE
 from supportable.authoring.checks.topic_flaws import unevaluated_conditions
@@ -135,7 +135,7 @@ def test_a_condition_that_the_facts_answer_is_not_listed():
         whole = with_all_topics(pack)
         checked = next(clause for clause in whole.clauses if clause.id == rule.checks.rule)
 
-        assert rule.checks.partly or not open_condition(ClauseOutcome(checked, whole, CODE_TRUE), derive(deployment)), rule.id
+        assert rule.checks.partly or not find_open_condition(ClauseOutcome(checked, whole, CODE_TRUE), derive(deployment)), rule.id
 
 
 def test_the_latency_between_proxmox_sites_is_reported_once():

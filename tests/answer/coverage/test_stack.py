@@ -21,7 +21,7 @@ from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.evaluation.context import context_among_many, context_of
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
-from supportable.answer.life_cycle.alone import life_cycles_alone
+from supportable.answer.life_cycle.alone import evaluate_life_cycles
 from supportable.answer.make import answer_in_context, answer_of
 from supportable.answer.status import Status
 from supportable.evidence.names import issuer_name
@@ -111,8 +111,8 @@ def test_a_supported_row_has_a_passed_rule_that_reads_its_product(answered):
     seen = set()
     for judgement, answer in answered:
         context = context_of(judgement)
-        outcomes = {judged.clause.id: judged for judged in apply_defaults(context).judged}
-        outcomes |= {judged.clause.id: judged for judged in life_cycles_alone(context).judged if judged.code == CODE_TRUE}
+        outcomes = {judged.clause.id: judged for judged in apply_defaults(context).outcomes}
+        outcomes |= {judged.clause.id: judged for judged in evaluate_life_cycles(context).outcomes if judged.code == CODE_TRUE}
         lifted = {passed.clause for passed in answer.fine}
         system_vendors = {row.vendor for row in answer.stack if row.layer == "operating-system"}
         for row in (row for row in answer.stack if row.status == "supported" and row.layer != "component"):

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from supportable import Advisor, read_files
-from supportable.answer.coverage.other_systems import other_systems
+from supportable.answer.coverage.other_systems import list_uncovered_systems
 from supportable.answer.groups import Group
 from supportable.authoring.importing.life_cycle_products import PRODUCTS
 from supportable.evidence.merging import merge_deployments
@@ -401,7 +401,7 @@ def test_a_stored_row_that_only_names_its_system_stays_not_covered():
 
     row = {"key": "a", "nodes": [{"nodes.name": "a"}], DOUBTS: uncovered_mark("opensuse")}
 
-    assert other_systems(doubted_deployment(row)) == ["openSUSE"]
+    assert list_uncovered_systems(doubted_deployment(row)) == ["openSUSE"]
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ import pytest
 from arrow_tables import row_of
 from prerequisites import INPUTS
 from supportable import Advisor, deployment_from, read_files
-from supportable.answer.moved_deployment import moved
+from supportable.answer.moved_deployment import with_new_releases
 from supportable.facts import snapshot
 from supportable.facts.conditions import InMatrix, Is, Matrix, Not, Row
 from supportable.facts.deployment import deployment_of, derive
@@ -85,11 +85,11 @@ def test_a_fleet_has_the_same_values():
 
 def test_it_keeps_following_the_nodes_after_it_was_stored():
     stored = snapshot.restore_snapshot(snapshot.snapshot_of(deployment_from(cluster(NEWER_SYSTEM))))
-    finished = moved(stored, {OS_RELEASE: "windows-server-2022"})
+    finished = with_new_releases(stored, {OS_RELEASE: "windows-server-2022"})
     next_begun = derive(finished.with_facts({"nodes.workload_release": Known("sql-server-2022")}, on=["new"]))
 
     assert (finished.values[ROLLING_UPGRADE], next_begun.values[ROLLING_UPGRADE]) == (IN_PROGRESS, "workload")
-    assert moved(next_begun, {WORKLOAD_RELEASE: "sql-server-2022"}).values[ROLLING_UPGRADE] == IN_PROGRESS
+    assert with_new_releases(next_begun, {WORKLOAD_RELEASE: "sql-server-2022"}).values[ROLLING_UPGRADE] == IN_PROGRESS
 
 
 @pytest.mark.parametrize(

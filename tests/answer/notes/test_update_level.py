@@ -9,7 +9,7 @@ from textwrap import wrap
 import pytest
 
 from supportable import Advisor, read_evidence
-from supportable.answer.notes.update_level import update_level
+from supportable.answer.notes.update_level import find_update_level
 from supportable.evidence.plain_values import deployment_from
 from supportable.facts.builds import CUMULATIVE_UPDATE, Build, builds_by_release, dotted
 from supportable.facts.deployment import derive
@@ -53,7 +53,7 @@ def test_every_listed_build_gets_its_update_and_is_compared_within_its_branch():
     for release, table in builds_by_release().items():
         for build in table.builds:
             known = with_builds(release, dotted(build.numbers))
-            level = update_level(known, table.as_of)
+            level = find_update_level(known, table.as_of)
 
             assert (level.installed.name, level.branch or "") == (build.update, build.branch)
             assert build.named_level(CUMULATIVE_UPDATE) in (None, known.values.get(CUMULATIVE_UPDATE))
@@ -70,7 +70,7 @@ def test_every_listed_build_gets_its_update_and_is_compared_within_its_branch():
 )
 def test_the_oldest_node_is_compared_with_what_was_out_on_the_day(builds, installed, newest):
     """Security updates are compared with security updates."""
-    level = update_level(with_builds("sql-server-2019", *builds), "2024-01-01")
+    level = find_update_level(with_builds("sql-server-2019", *builds), "2024-01-01")
 
     assert (level.installed.build, level.newest.build, level.as_of) == (installed, newest, "2024-01-01")
 

@@ -10,7 +10,7 @@ import html
 from headline_rule import headline_faults
 from supportable.advisor import Advisor
 from supportable.answer.answer import Answer
-from supportable.answer.coverage.topics import condition
+from supportable.answer.coverage.topics import make_condition
 from supportable.answer.decision import Decision
 from supportable.answer.output.json import answer_to_json
 from supportable.answer.parts import Assumption
@@ -22,13 +22,13 @@ FIELDS = ("cluster.fencing_enabled",)
 
 
 def supported_if(*conditions: str) -> Answer:
-    assumed = tuple(condition(text, why="", fields=FIELDS) for text in conditions)
+    assumed = tuple(make_condition(text, why="", fields=FIELDS) for text in conditions)
     return put_into_words(Decision("supported", DAY, supporting=("suse",), assumed=assumed))
 
 
 def test_a_condition_on_a_feature_heads_only_an_answer_about_that_point():
     """Otherwise the headline counts it."""
-    answer = Decision("supported", DAY, supporting=("suse",), assumed=(condition("the files are not scanned", why=""),))
+    answer = Decision("supported", DAY, supporting=("suse",), assumed=(make_condition("the files are not scanned", why=""),))
 
     assert put_into_words(answer).headline == "Supported by SUSE, with 1 point to confirm"
     assert put_into_words(answer).details == ("Conditions: the files are not scanned.",)
@@ -78,7 +78,7 @@ def test_an_assumed_situation_reads_differently_from_a_requirement():
     physical, instance = (Assumption(text, (), None, True, "") for text in ("physical machines", "a failover cluster instance"))
     assumed = put_into_words(Decision("supported", DAY, supporting=("suse",), assumed=(physical, instance)))
     mixed = put_into_words(
-        Decision("supported", DAY, supporting=("suse",), assumed=(physical, condition("fencing is enabled", why="", fields=FIELDS)))
+        Decision("supported", DAY, supporting=("suse",), assumed=(physical, make_condition("fencing is enabled", why="", fields=FIELDS)))
     )
 
     assert assumed.headline == "Supported by SUSE, with assumptions"

@@ -12,7 +12,7 @@ from answer_laws import list_contradictions
 from supportable.advisor import Advice, Advisor
 from supportable.answer.answer import Answer
 from supportable.answer.output import text
-from supportable.answer.output.entries import list_asked
+from supportable.answer.output.entries import list_shown_questions
 from supportable.answer.output.full_text import full_lines
 from supportable.answer.output.problem_words import list_problems
 from supportable.answer.output.rule_text import painter
@@ -175,7 +175,7 @@ def test_the_full_text_has_all_that_the_short_one_leaves_out(typical):
     """No list of the answer is cut there."""
     for answer in typical:
         notes = (*answer.third_party, *answer.other_advice, *answer.contradictions)
-        parts = (*answer.findings, *answer.assumed, *list_asked(answer), *answer.other_checks, *notes)
+        parts = (*answer.findings, *answer.assumed, *list_shown_questions(answer), *answer.other_checks, *notes)
         needed = [*(part.text.rstrip(".") for part in parts), *(problem.about_the_source for problem in answer.findings)]
         needed += [*answer.notes, *answer.conditions]
         whole = full(answer)

@@ -32,7 +32,7 @@ def checked(tmp_path):
 def test_the_warning_changes_no_status_and_its_opposite_is_not_assumed(checked, monkeypatch, system, more):
     """The answer differs from one without the warning only in its words."""
     answer = checked(system, more=more).answer
-    monkeypatch.setattr(qualifiers, "forbidden_elsewhere", lambda *_: ())
+    monkeypatch.setattr(qualifiers, "try_settings_elsewhere", lambda *_: ())
     without = checked(system, more=more).answer
 
     assert answer.headline.endswith(WARNING) and "Red Hat, SUSE and Canonical forbid" in answer.notes[0]

@@ -13,7 +13,7 @@ from collecting import Node, everything_in
 from command_runs import json_answer
 from mock_nodes import CLUSTERS, PASSWORD, SAP_SERVICE, mock_cluster, program
 from prerequisites import require
-from supportable.answer.assuming.defaults import doubted
+from supportable.answer.assuming.defaults import find_doubted_defaults
 from supportable.evidence.collectors.collect import report
 from supportable.evidence.collectors.script import LINUX, products, script
 from supportable.evidence.layouts.manifest import CollectedItem, Manifest, list_missing_items, list_remedies
@@ -112,7 +112,7 @@ def test_facts_that_the_nodes_leave_uncertain_are_not_assumed(tmp_path, systems)
     nodes[1].write("/usr/sap/sapservices", "".join(SAP_SERVICE.format(system=system, host="n2") for system in systems))
     found = read_evidence([node.collect(login=True).place for node in nodes]).deployment
 
-    assert ("workload.hana_scenario" in doubted(found)) == (len(systems) > 1)
+    assert ("workload.hana_scenario" in find_doubted_defaults(found)) == (len(systems) > 1)
 
 
 def test_a_node_without_a_device_and_a_disabled_device_are_reported(tmp_path):

@@ -13,7 +13,7 @@ from enum import IntEnum
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults, assumed_fields
 from supportable.answer.assuming.defaults import derived_defaults
 from supportable.answer.assuming.unreleased import assume_released
-from supportable.answer.evaluation.context import Context, are_hosts
+from supportable.answer.evaluation.context import RuleContext, are_hosts
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.parts import Assumption
@@ -52,8 +52,8 @@ class Weight(IntEnum):
     DERIVED = 5
 
 
-def assumptions(
-    context: Context,
+def explain_defaults(
+    context: RuleContext,
     with_defaults: WithDefaults,
     strict_outcomes: Sequence[ClauseOutcome],
     *,
@@ -65,8 +65,8 @@ def assumptions(
     `failed` are the rules that fail, and `answered` the fields that passing rules read.
     """
     derived_fields = derived_defaults(context.known)
-    defaults_by_field = {**with_defaults.defaulted.entries, **derived_fields}
-    if EDITION in with_defaults.defaulted.entries:
+    defaults_by_field = {**with_defaults.defaulted.defaults_by_field, **derived_fields}
+    if EDITION in with_defaults.defaulted.defaults_by_field:
         defaults_by_field[EDITION] = name_needed_edition(context, with_defaults, strict_outcomes)
     weights = _weigh_fields(with_defaults, strict_outcomes) | dict.fromkeys(derived_fields, Weight.DERIVED)
     for field in ALWAYS_NAMED:
@@ -85,7 +85,7 @@ def assumptions(
     ordered_fields = sorted(weighed_fields, key=lambda field: ("{" not in defaults_by_field[field].says, weights[field]))
     failed_fields = {field for outcome in failed for field in outcome.fields}
     from_defaults = _make_assumptions(ordered_fields, defaults_by_field, context.known, failed_fields)
-    about_nodes = [_ALL_NODES] if with_defaults.defaulted.nodes and "nodes" in weights else []
+    about_nodes = [_ALL_NODES] if with_defaults.defaulted.assumes_all_nodes and "nodes" in weights else []
     return (*from_defaults, *about_nodes, *assume_released(strict_outcomes, unlisted_fields))
 
 
@@ -111,7 +111,7 @@ def _make_assumptions(
         if _is_stated_for_some_nodes(default, known):
             if_so += FOR_OTHER_NODES
         is_asked = _is_asked(default, known)
-        assumption = Assumption(text=text, fields=tuple(group_fields), value=value, ask=is_asked, why=default.why, if_so=if_so)  # type: ignore[arg-type]
+        assumption = Assumption(text=text, fields=tuple(group_fields), value=value, ask=is_asked, why=default.why, condition=if_so)  # type: ignore[arg-type]
         yield assumption._replace(is_release_choice=is_asked and WORKLOAD_RELEASE in group_fields)
 
 
@@ -161,13 +161,13 @@ def _weigh_fields(with_defaults: WithDefaults, strict_outcomes: Sequence[ClauseO
     If several assumed fields each stop a clause from applying, only one is listed, because none can change the result alone. A field that
     has a question is preferred.
     """
-    defaults_by_field = with_defaults.defaulted.entries
+    defaults_by_field = with_defaults.defaulted.defaults_by_field
     weights: dict[str, Weight] = {}
     exclusions: list[frozenset[str]] = []
     for outcome in strict_outcomes:
         if outcome.code in (CODE_TRUE, CODE_FALSE) or not outcome.can_lower_status:
             continue
-        weight, fields = with_defaults.evaluator.of(outcome, _weigh_clause)
+        weight, fields = with_defaults.evaluator.compute_cached(outcome, _weigh_clause)
         if weight is None:
             exclusions.append(fields)
         else:
@@ -181,7 +181,7 @@ def _weigh_fields(with_defaults: WithDefaults, strict_outcomes: Sequence[ClauseO
 
 def _weigh_clause(outcome: ClauseOutcome, evaluator: Evaluator) -> tuple[Weight | None, frozenset[str]]:
     """Return the weight and the assumed fields behind a clause's outcome; the weight is `None` if they stop it from applying."""
-    applies, requires = evaluator.at(outcome)
+    applies, requires = evaluator.evaluate_clause(outcome)
     scope_fields = assumed_fields(applies.reads)
     fields = frozenset(scope_fields | assumed_fields(requires.reads))
     if applies.truth is FALSE:
@@ -196,13 +196,13 @@ def _weigh_clause(outcome: ClauseOutcome, evaluator: Evaluator) -> tuple[Weight 
     return Weight.LIMITS_SUPPORT, fields
 
 
-def name_needed_edition(context: Context, with_defaults: WithDefaults, strict_outcomes: Sequence[ClauseOutcome]) -> Default:
+def name_needed_edition(context: RuleContext, with_defaults: WithDefaults, strict_outcomes: Sequence[ClauseOutcome]) -> Default:
     """Return the default for the edition, as a visible condition if the stated design does not fit the Standard edition."""
-    default = with_defaults.defaulted.entries[EDITION]
+    default = with_defaults.defaulted.defaults_by_field[EDITION]
     rules = [rule for rule in strict_outcomes if rule.code == CODE_UNKNOWN and EDITION in rule.fields and rule.can_lower_status]
     if default.if_so or not rules:
         return default
-    run_codes, usual_deployment = context.runner(rules), with_defaults.defaulted.deployment
+    run_codes, usual_deployment = context.make_runner(rules), with_defaults.defaulted.deployment
     if CODE_FALSE not in run_codes(usual_deployment.with_facts(_STANDARD)) or CODE_FALSE in run_codes(
         usual_deployment.with_facts(_ENTERPRISE)
     ):

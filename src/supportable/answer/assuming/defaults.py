@@ -61,7 +61,7 @@ def _defaults_that_ask() -> list[Default]:
     return sorted(asking_defaults, key=lambda default: bool(default.question))
 
 
-def doubted(known: Deployment) -> dict[str, Default]:
+def find_doubted_defaults(known: Deployment) -> dict[str, Default]:
     """Return the fields whose usual value is unlikely in view of the known facts, each with the default that says so."""
     node_views = known.node_views()
     by_field: dict[str, Default] = {}
@@ -113,9 +113,9 @@ class Defaulted(NamedTuple):
     """A deployment whose missing facts are filled with defaults."""
 
     deployment: Deployment
-    entries: Mapping[str, Default]
+    defaults_by_field: Mapping[str, Default]
     """The default behind each filled field."""
-    nodes: bool
+    assumes_all_nodes: bool
     """Whether the list of nodes was assumed to be complete."""
 
 

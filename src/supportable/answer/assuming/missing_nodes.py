@@ -40,7 +40,7 @@ def fill_missing_nodes(deployment: Deployment) -> FilledNodes:
     return _copy_from_other_nodes(_copy_from_unnamed_machine(deployment, machine))
 
 
-def missing_nodes(deployment: Deployment) -> list[Item]:
+def list_undescribed_nodes(deployment: Deployment) -> list[Item]:
     """Return the nodes of which the input says nothing about the operating system, if it does for another node."""
     if OS_RELEASE in _find_unrecognised_fields(deployment):
         return []
@@ -83,7 +83,7 @@ def _copy_from_unnamed_machine(deployment: Deployment, machine: Item) -> FilledN
 
 def _copy_from_other_nodes(filled: FilledNodes) -> FilledNodes:
     deployment = filled.deployment
-    undescribed_nodes = missing_nodes(deployment)
+    undescribed_nodes = list_undescribed_nodes(deployment)
     if not undescribed_nodes:
         return filled
     described_nodes = [node for node in deployment.nodes if OS_RELEASE in node.facts]
@@ -98,7 +98,7 @@ def _copy_from_other_nodes(filled: FilledNodes) -> FilledNodes:
     deployment = _copy_facts(deployment, os_facts, nodes)
     names, verb = _name_nodes(nodes, "the nodes without a known operating system"), _is_or_are(nodes)
     text = f"{names} {verb} set up like {model.name}"
-    assumption = Assumption(text=text, fields=(NODES,), value=None, ask=True, why="The input does not describe every node.", if_so=text)
+    assumption = Assumption(text=text, fields=(NODES,), value=None, ask=True, why="The input does not describe every node.", condition=text)
     question = OpenQuestion(f"{verb.capitalize()} {names} set up like {model.name}?", (NODES,), _HOW_TO_CONFIRM)
     return FilledNodes(deployment, (assumption, *filled.assumed), (question,))
 

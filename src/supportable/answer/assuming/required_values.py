@@ -11,7 +11,7 @@ from functools import partial
 from typing import NamedTuple
 
 from supportable.answer.assuming.defaults import with_values
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.facts.conditions import Is
@@ -26,21 +26,21 @@ TRIES_MAX = 300
 Values = dict[str, Value | Absence]
 
 
-class Waiting(NamedTuple):
+class WaitingRule(NamedTuple):
     """A clause that depends only on "as required" fields, and those fields."""
 
-    judged: ClauseOutcome
+    outcome: ClauseOutcome
     fields: frozenset[str]
 
 
-def solve(evaluator: Evaluator, waiting: Sequence[Waiting], context: Context) -> tuple[Values, set[str]]:
+def solve_required_values(evaluator: Evaluator, waiting: Sequence[WaitingRule], context: RuleContext) -> tuple[Values, set[str]]:
     """Return values with which the `waiting` clauses pass, and the fields for which none were found."""
     values: Values = {}
     unsolved: set[str] = set()
     for group in _group_by_shared_fields(waiting):
-        rules = [rule.judged for rule in group]
+        rules = [rule.outcome for rule in group]
         task = (_search, context.ignores_ends and any(rule.clause.life_cycle for rule in rules))
-        solution = evaluator.recalled(task, rules, work=partial(_search, evaluator.deployment, group, context))
+        solution = evaluator.get_or_compute(task, rules, work=partial(_search, evaluator.deployment, group, context))
         if solution is None:
             unsolved |= {field for rule in group for field in rule.fields}
         else:
@@ -48,12 +48,12 @@ def solve(evaluator: Evaluator, waiting: Sequence[Waiting], context: Context) ->
     return values, unsolved
 
 
-def _group_by_shared_fields(waiting: Sequence[Waiting]) -> list[list[Waiting]]:
+def _group_by_shared_fields(waiting: Sequence[WaitingRule]) -> list[list[WaitingRule]]:
     """Return the clauses in groups that share no field."""
-    groups: list[list[Waiting]] = []
+    groups: list[list[WaitingRule]] = []
     for rule in waiting:
-        separate_groups: list[list[Waiting]] = []
-        merged_group: list[Waiting] = []
+        separate_groups: list[list[WaitingRule]] = []
+        merged_group: list[WaitingRule] = []
         for group in groups:
             if all(rule.fields.isdisjoint(other.fields) for other in group):
                 separate_groups.append(group)
@@ -63,14 +63,14 @@ def _group_by_shared_fields(waiting: Sequence[Waiting]) -> list[list[Waiting]]:
     return groups
 
 
-def _search(deployment: Deployment, group: Sequence[Waiting], context: Context) -> Values | None:
+def _search(deployment: Deployment, group: Sequence[WaitingRule], context: RuleContext) -> Values | None:
     """Return a value for each field with which no clause of a group is unmet; `None` if none is found in `TRIES_MAX` tries."""
     fields = sorted({field for rule in group for field in rule.fields})
     candidates = {field: list(_list_candidates(field, group, deployment)) for field in fields}
     # The field with the fewest values first: a dead end shows early.
     fields.sort(key=lambda field: len(candidates[field]))
     narrow_first = sorted(group, key=lambda rule: len(rule.fields))
-    codes_of = context.runner([rule.judged for rule in narrow_first])
+    codes_of = context.make_runner([rule.outcome for rule in narrow_first])
     tries = 0
     # Partial assignments that failed a clause; they fail whatever the other fields are.
     dead_ends: list[Values] = []
@@ -100,7 +100,7 @@ def _search(deployment: Deployment, group: Sequence[Waiting], context: Context) 
     return assign_next_field({}, deployment)
 
 
-def _find_unmet(group: Sequence[Waiting], codes: Iterator[int], deployment: Deployment, values: Values) -> Waiting | None:
+def _find_unmet(group: Sequence[WaitingRule], codes: Iterator[int], deployment: Deployment, values: Values) -> WaitingRule | None:
     """Return the first clause that fails, or else one that stays unknown although all its fields have a value."""
     undecided = []
     for rule, code in zip(group, codes, strict=True):
@@ -114,15 +114,15 @@ def _find_unmet(group: Sequence[Waiting], codes: Iterator[int], deployment: Depl
     return next((rule for rule in undecided if not _waits_for_others(rule, evaluator)), None)
 
 
-def _waits_for_others(waiting: Waiting, evaluator: Evaluator) -> bool:
+def _waits_for_others(waiting: WaitingRule, evaluator: Evaluator) -> bool:
     """Return whether an undecided clause needs a fact that has no default; these values can then do no more for it."""
-    applies, requires = evaluator.at(waiting.judged)
+    applies, requires = evaluator.evaluate_clause(waiting.outcome)
     return any(read.field not in waiting.fields for read in (*applies.missing, *requires.missing))
 
 
-def _list_candidates(field: str, group: Sequence[Waiting], deployment: Deployment) -> Iterator[Value | Absence]:
+def _list_candidates(field: str, group: Sequence[WaitingRule], deployment: Deployment) -> Iterator[Value | Absence]:
     """Yield the values of a field that these clauses distinguish: those they name first, in descending order."""
-    outcomes = [rule.judged for rule in group if field in rule.fields]
+    outcomes = [rule.outcome for rule in group if field in rule.fields]
     atoms = [atom for outcome in outcomes for atom in outcome.tests.get(field, ())]
     equalities = [atom for atom in atoms if isinstance(atom, Is)]
     named_values = {value for atom in equalities for value in atom.values}

@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import partial
 
 from supportable.answer.assuming.defaults import Defaulted, with_values
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.parts import Assumption
@@ -31,7 +31,7 @@ _NOT_UPDATES = {"workload.edition": "an edition", "nodes.hypervisor_version": "a
 _UPDATE_PREFIXES = {"workload.service_pack": "SP", "workload.cumulative_update": "CU"}
 
 
-def unreleased(outcomes: Iterable[ClauseOutcome]) -> list[str]:
+def ask_about_unreleased(outcomes: Iterable[ClauseOutcome]) -> list[str]:
     """Return a question for each statement of a pack that says that the named update does not exist."""
     questions = []
     for outcome in _select_statements(outcomes, CODE_TRUE):
@@ -50,7 +50,7 @@ def _select_statements(outcomes: Iterable[ClauseOutcome], code: int) -> Iterator
             yield outcome
 
 
-def unknown_versions(known: Deployment) -> Iterator[str]:
+def ask_about_versions(known: Deployment) -> Iterator[str]:
     """Yield a question for each version that `known_releases` does not know, of products that have no life cycle in the packs."""
     for values in known.node_views():
         for product, version in unknown_releases(values):
@@ -83,17 +83,19 @@ def is_only_announced(outcomes: Iterable[ClauseOutcome]) -> bool:
     return any(outcome.code == CODE_TRUE and "announced-update" in outcome.clause.answers for outcome in outcomes)
 
 
-def with_updates_of_the_day(defaulted: Defaulted, context: Context, *, strict_outcomes: Iterable[ClauseOutcome]) -> Defaulted:
+def with_updates_of_the_day(defaulted: Defaulted, context: RuleContext, *, strict_outcomes: Iterable[ClauseOutcome]) -> Defaulted:
     """For a past date, assume the latest update that was available then."""
     waiting = [outcome for outcome in _select_statements(strict_outcomes, CODE_UNKNOWN) if _is_dated(outcome)]
     if not waiting:
         return defaulted
-    deployment, defaults_by_field = defaulted.deployment, dict(defaulted.entries)
-    evaluator = Evaluator(context.known, context.memory)
+    deployment, defaults_by_field = defaulted.deployment, dict(defaulted.defaults_by_field)
+    evaluator = Evaluator(context.known, context.cache)
     for field, prefix in _UPDATE_PREFIXES.items():
         if field not in defaults_by_field:
             continue
-        latest = evaluator.recalled((_find_latest_released, field), waiting, work=partial(_find_latest_released, field, context, waiting))
+        latest = evaluator.get_or_compute(
+            (_find_latest_released, field), waiting, work=partial(_find_latest_released, field, context, waiting)
+        )
         if latest is None:
             continue
         deployment = with_values(deployment, {field: latest})
@@ -102,12 +104,12 @@ def with_updates_of_the_day(defaulted: Defaulted, context: Context, *, strict_ou
             defaults_by_field[field] = defaults_by_field[field]._replace(
                 says=f"{name} is installed, as of that date", values={field: (latest,)}, if_so=f"{name} is installed"
             )
-    return defaulted._replace(deployment=deployment, entries=defaults_by_field)
+    return defaulted._replace(deployment=deployment, defaults_by_field=defaults_by_field)
 
 
-def _find_latest_released(field: str, context: Context, waiting: Sequence[ClauseOutcome]) -> int | None:
+def _find_latest_released(field: str, context: RuleContext, waiting: Sequence[ClauseOutcome]) -> int | None:
     """Return the number before the first one that these statements mark as unreleased."""
-    run_codes = context.runner(waiting)
+    run_codes = context.make_runner(waiting)
     for number in range(UPDATES_MAX):
         with_next = with_values(context.known, {field: number + 1})
         if CODE_TRUE in run_codes(with_next):

@@ -9,26 +9,26 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.answer.assuming.consistent_defaults import WithDefaults, assumed_fields
-from supportable.answer.assuming.unreleased import unknown_versions, unreleased
+from supportable.answer.assuming.unreleased import ask_about_unreleased, ask_about_versions
 from supportable.answer.coverage.fence_agents import FENCE_AGENT, question_foreign_agent
-from supportable.answer.coverage.passed_checks import passed_checks
+from supportable.answer.coverage.passed_checks import word_passed_checks
 from supportable.answer.coverage.products import OTHER, products_of, shipped_with_system
 from supportable.answer.coverage.topics import topic_results
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import known_fields
 from supportable.answer.evaluation.required_questions import (
     IDENTIFYING_FIELDS,
-    Passing,
-    compares,
+    PassingRules,
     fields_asked_about,
     fields_required,
+    is_field_compared,
     questions_for,
     would_answer,
 )
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.parts import Assumption, PassedCheck
-from supportable.answer.problems.recommendations import leaves_full_support, not_followed
+from supportable.answer.problems.recommendations import leaves_full_support, list_unfollowed_advice
 from supportable.answer.problems.sentences import Placeholders, support_question
 from supportable.answer.stack_row import Layer
 from supportable.evidence.names import issuer_name, name_of
@@ -52,7 +52,7 @@ _PARTS_OF_A_RELEASE = ("nodes.os.minor_release", "nodes.os.service_pack")
 """These are compared within one release only."""
 
 
-class Answered(NamedTuple):
+class AnsweredQuestion(NamedTuple):
     """A required question and the passing clauses that answer it. With `is_awaited`, another clause on it still needs a fact."""
 
     question: RequiredQuestion
@@ -60,7 +60,7 @@ class Answered(NamedTuple):
     is_awaited: bool
 
 
-class Gap(NamedTuple):
+class CoverageGap(NamedTuple):
     """A question that no rule answers, and the fields that it is about."""
 
     text: str
@@ -76,15 +76,15 @@ class Completeness(NamedTuple):
     """The passed checks of the topics, that is, of the named features that the system uses."""
     conditions: tuple[Assumption, ...]
     """The conditions under which they are allowed."""
-    answered: tuple[Answered, ...]
-    gaps: tuple[Gap, ...]
-    lacking: tuple[str, ...]
+    answered: tuple[AnsweredQuestion, ...]
+    gaps: tuple[CoverageGap, ...]
+    missing_fields: tuple[str, ...]
     """The fields that are needed before a question can be checked."""
-    read: set[str]
+    read_fields: set[str]
     """The fields that passing clauses read."""
     inconclusive_clauses: tuple[ClauseOutcome, ...]
     """The clauses that stay undecided whatever becomes known."""
-    undated: set[str]
+    undated_fields: set[str]
     """The fields of the releases that need a life cycle, and have none here."""
     accepted: tuple[str, ...] = ()
     """The features without a rule that the user accepted, which leave no gap."""
@@ -92,7 +92,7 @@ class Completeness(NamedTuple):
     """The other features without a rule."""
 
     @property
-    def about(self) -> set[str]:
+    def gap_fields(self) -> set[str]:
         """The fields of the gaps."""
         return {field for gap in self.gaps for field in gap.fields}
 
@@ -100,18 +100,18 @@ class Completeness(NamedTuple):
 class _QuestionClassifier:
     """Classifies the required questions of a deployment one by one, and collects the results."""
 
-    def __init__(self, with_defaults: WithDefaults, context: Context) -> None:
+    def __init__(self, with_defaults: WithDefaults, context: RuleContext) -> None:
         self._deployment, self._known = with_defaults.deployment, context.known
-        self._unselected_vendors = context.left_out
-        self._products = products_of(context.known, context.known, context.involved, unknown=()) if context.left_out else []
-        self.passing = Passing(with_defaults.judged)
+        self._unselected_vendors = context.unselected_vendors
+        self._products = products_of(context.known, context.known, context.involved, unknown=()) if context.unselected_vendors else []
+        self.passing = PassingRules(with_defaults.outcomes)
         undecided = list(with_defaults.undecided())
         self.waiting = [rule for rule, missing in undecided if missing]
         self.silent = [rule for rule, missing in undecided if not missing]
         """The rules whose documents leave the point open, except where another rule of their vendor answers it."""
         self.unclaimed = list(self.silent)
         """The silent rules that belong to no question."""
-        self.answered: list[Answered] = []
+        self.answered: list[AnsweredQuestion] = []
         self.uncovered: list[tuple[str, Iterable[str]]] = []
         self.lacking: list[str] = []
         self.undated: set[str] = set()
@@ -134,7 +134,7 @@ class _QuestionClassifier:
             # it.
             self._add_uncovered(question, issuer="")
         elif answers:
-            self.answered.append(Answered(question, answers, is_awaited))
+            self.answered.append(AnsweredQuestion(question, answers, is_awaited))
             self.silent = [rule for rule in self.silent if rule not in rules_of_question]
             self.fields_accounted_for |= _fields_covered_by_answer(question)
         elif is_awaited:
@@ -172,35 +172,35 @@ class _QuestionClassifier:
         self.fields_accounted_for |= fields_of(question)
 
 
-def check_completeness(context: Context, with_defaults: WithDefaults, *, strict_outcomes: Sequence[ClauseOutcome]) -> Completeness:
+def check_completeness(context: RuleContext, with_defaults: WithDefaults, *, strict_outcomes: Sequence[ClauseOutcome]) -> Completeness:
     """Check which required questions are answered, and whether a rule reads each topic and each unusual fact."""
     known = context.known
     failed, waived_fields = _decided_by_failure(context, strict_outcomes)
     questions = _QuestionClassifier(with_defaults, context)
     for question in questions_for(with_defaults.deployment):
-        is_left_out = question.system and context.os_elsewhere
+        is_left_out = question.system and context.skips_os
         if not is_left_out and not any(would_answer(question, rule) for rule in failed):
             questions.classify(question)
     # No rule waits for an unknown minor release, but one of two stated ones may have ended.
     questions.lacking += filter(known.is_disputed, _PARTS_OF_A_RELEASE)
 
-    read_fields = set(questions.passing.readers)
+    read_fields = set(questions.passing.indexes_by_field)
     # A rule that waits for a fact may still cover an unusual one; the answer is then open instead.
     awaited_fields = {name for rule in questions.waiting for name in rule.required}
     topics = topic_results(with_defaults, known, read=read_fields | awaited_fields)
     accounted_for = read_fields | awaited_fields | waived_fields | questions.fields_accounted_for | topics.accounted_for
     # A vendor who advises against something is not silent about it.
-    accounted_for |= {name for advice in not_followed(with_defaults.judged, known) for name in advice.fields}
+    accounted_for |= {name for advice in list_unfollowed_advice(with_defaults.outcomes, known) for name in advice.fields}
     accounted_for |= shipped_with_system(known) | questions.list_fields_left_out()
     if is_upgrade_shown(known):
         accounted_for.add(ROLLING_UPGRADE)
 
     uncovered = [*topics.not_covered, *questions.uncovered]
-    uncovered += [(text, ()) for text in (*unreleased(strict_outcomes), *unknown_versions(known))]
+    uncovered += [(text, ()) for text in (*ask_about_unreleased(strict_outcomes), *ask_about_versions(known))]
     uncovered += _ask_about_short_term_os(known)
     unusual_questions = list(_ask_about_unusual_facts(known, accounted_for))
     uncovered += unusual_questions
-    for text, field in _list_differences(known, with_defaults.judged):
+    for text, field in _list_differences(known, with_defaults.outcomes):
         if field in waived_fields:
             continue
         if not _may_differ_during_upgrade(field, known):
@@ -212,16 +212,16 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict_
     accepted, acceptable = _split_features([*topics.not_covered, *unusual_questions], known)
     gaps = _distinct_gaps((text, fields) for text, fields in uncovered if text not in accepted)
     if about_agent := question_foreign_agent(known):
-        gaps = (Gap(about_agent, frozenset({FENCE_AGENT}), compares_nodes=True), *gaps)
+        gaps = (CoverageGap(about_agent, frozenset({FENCE_AGENT}), compares_nodes=True), *gaps)
     return Completeness(
         passed_checks=topics.passed_checks,
         conditions=topics.conditions,
         answered=tuple(questions.answered),
         gaps=gaps,
-        lacking=tuple(dict.fromkeys((*topics.lacking, *questions.lacking))),
-        read=read_fields,
+        missing_fields=tuple(dict.fromkeys((*topics.lacking, *questions.lacking))),
+        read_fields=read_fields,
         inconclusive_clauses=tuple(questions.silent),
-        undated=questions.undated,
+        undated_fields=questions.undated,
         accepted=tuple(accepted.values()),
         acceptable=tuple(acceptable),
     )
@@ -280,11 +280,11 @@ def _is_confirmed(question: RequiredQuestion, deployment: Deployment) -> bool:
     return is_raised
 
 
-def _distinct_gaps(uncovered: Iterable[tuple[str, Iterable[str]]]) -> tuple[Gap, ...]:
+def _distinct_gaps(uncovered: Iterable[tuple[str, Iterable[str]]]) -> tuple[CoverageGap, ...]:
     fields_by_text: dict[str, set[str]] = {}
     for text, fields in uncovered:
         fields_by_text.setdefault(text, set()).update(fields)
-    return tuple(Gap(text, frozenset(fields)) for text, fields in fields_by_text.items())
+    return tuple(CoverageGap(text, frozenset(fields)) for text, fields in fields_by_text.items())
 
 
 def passed_checks_of(completeness: Completeness, with_defaults: WithDefaults, end_dates: Sequence[EndDate]) -> tuple[PassedCheck, ...]:
@@ -299,11 +299,11 @@ def passed_checks_of(completeness: Completeness, with_defaults: WithDefaults, en
             deciding = clauses[:1] if is_about_products else clauses
             if is_awaited or any(_passes_by_asked_assumption(clause, with_defaults) for clause in deciding):
                 continue
-        checks += passed_checks(question, clauses, with_defaults.deployment, end_dates)
+        checks += word_passed_checks(question, clauses, with_defaults.deployment, end_dates)
     return tuple(dict.fromkeys(checks))
 
 
-def _decided_by_failure(context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> tuple[list[ClauseOutcome], set[str]]:
+def _decided_by_failure(context: RuleContext, strict_outcomes: Sequence[ClauseOutcome]) -> tuple[list[ClauseOutcome], set[str]]:
     """Return the failed clauses that settle their question, and the fields of those that are waived or ignored."""
     false_clauses = [outcome for outcome in strict_outcomes if outcome.code == CODE_FALSE]
     waived = [outcome for outcome in false_clauses if outcome.clause.id in context.waived]
@@ -351,10 +351,10 @@ def _reads_more_than_question(silent: ClauseOutcome, question: RequiredQuestion,
 
 def _passes_by_asked_assumption(answer: ClauseOutcome, with_defaults: WithDefaults) -> bool:
     """Return whether a clause passes by an assumption that the user is asked to confirm; it is then not listed as passed."""
-    defaults_by_field = with_defaults.defaulted.entries
+    defaults_by_field = with_defaults.defaulted.defaults_by_field
     if not any(defaults_by_field[field].question for field in answer.required if field in defaults_by_field):
         return False
-    _, requires = with_defaults.evaluator.at(answer)
+    _, requires = with_defaults.evaluator.evaluate_clause(answer)
     return any(defaults_by_field[field].question for field in assumed_fields(requires.reads) if field in defaults_by_field)
 
 
@@ -417,5 +417,5 @@ def _list_differences(known: Deployment, outcomes: Sequence[ClauseOutcome]) -> I
         if not has_several_values or len(values) <= len(releases):
             continue
         applies = all(fits(difference.when, node.values) for node in nodes)
-        if applies and not compares(difference.field, outcomes):
+        if applies and not is_field_compared(difference.field, outcomes):
             yield difference.text, difference.field

@@ -16,7 +16,7 @@ from supportable.pages.words import joined
 from supportable.policy.tables.products import OtherSystem, list_dated_systems, systems_without_policy
 
 
-def other_systems(deployment: Deployment) -> list[str]:
+def list_uncovered_systems(deployment: Deployment) -> list[str]:
     """Return the names of the uncovered operating systems that evidence or typed words name, if a node has no known release."""
     facts = [node.fact(OS_RELEASE) for node in deployment.nodes if OS_RELEASE not in node.values]
     if deployment.nodes and not facts:
@@ -48,7 +48,7 @@ def find_system_without_release(deployment: Deployment) -> OtherSystem | None:
     return next((system for system in list_dated_systems() if _has_any_word(ambiguous, system.words)), None)
 
 
-def what_runs(known: Deployment, stated: Deployment) -> str:
+def describe_products(known: Deployment, stated: Deployment) -> str:
     """Describe the application, the cluster software and the `stated` nodes; empty if neither product is known."""
 
     def name_first_known(*fields: str) -> str:

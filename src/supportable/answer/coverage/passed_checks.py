@@ -9,7 +9,7 @@ from supportable.answer.assuming.oldest_node import has_own_version
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.node_groups import node_groups
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS, fields_asked_about
-from supportable.answer.life_cycle.end_dates import EndDate, first_end
+from supportable.answer.life_cycle.end_dates import EndDate, find_first_rule_end
 from supportable.answer.parts import PassedCheck
 from supportable.answer.problems.findings import matrices_of
 from supportable.answer.problems.sentences import Placeholders
@@ -22,7 +22,7 @@ from supportable.policy.engine.templates import placeholders_of
 from supportable.policy.tables.required_questions import RequiredQuestion
 
 
-def passed_checks(
+def word_passed_checks(
     question: RequiredQuestion, answers: Sequence[ClauseOutcome], deployment: Deployment, end_dates: Sequence[EndDate]
 ) -> Iterator[PassedCheck]:
     """Yield the question's `fine` sentence once for each group of nodes that it describes alike, with their earliest end date."""
@@ -38,7 +38,7 @@ def passed_checks(
         names = [
             node.name for node in group.nodes if WORKLOAD_RELEASE not in placeholders_of(question.fine) or not has_own_version(node, group)
         ]
-        end = first_end(end_dates, group_answers, names) if "end" in placeholders_of(question.fine) else None
+        end = find_first_rule_end(end_dates, group_answers, names) if "end" in placeholders_of(question.fine) else None
         source = end.rule if end else group_answers[0]
         text = Placeholders(source.pack.issuer, group, end=end.day if end else None).fill(question.fine)
         if text is not None:

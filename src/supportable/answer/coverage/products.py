@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.answer.coverage.other_systems import other_systems
+from supportable.answer.coverage.other_systems import list_uncovered_systems
 from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.problems.sentences import point_release_name
 from supportable.answer.stack_row import Layer
@@ -32,7 +32,7 @@ _NOT_A_NAME = re.compile(r"(?i)^(?:for|without|instead|rather|in place) |\bnot |
 """Matches a phrase that says what a product is for, or what it is not, and so is not its name."""
 
 
-class Product(NamedTuple):
+class StackProduct(NamedTuple):
     """A product and release in a system."""
 
     layer: Layer
@@ -45,7 +45,7 @@ class Product(NamedTuple):
     vendor: str = ""
     issuer: str = ""
     """The vendor's id, if it has a pack."""
-    with_system: bool = False
+    ships_with_os: bool = False
     """Whether it ships with the operating system."""
     nodes: tuple[str, ...] | None = None
     """The nodes that run it; `None` for all of them."""
@@ -63,7 +63,7 @@ class _Origin(NamedTuple):
     name: str = ""
 
 
-def products_of(known: Deployment, stated: Deployment, involved: Sequence[str], unknown: Sequence[Product]) -> list[Product]:
+def products_of(known: Deployment, stated: Deployment, involved: Sequence[str], unknown: Sequence[StackProduct]) -> list[StackProduct]:
     """Return the products from the top layer down, except components. `known` has derived facts and collapsed nodes."""
     products = []
     for layer in layer_fields():
@@ -139,7 +139,9 @@ def _naming_makers(field: str) -> list[Maker]:
     return [maker for maker in of_field if "{" in maker.name]
 
 
-def _make_product(layer: LayerField, name: str, known: Deployment, nodes: Sequence[Item], *, involved: Sequence[str]) -> Product | None:
+def _make_product(
+    layer: LayerField, name: str, known: Deployment, nodes: Sequence[Item], *, involved: Sequence[str]
+) -> StackProduct | None:
     view = _node_view(known, nodes[0])
     origin = _find_origin(layer.field, view)
     # A cloud's hypervisor is part of the cloud, unless another vendor has rules for it.
@@ -154,7 +156,7 @@ def _make_product(layer: LayerField, name: str, known: Deployment, nodes: Sequen
     for holder in fact_holders:
         for field in values:
             sources += holder.fact(field).sources
-    return Product(
+    return StackProduct(
         layer=Layer(layer.layer),
         name=origin.name or name,
         fields=layer.fields,
@@ -162,7 +164,7 @@ def _make_product(layer: LayerField, name: str, known: Deployment, nodes: Sequen
         sources=tuple(dict.fromkeys(sources)),
         vendor=origin.vendor,
         issuer=origin.issuer,
-        with_system=origin.with_system,
+        ships_with_os=origin.with_system,
     )
 
 
@@ -210,7 +212,7 @@ def _find_listed_origin(field: str, known: Deployment) -> _Origin | None:
     return None
 
 
-def unknown_products(known: Deployment, stated: Deployment) -> list[Product]:
+def unknown_products(known: Deployment, stated: Deployment) -> list[StackProduct]:
     """Return the products that were named or detected, and that no pack knows."""
     without_facts = [phrase for phrase in stated.parsed_phrases if not phrase.values]
     # A phrase with a `meaning` is ambiguous, and not unknown.
@@ -225,12 +227,12 @@ def unknown_products(known: Deployment, stated: Deployment) -> list[Product]:
             for parts in phrase_groups:
                 name = " ".join(dict.fromkeys(word for phrase in parts for word in phrase.typed.split()))  # Without repeating a word.
                 sources = tuple(phrase.source for phrase in parts)
-                products.append(Product(Layer(layer.layer), name, layer.fields, values={}, sources=sources))
+                products.append(StackProduct(Layer(layer.layer), name, layer.fields, values={}, sources=sources))
         elif layer.field == OS_RELEASE:
-            for name in other_systems(stated):
+            for name in list_uncovered_systems(stated):
                 nodes_without_os = [node for node in stated.nodes if OS_RELEASE not in node.values]
                 sources = tuple(source for node in nodes_without_os for source in node.fact(OS_RELEASE).sources)
-                products.append(Product(Layer(layer.layer), name, layer.fields, values={}, sources=sources))
+                products.append(StackProduct(Layer(layer.layer), name, layer.fields, values={}, sources=sources))
     distinct = {(product.layer, product.name): product for product in products}
     return list(distinct.values())
 
@@ -240,7 +242,7 @@ def _lacks_a_value(field: str, known: Deployment) -> bool:
     return any(holder.values.get(field, OTHER) == OTHER for holder in fact_holders or (known,))
 
 
-def component_products(known: Deployment) -> Iterator[Product]:
+def component_products(known: Deployment) -> Iterator[StackProduct]:
     """Yield the third-party components, except the kinds that have a layer of their own."""
     kinds_with_own_layer = {kind.id for kind in component_kinds() if kind.single}
     facts = {product.id: product.fact for product in products()}
@@ -254,7 +256,7 @@ def component_products(known: Deployment) -> Iterator[Product]:
         values = dict(facts.get(component.id, {}))
         entries = [entry for entry, _ in items if entry.component.id == component.id]
         own_items = [item for entry, item in items if entry.component.id == component.id]
-        yield Product(
+        yield StackProduct(
             layer=Layer.COMPONENT,
             name=component.product or component.noun,
             fields=tuple(values),

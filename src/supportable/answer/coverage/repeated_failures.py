@@ -18,10 +18,10 @@ from supportable.policy.engine.topics import topics_of
 def without_repeats(failed: Sequence[Failure], known: Deployment) -> list[Failure]:
     """Leave out the failure of a topic rule if the same vendor objects, at least as strongly, to the field that says the same."""
     certain_failures = [failure for failure in failed if failure.is_certain]
-    field_failures = [failure for failure in certain_failures if not failure.judged.clause.part_of]
+    field_failures = [failure for failure in certain_failures if not failure.outcome.clause.part_of]
     kept = []
     for failure in failed:
-        is_of_topic_rule = bool(failure.judged.clause.part_of)
+        is_of_topic_rule = bool(failure.outcome.clause.part_of)
         if is_of_topic_rule and any(_repeats(failure, other, known) for other in field_failures):
             continue
         kept.append(failure)
@@ -29,7 +29,7 @@ def without_repeats(failed: Sequence[Failure], known: Deployment) -> list[Failur
 
 
 def _repeats(topic_failure: Failure, field_failure: Failure, known: Deployment) -> bool:
-    topic_rule, field_rule = topic_failure.judged, field_failure.judged
+    topic_rule, field_rule = topic_failure.outcome, field_failure.outcome
     is_same_vendor = field_rule.pack.issuer == topic_rule.pack.issuer
     leaves_more_support = field_failure.level > topic_failure.level
     if not is_same_vendor or leaves_more_support:

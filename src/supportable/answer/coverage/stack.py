@@ -14,16 +14,16 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.assuming.oldest_node import only_nodes
-from supportable.answer.coverage.products import Product
-from supportable.answer.evaluation.context import Context
+from supportable.answer.coverage.products import StackProduct
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import EvaluatedRules, Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.naming import can_affirm, lists, names
+from supportable.answer.evaluation.naming import can_affirm, lists_product, names_product
 from supportable.answer.life_cycle.dated_tables import release_field
-from supportable.answer.life_cycle.end_dates import EndDate, first_end
+from supportable.answer.life_cycle.end_dates import EndDate, find_first_rule_end
 from supportable.answer.life_cycle.streams import needs_later_minor
 from supportable.answer.locations import location_of
-from supportable.answer.problems.findings import Failure, FailureBasis, failing
+from supportable.answer.problems.findings import Failure, FailureBasis, list_failed_rules
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import NO_DATE
@@ -55,7 +55,7 @@ class _Affirmation(NamedTuple):
         return self.end.day if self.end else None
 
 
-class Stack:
+class StackBuilder:
     """Makes the rows for the products of one system.
 
     `failed` are the failures that count, and `waiting` the rules that wait for a fact. Until the system `is_identified`, a product without
@@ -65,8 +65,8 @@ class Stack:
 
     def __init__(
         self,
-        products: Sequence[Product],
-        context: Context,
+        products: Sequence[StackProduct],
+        context: RuleContext,
         outcomes: EvaluatedRules,
         *,
         failed: Sequence[Failure],
@@ -78,9 +78,9 @@ class Stack:
         self._end_dates = end_dates
         self._products, self._context, self._is_identified = products, context, is_identified
         self._outcomes = [_outcomes_on_its_nodes(product, outcomes, context, of_kinds) for product in products]
-        self._lifted_clauses = {*context.waived, *(failure.judged.clause.id for failure in failed if failure.bought)}
+        self._lifted_clauses = {*context.waived, *(failure.outcome.clause.id for failure in failed if failure.bought)}
         unlifted_failures = [failure for failure in failed if not failure.bought]
-        self._objections = [_Objection(_status_after(failure), failure.judged) for failure in unlifted_failures]
+        self._objections = [_Objection(_status_after(failure), failure.outcome) for failure in unlifted_failures]
         self._objections += [_Objection(RowStatus.OPEN, outcome) for outcome in waiting]
         # Nothing is asked once all support is lost, so a rule that waits for a fact then leaves an affirmed row as it is.
         self._is_support_lost = any(status is RowStatus.NOT_SUPPORTED for status, _ in self._objections)
@@ -96,7 +96,7 @@ class Stack:
         where = tuple(dict.fromkeys(map(location_of, product.sources)))
         row = StackRow(product.layer, product.name, product.vendor or None, kind=product.kind, nodes=product.nodes, where=where)
         row = row._replace(
-            loaded=product.loaded, lacks_version=_lacks_version(product), is_left_out=product.issuer in self._context.left_out
+            loaded=product.loaded, lacks_version=_lacks_version(product), is_left_out=product.issuer in self._context.unselected_vendors
         )
         objections = self._list_objections(index)
         affirmation = None
@@ -115,7 +115,7 @@ class Stack:
         if affirmation:
             issuer = affirmation.rules[0].pack.issuer
             other_vendor = None if issuer == product.issuer else issuer_name(issuer)
-            if index in self._os_indexes or product.with_system:
+            if index in self._os_indexes or product.ships_with_os:
                 row = row._replace(needs_updates=needs_later_minor(self._context, product.nodes, affirmation.until or NO_DATE))
             return row._replace(
                 status=RowStatus.SUPPORTED,
@@ -135,12 +135,12 @@ class Stack:
     def _list_own_rules(self, index: int) -> list[ClauseOutcome]:
         """Return the rules of a product's own vendor, as judged on the nodes that run it."""
         issuer = self._products[index].issuer
-        return [outcome for outcome in self._outcomes[index].judged if outcome.pack.issuer == issuer]
+        return [outcome for outcome in self._outcomes[index].outcomes if outcome.pack.issuer == issuer]
 
     def _find_next_end(self, index: int) -> EndDate | None:
         """Return the end of the first phase of a product's life cycle that has not ended."""
         ends = []
-        with_life_cycle = self._os_indexes if self._products[index].with_system else [index]
+        with_life_cycle = self._os_indexes if self._products[index].ships_with_os else [index]
         for dated_index in with_life_cycle:
             product = self._products[dated_index]
             life_cycle = [outcome for outcome in self._list_own_rules(dated_index) if _is_life_cycle_of(outcome, product)]
@@ -150,15 +150,15 @@ class Stack:
 
     def _find_failing_products(self, failure: Failure) -> Collection[int]:
         """Return the products that a failure counts against. Of several releases, these are the ones on whose nodes it fails."""
-        releases = self._find_objected_products(failure.judged)
+        releases = self._find_objected_products(failure.outcome)
         on_their_nodes = []
         for index in releases:
             nodes = self._products[index].nodes
-            failed_there = {rule.clause.id for rule in failing(self._outcomes[index].judged)} if nodes else ()
-            is_found_there = failure.basis is FailureBasis.ON_SOME_NODES or failure.judged.clause.id in failed_there
+            failed_there = {rule.clause.id for rule in list_failed_rules(self._outcomes[index].outcomes)} if nodes else ()
+            is_found_there = failure.basis is FailureBasis.ON_SOME_NODES or failure.outcome.clause.id in failed_there
             if nodes and is_found_there and failure.may_concern(nodes):
                 on_their_nodes.append(index)
-        rejected = [index for index, product in enumerate(self._products) if _needs_another_version(product, failure.judged)]
+        rejected = [index for index, product in enumerate(self._products) if _needs_another_version(product, failure.outcome)]
         return [*(on_their_nodes or releases), *rejected]
 
     def _find_objected_products(self, outcome: ClauseOutcome) -> Collection[int]:
@@ -170,11 +170,11 @@ class Stack:
         if not candidates:
             # A pack need not say who makes its product.
             without_vendor = {index: product for index, product in enumerate(self._products) if not product.vendor}
-            candidates = {index: product for index, product in without_vendor.items() if names(outcome, product.values)}
+            candidates = {index: product for index, product in without_vendor.items() if names_product(outcome, product.values)}
         if outcome.clause.life_cycle:
             named_indexes = [index for index, product in candidates.items() if release_field(outcome) in product.fields]
         else:
-            named_indexes = [index for index, product in candidates.items() if names(outcome, product.values)]
+            named_indexes = [index for index, product in candidates.items() if names_product(outcome, product.values)]
         if not named_indexes:
             if outcome.code != CODE_FALSE:
                 return ()
@@ -191,9 +191,9 @@ class Stack:
     def _does_not_pass(self, outcome: ClauseOutcome, index: int) -> bool:
         if self._products[index].nodes is None:
             return True
-        if outcome in self._outcomes[index].judged:
+        if outcome in self._outcomes[index].outcomes:
             return True
-        _, requires = self._outcomes[index].evaluator.at(outcome)
+        _, requires = self._outcomes[index].evaluator.evaluate_clause(outcome)
         return requires.truth is not Truth.TRUE
 
     def _list_objections(self, index: int) -> list[_Objection]:
@@ -206,9 +206,9 @@ class Stack:
                 objections.append(objection)
         return objections
 
-    def _find_what_it_ships_with(self, product: Product) -> set[int]:
+    def _find_what_it_ships_with(self, product: StackProduct) -> set[int]:
         """Return the operating systems, or the application whose own clustering a product is."""
-        if product.with_system:
+        if product.ships_with_os:
             return set(self._os_indexes)
         if product.layer is not Layer.CLUSTER or product.values.get(SERVICE) != "other" or not product.issuer:
             return set()
@@ -222,7 +222,7 @@ class Stack:
         The first of these decides: the operating system that it ships with, its life cycle, a rule that names it.
         """
         product, own_rules = self._products[index], self._list_own_rules(index)
-        if product.with_system:
+        if product.ships_with_os:
             if any(self._is_silent_on(outcome, product.fields[:1], product.values) for outcome in own_rules):
                 return None
             if affirmation := self._affirm_by_os():
@@ -237,7 +237,7 @@ class Stack:
             # A rule about every release does not stand in for a table that lacks this one.
             return None
         for outcome in own_rules:
-            if self._passes(outcome) and names(outcome, product.values):
+            if self._passes(outcome) and names_product(outcome, product.values):
                 return _Affirmation([outcome])
         return None
 
@@ -254,7 +254,7 @@ class Stack:
     def _is_unlisted_cluster(self, index: int) -> bool:
         """Return whether the maker of cluster software has a table of versions that lacks this system. No other rule stands in for it."""
         product = self._products[index]
-        if product.layer is not Layer.CLUSTER or product.with_system:
+        if product.layer is not Layer.CLUSTER or product.ships_with_os:
             return False
         return any(self._is_silent_on(outcome, product.fields[1:], {}) for outcome in self._list_own_rules(index))
 
@@ -264,7 +264,7 @@ class Stack:
             return False
         if any(outcome is objection.outcome for objection in self._objections):
             return False  # It only waits for a fact.
-        return any(field in outcome.required for field in fields) and not lists(outcome, values)
+        return any(field in outcome.required for field in fields) and not lists_product(outcome, values)
 
     def _affirm_by_other_vendor(self, index: int) -> _Affirmation | None:
         """Return a passed rule of a vendor that has no objection, unless the product has a life cycle of its own."""
@@ -272,27 +272,27 @@ class Stack:
         if any(_is_life_cycle_of(outcome, product) for outcome in self._list_own_rules(index)):
             return None
         objecting_issuers = {outcome.pack.issuer for _, outcome in self._objections if self._speaks_for(outcome, product)}
-        for outcome in self._outcomes[index].judged:
+        for outcome in self._outcomes[index].outcomes:
             if outcome.pack.issuer not in objecting_issuers and self._passes(outcome) and self._speaks_for(outcome, product):
                 return _Affirmation([outcome])
         return None
 
-    def _speaks_for(self, outcome: ClauseOutcome, product: Product) -> bool:
+    def _speaks_for(self, outcome: ClauseOutcome, product: StackProduct) -> bool:
         """Return whether passing another vendor's rule means support for a product."""
-        if outcome.clause.life_cycle or not names(outcome, product.values):
+        if outcome.clause.life_cycle or not names_product(outcome, product.values):
             return False
         # A rule that applies on a platform, or beside another vendor's cluster software, does not show that these are supported.
         must_be_listed = product.layer is Layer.PLATFORM or (product.layer is Layer.CLUSTER and bool(product.vendor))
-        return lists(outcome, product.values) or not must_be_listed
+        return lists_product(outcome, product.values) or not must_be_listed
 
     def _passes(self, outcome: ClauseOutcome) -> bool:
         holds = outcome.code == CODE_TRUE or (outcome.code == CODE_FALSE and outcome.clause.id in self._lifted_clauses)
         return holds and can_affirm(outcome.clause)
 
 
-def _needs_another_version(product: Product, failed: ClauseOutcome) -> bool:
+def _needs_another_version(product: StackProduct, failed: ClauseOutcome) -> bool:
     """Return whether a failed rule is about the version of its vendor's cluster software, which has no life cycle to speak for it."""
-    is_its_cluster = product.layer is Layer.CLUSTER and product.issuer == failed.pack.issuer and not product.with_system
+    is_its_cluster = product.layer is Layer.CLUSTER and product.issuer == failed.pack.issuer and not product.ships_with_os
     if not is_its_cluster:
         return False
     version_fields = [field for field in product.fields[1:] if field in product.values]
@@ -300,7 +300,7 @@ def _needs_another_version(product: Product, failed: ClauseOutcome) -> bool:
 
 
 def _outcomes_on_its_nodes(
-    product: Product, outcomes: EvaluatedRules, context: Context, of_kinds: Mapping[tuple[str, ...], EvaluatedRules]
+    product: StackProduct, outcomes: EvaluatedRules, context: RuleContext, of_kinds: Mapping[tuple[str, ...], EvaluatedRules]
 ) -> EvaluatedRules:
     """Return the outcomes for the nodes that run a product, with their own release of it."""
     deployment = outcomes.evaluator.deployment
@@ -310,12 +310,12 @@ def _outcomes_on_its_nodes(
     names = set(product.nodes or (node.name for node in deployment.nodes))
     kind_outcomes = [rules for of_kind, rules in of_kinds.items() if names.issuperset(of_kind)]
     if kind_outcomes:
-        return EvaluatedRules(kind_outcomes[0].evaluator, list(dict.fromkeys(rule for rules in kind_outcomes for rule in rules.judged)))
+        return EvaluatedRules(kind_outcomes[0].evaluator, list(dict.fromkeys(rule for rules in kind_outcomes for rule in rules.outcomes)))
     subset = only_nodes(deployment, names)
     return EvaluatedRules(Evaluator(subset), context.run(subset))
 
 
-def _lacks_version(product: Product) -> bool:
+def _lacks_version(product: StackProduct) -> bool:
     if HYPERVISOR not in product.values or HYPERVISOR_VERSION in product.values:
         return False
     return releases_for(HYPERVISOR_VERSION, product.values) is not None
@@ -327,18 +327,18 @@ def _status_after(failure: Failure) -> RowStatus:
     return RowStatus.NOT_SUPPORTED if failure.level is Level.UNSUPPORTED else RowStatus.LIMITED
 
 
-def _is_life_cycle_of(outcome: ClauseOutcome, product: Product) -> bool:
+def _is_life_cycle_of(outcome: ClauseOutcome, product: StackProduct) -> bool:
     return outcome.clause.life_cycle and outcome.clause.kind == "requirement" and release_field(outcome) in product.fields
 
 
-def _end_of(product: Product, life_cycle: Sequence[ClauseOutcome], end_dates: Sequence[EndDate]) -> EndDate | None:
+def _end_of(product: StackProduct, life_cycle: Sequence[ClauseOutcome], end_dates: Sequence[EndDate]) -> EndDate | None:
     release_rules = []
     for rule in life_cycle:
         # A row names the major release, which outlasts the fixes of a minor one.
         is_about_minor = rule.clause.part_of and OS_MINOR_RELEASE in rule.required
         if not is_about_minor:
             release_rules.append(rule)
-    return first_end(end_dates, release_rules, product.nodes)
+    return find_first_rule_end(end_dates, release_rules, product.nodes)
 
 
 def _list_clause_ids(rules: Sequence[ClauseOutcome]) -> tuple[str, ...]:

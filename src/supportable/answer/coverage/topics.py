@@ -16,7 +16,7 @@ from typing import NamedTuple
 from supportable.answer.assuming.consistent_defaults import WithDefaults
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.parts import Assumption, PassedCheck
-from supportable.answer.problems.findings import failing, matrices_of
+from supportable.answer.problems.findings import list_failed_rules, matrices_of
 from supportable.answer.problems.sentences import Placeholders
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
@@ -57,14 +57,14 @@ def topic_results(with_defaults: WithDefaults, known: Deployment, *, read: Colle
     stated_topics = topics_of(with_defaults.deployment)
     if not stated_topics:
         return TopicResults()
-    topic_rules = [outcome for outcome in with_defaults.judged if outcome.clause.part_of]
+    topic_rules = [outcome for outcome in with_defaults.outcomes if outcome.clause.part_of]
     decided_topics: set[str] = set()
     for outcome in topic_rules:
         if outcome.code in (CODE_TRUE, CODE_FALSE):
             decided_topics.update(topics_in(outcome.fields))
     undecided_topics = {topic for topic in stated_topics - decided_topics if not _is_left_to_fields(topic, known, read)}
     fields_by_topic = _find_needed_fields(undecided_topics, topic_rules, with_defaults, known)
-    failed = failing(with_defaults.judged)
+    failed = list_failed_rules(with_defaults.outcomes)
     passed = [outcome for outcome in topic_rules if outcome.code == CODE_TRUE]
     allowing_rules = [outcome for outcome in passed if not _is_refuted(outcome, failed, known)]
     uncovered_topics = [topic for topic in sorted(undecided_topics - fields_by_topic.keys()) if _needs_a_rule(topic, known)]
@@ -72,7 +72,7 @@ def topic_results(with_defaults: WithDefaults, known: Deployment, *, read: Colle
     handled_topics = stated_topics & (decided_topics | undecided_topics)
     accounted_for = frozenset(field for topic in handled_topics for field in fields_saying(topic, known))
     return TopicResults(
-        passed_checks=tuple(passed_check_of(outcome, provided=open_condition(outcome, known)) for outcome in allowing_rules),
+        passed_checks=tuple(passed_check_of(outcome, provided=find_open_condition(outcome, known)) for outcome in allowing_rules),
         conditions=conditions_of(allowing_rules, known),
         lacking=lacking,
         not_covered=tuple(_ask_about_topic(topic, with_defaults) for topic in uncovered_topics),
@@ -111,7 +111,7 @@ def _find_needed_fields(
 
 
 def _list_missing_fields(outcome: ClauseOutcome, with_defaults: WithDefaults) -> list[str]:
-    applies, requires = with_defaults.evaluator.at(outcome)
+    applies, requires = with_defaults.evaluator.evaluate_clause(outcome)
     if outcome.code in (CODE_TRUE, CODE_FALSE):
         return []
     return [read.field for read in (*applies.missing, *requires.missing)]
@@ -196,11 +196,11 @@ def passed_check_of(outcome: ClauseOutcome, *, provided: str = "") -> PassedChec
 
 def conditions_of(allowing_rules: Iterable[ClauseOutcome], known: Deployment) -> tuple[Assumption, ...]:
     """Return the conditions on which clauses allow something, each once."""
-    reasons = {outcome.clause.provided: outcome.clause.says for outcome in allowing_rules if open_condition(outcome, known)}
-    return tuple(condition(text, why=why) for text, why in reasons.items())
+    reasons = {outcome.clause.provided: outcome.clause.says for outcome in allowing_rules if find_open_condition(outcome, known)}
+    return tuple(make_condition(text, why=why) for text, why in reasons.items())
 
 
-def open_condition(outcome: ClauseOutcome, known: Deployment) -> str:
+def find_open_condition(outcome: ClauseOutcome, known: Deployment) -> str:
     """Return the `provided` of a clause, unless the known facts meet or contradict it."""
     if not outcome.clause.provided:
         return ""
@@ -214,6 +214,6 @@ def open_condition(outcome: ClauseOutcome, known: Deployment) -> str:
     return outcome.clause.provided
 
 
-def condition(text: str, *, why: str, fields: tuple[str, ...] = ()) -> Assumption:
+def make_condition(text: str, *, why: str, fields: tuple[str, ...] = ()) -> Assumption:
     """Return an assumption that is shown as a condition: "Supported, if ..."."""
-    return Assumption(text=text, fields=fields, value=None, ask=True, why=why, if_so=text)
+    return Assumption(text=text, fields=fields, value=None, ask=True, why=why, condition=text)

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.evaluation.identical_nodes import collapse_nodes, collapsed_listings, with_derived
-from supportable.answer.evaluation.judged import ClauseOutcome, judged_clauses
+from supportable.answer.evaluation.judged import ClauseOutcome, select_outcomes
 from supportable.answer.judgement import Judgement
 from supportable.evidence.waiver import Waiver
 from supportable.facts.conditions import Condition
@@ -30,7 +30,7 @@ from supportable.verdict.pack_runs import run_pack
 from supportable.verdict.waivers import WaiverStatus, waive
 
 
-class Context(NamedTuple):
+class RuleContext(NamedTuple):
     """The facts of one deployment, and the packs and waivers by which it is judged."""
 
     known: Deployment
@@ -40,11 +40,11 @@ class Context(NamedTuple):
     packs: tuple[Compiled, ...]
     waived: Mapping[str, Waiver]
     """The valid waivers by clause id. A waived clause lowers the level of support only to what its waiver grants."""
-    os_elsewhere: bool = False
+    skips_os: bool = False
     """Whether the operating system is not checked, because its vendor was not selected or the nodes have none."""
     read_by: frozenset[str] = frozenset()
     """The names of the readers that read a file completely."""
-    memory: SharedCache | None = None
+    cache: SharedCache | None = None
     looked_for: tuple[LookedFor, ...] = ()
     """The documents that any pack knows to be missing."""
     read_on: str = ""
@@ -59,7 +59,7 @@ class Context(NamedTuple):
     """Whether a life cycle that has ended counts as passed."""
     ignored: tuple[ClauseOutcome, ...] = ()
     """Further failed clauses that count as passed. What they object to needs no other rule."""
-    left_out: frozenset[str] = frozenset()
+    unselected_vendors: frozenset[str] = frozenset()
     """The vendors whose products run here, and that were not selected."""
     as_of: str = ""
     """The day for which the packs were selected. Programs that have only dates are judged on it."""
@@ -70,7 +70,7 @@ class Context(NamedTuple):
         outcomes: list[ClauseOutcome] = []
         edition_outcomes: list[ClauseOutcome] = []
         for compiled in self.packs:
-            pack_outcomes = judged_clauses(compiled, self._run_pack(compiled, deployment, listings))
+            pack_outcomes = select_outcomes(compiled, self._run_pack(compiled, deployment, listings))
             outcomes += pack_outcomes.outcomes
             edition_outcomes += pack_outcomes.of_editions
         if not deployment.node_list.complete and any(waits_for_node_list(outcome, deployment) for outcome in edition_outcomes):
@@ -80,11 +80,11 @@ class Context(NamedTuple):
             outcomes = [outcome for outcome in outcomes if not outcome.dated_edition] + edition_outcomes
         return with_edition_ends(outcomes, edition_outcomes)
 
-    def with_deployment(self, deployment: Deployment) -> "Context":
+    def with_deployment(self, deployment: Deployment) -> "RuleContext":
         """Return the context of the same vendors and packs for other facts."""
         return self._replace(known=with_derived(deployment))
 
-    def runner(self, outcomes: Sequence[ClauseOutcome]) -> Callable[[Deployment], Iterator[int]]:
+    def make_runner(self, outcomes: Sequence[ClauseOutcome]) -> Callable[[Deployment], Iterator[int]]:
         """Return a function that yields these clauses' outcome codes for another deployment, running each pack on first use."""
         positions = [self._locate(outcome) for outcome in outcomes]
 
@@ -118,7 +118,7 @@ class Context(NamedTuple):
         return compiled, compiled.derived(_index_clauses)[outcome.clause.id]
 
 
-ContextFor = Callable[[Deployment], Context]
+ContextFor = Callable[[Deployment], RuleContext]
 """A function that returns the context of any deployment, always from the same selection of packs and waivers."""
 
 
@@ -135,7 +135,7 @@ def _indexes_of_life_cycles(pack: Pack) -> list[int]:
     return [index for index, clause in enumerate(pack.clauses) if clause.life_cycle and clause.kind == "requirement"]
 
 
-def context_of(judgement: Judgement) -> Context:
+def context_of(judgement: Judgement) -> RuleContext:
     """Return the context for answering a judgement."""
     packs = judgement.packs
     applying = {verdict.issuer for verdict in judgement.verdicts if verdict.surely_applies}
@@ -149,7 +149,7 @@ def context_of(judgement: Judgement) -> Context:
     return context._replace(read_by=frozenset(readers), as_of=judgement.as_of)
 
 
-def context_among_many(deployment: Deployment, packs: Sequence[Compiled], memory: SharedCache) -> Context:
+def context_among_many(deployment: Deployment, packs: Sequence[Compiled], memory: SharedCache) -> RuleContext:
     """Return the context for one system of a fleet. It has no waivers, and needs strict verdicts only for the user's own packs."""
     return context_for_packs(deployment, packs, applying=own_issuers_applying(deployment, packs), memory=memory)
 
@@ -170,7 +170,7 @@ def context_for_packs(
     applying: Collection[str],
     waivers: Sequence[WaiverStatus] = (),
     memory: SharedCache | None = None,
-) -> Context:
+) -> RuleContext:
     """Return the context for answering by these packs.
 
     A vendor is involved if its product is known to run on the system. The issuer of a user's own pack is involved if it is in `applying`.
@@ -178,7 +178,7 @@ def context_for_packs(
     known = with_derived(collapse_nodes(deployment))
     running = _find_running(known)
 
-    def make_context() -> Context:
+    def make_context() -> RuleContext:
         return _build_context(known, for_topics(packs, deployment), running, applying=applying, waivers=waivers)
 
     if memory is None or waivers or topics_of(known):
@@ -186,9 +186,9 @@ def context_for_packs(
     else:
         # Without waivers and topics, systems with the same vendors have the same packs.
         key = (_build_context, running, frozenset(applying), *packs)
-        context = memory.recalled(key, make_context)
-    os_elsewhere = context.os_elsewhere or are_hosts(known)
-    return context._replace(known=known, available=packs, memory=memory, os_elsewhere=os_elsewhere)
+        context = memory.get_or_compute(key, make_context)
+    os_elsewhere = context.skips_os or are_hosts(known)
+    return context._replace(known=known, available=packs, cache=memory, skips_os=os_elsewhere)
 
 
 class _RunningVendor(NamedTuple):
@@ -235,7 +235,7 @@ def _build_context(
     *,
     applying: Collection[str],
     waivers: Sequence[WaiverStatus],
-) -> Context:
+) -> RuleContext:
     """Build the context from the packs of the selected vendors, and from the issuers whose products are `running`."""
     packs_by_issuer: dict[str, list[Compiled]] = {}
     for compiled in packs:
@@ -260,14 +260,14 @@ def _build_context(
     unsigned = [compiled.pack for compiled in loaded_packs if compiled.pack.unsigned]
     # Skipped packs count too, so that the date does not depend on the cache.
     read_on = [compiled.skipped.read_on if compiled.skipped else compiled.derived(read_on_of) for compiled in relevant_packs]
-    return Context(
+    return RuleContext(
         known=known,
         involved=tuple(dict.fromkeys(involved)),
         packs=tuple(waive(compiled, waivers) for compiled in loaded_packs),
         waived=waived,
-        os_elsewhere=os_elsewhere,
+        skips_os=os_elsewhere,
         uninvolved=uninvolved,
-        left_out=frozenset(vendors_with_product.difference(packs_by_issuer)),
+        unselected_vendors=frozenset(vendors_with_product.difference(packs_by_issuer)),
         looked_for=tuple(looked_for),
         read_on=max(read_on, default=""),
         unsigned=tuple(unsigned),

@@ -35,13 +35,13 @@ class SharedCache:
     """A cache shared by deployments that use the same packs. Clusters in a fleet rarely differ in the few facts one clause reads."""
 
     def __init__(self) -> None:
-        self.numbers: dict[Hashable, int] = {}
-        self.readers: dict[ClauseOutcome, Callable[[_FactIds], Hashable]] = {}
-        self.worded: dict[ClauseOutcome, _TextInputs] = {}
+        self.ids_by_facts: dict[Hashable, int] = {}
+        self.id_getters: dict[ClauseOutcome, Callable[[_FactIds], Hashable]] = {}
+        self.text_inputs: dict[ClauseOutcome, _TextInputs] = {}
         self.results: dict[Hashable, Any] = {}
         self.assessments: dict[Hashable, Any] = {}
 
-    def recalled(self, key: Hashable, work: Callable[[], Result]) -> Result:
+    def get_or_compute(self, key: Hashable, work: Callable[[], Result]) -> Result:
         """Return the cached result for a key, computing it if necessary."""
         result: Result = self.results.get(key, _NOT_CACHED)
         if result is _NOT_CACHED:
@@ -49,7 +49,7 @@ class SharedCache:
         return result
 
     @property
-    def full(self) -> bool:
+    def is_full(self) -> bool:
         """Whether the next answer should start a new cache."""
         return len(self.results) > RESULTS_MAX or len(self.assessments) > ASSESSMENTS_MAX
 
@@ -109,11 +109,11 @@ class Evaluator:
     def __init__(self, deployment: Deployment, cache: SharedCache | None = None) -> None:
         self.deployment = deployment
         self._cache = cache
-        self._fact_ids = _FactIds(deployment, cache.numbers if cache else {})
+        self._fact_ids = _FactIds(deployment, cache.ids_by_facts if cache else {})
         self._explainers: dict[str, Explainer] = {}
         self._ids_by_node_field: dict[str, list[int]] = {}
 
-    def at(self, outcome: ClauseOutcome) -> tuple[Evaluation, Evaluation]:
+    def evaluate_clause(self, outcome: ClauseOutcome) -> tuple[Evaluation, Evaluation]:
         """Return the evaluations of a clause's `applies` and `requires`; the second is TRUE if the clause does not apply."""
         explainer = self._explainers.get(outcome.pack.id)
         if explainer is None:
@@ -123,7 +123,7 @@ class Evaluator:
             return applies, Evaluation(TRUE, ())
         return applies, explainer.evaluate(outcome.clause.requires)
 
-    def of(self, outcome: ClauseOutcome, work: Callable[[ClauseOutcome, Evaluator], Result]) -> Result:
+    def compute_cached(self, outcome: ClauseOutcome, work: Callable[[ClauseOutcome, Evaluator], Result]) -> Result:
         """Return `work` for a clause, cached by the facts that the clause reads."""
         if self._cache is None:
             return work(outcome, self)
@@ -133,7 +133,7 @@ class Evaluator:
             result = self._cache.results[key] = work(outcome, self)
         return result
 
-    def worded(self, outcome: ClauseOutcome, task: Hashable, *, work: Callable[[], Result]) -> Result:
+    def word_cached(self, outcome: ClauseOutcome, task: Hashable, *, work: Callable[[], Result]) -> Result:
         """Return text about a clause, cached by the facts that it reads and that its sentences mention.
 
         Unnamed nodes that agree in these facts count as one, because they produce the same text.
@@ -141,9 +141,9 @@ class Evaluator:
         cache = self._cache
         if cache is None:
             return work()
-        if outcome not in cache.worded:
-            cache.worded[outcome] = _text_inputs(outcome)
-        cluster_fields, node_fields, counts_nodes = cache.worded[outcome]
+        if outcome not in cache.text_inputs:
+            cache.text_inputs[outcome] = _text_inputs(outcome)
+        cluster_fields, node_fields, counts_nodes = cache.text_inputs[outcome]
         nodes = self.deployment.node_list
         ids_by_node = zip(*map(self._list_node_fact_ids, node_fields), strict=True)
         node_key = (
@@ -152,7 +152,7 @@ class Evaluator:
             else (self._fact_ids["nodes"], len(nodes.items), *ids_by_node)
         )
         listing_key = (nodes.complete, nodes.sources, bool(nodes.items), self.deployment.from_question)
-        return cache.recalled((task, outcome, node_key, listing_key, *map(self._fact_ids.__getitem__, cluster_fields)), work)
+        return cache.get_or_compute((task, outcome, node_key, listing_key, *map(self._fact_ids.__getitem__, cluster_fields)), work)
 
     @cached_property
     def _has_no_named_node(self) -> bool:
@@ -162,22 +162,22 @@ class Evaluator:
         """Return the id of each node's fact about a field."""
         if field not in self._ids_by_node_field:
             assert self._cache is not None
-            ids_by_facts = self._cache.numbers
+            ids_by_facts = self._cache.ids_by_facts
             facts = (node.facts.get(field) for node in self.deployment.nodes)
             self._ids_by_node_field[field] = [ids_by_facts.setdefault(_as_tuple(fact), len(ids_by_facts)) for fact in facts]
         return self._ids_by_node_field[field]
 
-    def recalled(self, task: Hashable, outcomes: Iterable[ClauseOutcome], *, work: Callable[[], Result]) -> Result:
+    def get_or_compute(self, task: Hashable, outcomes: Iterable[ClauseOutcome], *, work: Callable[[], Result]) -> Result:
         """Return the result of a task, cached by the facts that these clauses read."""
         cache = self._cache
         if cache is None:
             return work()
-        return cache.recalled((task, *[(outcome, self._get_input_ids(outcome, cache)) for outcome in outcomes]), work)
+        return cache.get_or_compute((task, *[(outcome, self._get_input_ids(outcome, cache)) for outcome in outcomes]), work)
 
     def _get_input_ids(self, outcome: ClauseOutcome, cache: SharedCache) -> Hashable:
-        get_ids = cache.readers.get(outcome)
+        get_ids = cache.id_getters.get(outcome)
         if get_ids is None:
-            get_ids = cache.readers[outcome] = itemgetter(*_list_inputs(outcome) or [""])
+            get_ids = cache.id_getters[outcome] = itemgetter(*_list_inputs(outcome) or [""])
         return get_ids(self._fact_ids)
 
 
@@ -185,4 +185,4 @@ class EvaluatedRules(NamedTuple):
     """The outcomes of some rules, and the evaluator of the deployment that they ran on."""
 
     evaluator: Evaluator
-    judged: Sequence[ClauseOutcome]
+    outcomes: Sequence[ClauseOutcome]

@@ -55,7 +55,7 @@ class ClauseOutcome(_OutcomeFields):
         return [matrix for matrix in self.pack.matrices if matrix.id in names]
 
     @cached_property
-    def judges(self) -> frozenset[str]:
+    def judged_fields(self) -> frozenset[str]:
         """The fields that the outcome says something about. A number that only makes the clause apply is not among them.
 
         For example, a passed rule that applies to "two or more" nodes does not show that eight are allowed.
@@ -141,7 +141,7 @@ def _numeric_fields() -> frozenset[str]:
     return frozenset(name for name, field in (*FIELDS.items(), *TOPICS.items()) if field.kind == "integer")
 
 
-class Judged(NamedTuple):
+class PackOutcomes(NamedTuple):
     """The clauses of a pack that may apply, and those among them that give the end dates of certain editions."""
 
     outcomes: tuple[ClauseOutcome, ...]
@@ -166,10 +166,10 @@ class _OutcomePool(dict[tuple[int, int], ClauseOutcome]):
         index, code = key
         return self.setdefault(key, ClauseOutcome(self._pack.clauses[index], self._pack, code))
 
-    def _select(self, codes: bytes) -> Judged:
+    def _select(self, codes: bytes) -> PackOutcomes:
         outcomes = self._keep_relevant(enumerate(codes))
         life_cycles = self._keep_relevant((index, codes[index]) for index in self._life_cycles)
-        return Judged(tuple(outcomes), tuple(outcome for outcome in life_cycles if outcome.dated_edition))
+        return PackOutcomes(tuple(outcomes), tuple(outcome for outcome in life_cycles if outcome.dated_edition))
 
     def _keep_relevant(self, indexed_codes: Iterable[tuple[int, int]]) -> list[ClauseOutcome]:
         outcomes = []
@@ -181,7 +181,7 @@ class _OutcomePool(dict[tuple[int, int], ClauseOutcome]):
         return outcomes
 
 
-def judged_clauses(compiled: Compiled, codes: Sequence[int]) -> Judged:
+def select_outcomes(compiled: Compiled, codes: Sequence[int]) -> PackOutcomes:
     """Return the outcomes of the clauses of a pack that may apply, given the outcome codes of all its clauses.
 
     Two kinds of clause are returned only if they fail: a rule on the updates of a minor release, and one that checks the `provided`

@@ -10,7 +10,7 @@ from supportable.policy.engine.clauses import Clause
 from supportable.policy.tables.required_questions import required_questions
 
 
-def names(outcome: ClauseOutcome, values: Values) -> bool:
+def names_product(outcome: ClauseOutcome, values: Values) -> bool:
     """Return whether a rule tests for one of a product's values. "Any product" and "any but this one" name none."""
     if values.keys().isdisjoint(outcome.fields):
         return False
@@ -18,10 +18,10 @@ def names(outcome: ClauseOutcome, values: Values) -> bool:
     return _tests_for(clause.applies, values, pack.matrices) or _tests_for(clause.requires, values, pack.matrices)
 
 
-def lists(outcome: ClauseOutcome, values: Values) -> bool:
+def lists_product(outcome: ClauseOutcome, values: Values) -> bool:
     """Return whether a rule lists a product among those that it accepts, and does not merely apply to it."""
     clause, pack, _ = outcome
-    return _tests_for(clause.requires, values, pack.matrices) or (_answers_a_question(clause) and names(outcome, values))
+    return _tests_for(clause.requires, values, pack.matrices) or (_answers_a_question(clause) and names_product(outcome, values))
 
 
 def can_affirm(clause: Clause) -> bool:

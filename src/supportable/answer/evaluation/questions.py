@@ -15,20 +15,20 @@ from supportable.facts.truth import FALSE
 from supportable.policy.tables.products import makers
 
 
-class Identity(NamedTuple):
+class IdentityQuestion(NamedTuple):
     """A fact that identifies the system, and the question that asks for it."""
 
     field: str
     question: str
 
 
-IDENTITY = (
-    Identity("nodes.os.release", "Which operating system do the nodes run?"),
-    Identity("cluster.service", "Which cluster software moves the service between the nodes?"),
+IDENTITY_QUESTIONS = (
+    IdentityQuestion("nodes.os.release", "Which operating system do the nodes run?"),
+    IdentityQuestion("cluster.service", "Which cluster software moves the service between the nodes?"),
 )
 
 
-IDENTITY_FIELDS = tuple(identity.field for identity in IDENTITY)
+IDENTITY_FIELDS = tuple(identity.field for identity in IDENTITY_QUESTIONS)
 
 
 def asks_for_identity(questions: Sequence[OpenQuestion]) -> bool:
@@ -46,12 +46,14 @@ def known_fields(known: Deployment) -> set[str]:
     return set(known.values).union(*(node.values for node in known.nodes))
 
 
-def lacking_identity(known: Deployment) -> list[Identity]:
+def list_missing_identity(known: Deployment) -> list[IdentityQuestion]:
     """Return the identifying facts that are not known."""
-    return [identity for identity in IDENTITY if not is_known(identity.field, known)]
+    return [identity for identity in IDENTITY_QUESTIONS if not is_known(identity.field, known)]
 
 
-def release_first(known: Deployment, lacking: Sequence[Identity], unknown_product_fields: Collection[str]) -> list[Identity]:
+def ask_release_first(
+    known: Deployment, lacking: Sequence[IdentityQuestion], unknown_product_fields: Collection[str]
+) -> list[IdentityQuestion]:
     """Return the question for the application's release, if it should come before the one for the operating system.
 
     It should if only the operating system is `lacking`, and none ships the cluster software. It is also asked if nothing is lacking, but
@@ -62,9 +64,9 @@ def release_first(known: Deployment, lacking: Sequence[Identity], unknown_produc
     follows_from_topology = TOPOLOGY in known.values and known.values.get(SERVICE) == "other" and is_derived(SERVICE, known.fact(SERVICE))
     if not lacking and not names_application and follows_from_topology:
         topology = name_of(TOPOLOGY, known.values[TOPOLOGY])
-        return [Identity(WORKLOAD_RELEASE, f"Which database or other application runs this {topology}, and which release?")]
+        return [IdentityQuestion(WORKLOAD_RELEASE, f"Which database or other application runs this {topology}, and which release?")]
     if (
-        list(lacking) != [IDENTITY[0]]
+        list(lacking) != [IDENTITY_QUESTIONS[0]]
         or WORKLOAD_RELEASE in known.facts
         or SERVICE not in known.values
         or WORKLOAD_PRODUCT in unknown_product_fields
@@ -75,6 +77,6 @@ def release_first(known: Deployment, lacking: Sequence[Identity], unknown_produc
         return []
     product = known.values.get(WORKLOAD_PRODUCT)
     if isinstance(product, str) and FIELDS[WORKLOAD_RELEASE].family(product):
-        return [Identity(WORKLOAD_RELEASE, f"Which release of {name_of(WORKLOAD_PRODUCT, product)} is installed?")]
+        return [IdentityQuestion(WORKLOAD_RELEASE, f"Which release of {name_of(WORKLOAD_PRODUCT, product)} is installed?")]
     has_application = product is None and isinstance(known.values.get(TOPOLOGY), str)
-    return [Identity(WORKLOAD_RELEASE, "Which database or other application is it, and which release?")] if has_application else []
+    return [IdentityQuestion(WORKLOAD_RELEASE, "Which database or other application is it, and which release?")] if has_application else []

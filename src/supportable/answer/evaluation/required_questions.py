@@ -90,22 +90,22 @@ def fields_required(clause: Clause, pack: Pack) -> list[str]:
     return list(dict.fromkeys(fields_in(clause.requires or clause.applies, pack.matrices)))
 
 
-class Passing:
+class PassingRules:
     """The clauses that apply and pass. `indexes_by_field` has, for each field, the positions of those that read it."""
 
     def __init__(self, outcomes: Iterable[ClauseOutcome]) -> None:
         self._outcomes = [outcome for outcome in outcomes if outcome.code == CODE_TRUE]
         self._indexes_with_answers = {index for index, outcome in enumerate(self._outcomes) if outcome.clause.answers}
-        self.readers: defaultdict[str, list[int]] = defaultdict(list)
+        self.indexes_by_field: defaultdict[str, list[int]] = defaultdict(list)
         for index, outcome in enumerate(self._outcomes):
             for field in outcome.fields:
-                self.readers[field].append(index)
+                self.indexes_by_field[field].append(index)
 
     def find_answers(self, question: RequiredQuestion) -> list[ClauseOutcome]:
         """Return those that answer a question, starting with those that name it in `answers`."""
         candidates = self._outcomes
         if question_fields := fields_asked_about(question):
-            indexes = self._indexes_with_answers.union(*[self.readers.get(field, ()) for field in question_fields])
+            indexes = self._indexes_with_answers.union(*[self.indexes_by_field.get(field, ()) for field in question_fields])
             candidates = [self._outcomes[index] for index in sorted(indexes)]
         answers = []
         for outcome in candidates:
@@ -114,7 +114,7 @@ class Passing:
         return sorted(answers, key=lambda outcome: question.id not in outcome.clause.answers)
 
 
-def compares(field: str, outcomes: Sequence[ClauseOutcome]) -> bool:
+def is_field_compared(field: str, outcomes: Sequence[ClauseOutcome]) -> bool:
     """Return whether an applicable requirement compares a field across the nodes."""
     for outcome in outcomes:
         # An undecided requirement also counts, because its missing fact is asked for.

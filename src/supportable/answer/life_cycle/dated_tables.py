@@ -33,7 +33,7 @@ class ListedUntil(NamedTuple):
     item: str | None
 
 
-def last_day(clause: Clause, matrices: Mapping[str, Matrix], deployment: Deployment) -> ListedUntil | None:
+def find_last_listed(clause: Clause, matrices: Mapping[str, Matrix], deployment: Deployment) -> ListedUntil | None:
     """Return the last date on which the clause passes by its tables, or `None` if they give no end.
 
     The earliest end among the nodes counts. For one node it is the earliest among the rows that list it, or the latest if rows lapse.
@@ -109,7 +109,7 @@ def release_field(outcome: ClauseOutcome) -> str | None:
     return None
 
 
-def release_name(outcome: ClauseOutcome, deployment: Deployment, node_name: str | None = None) -> str:
+def name_dated_release(outcome: ClauseOutcome, deployment: Deployment, node_name: str | None = None) -> str:
     """Return the name of the release that a clause is about, on a node or else the first; empty if the deployment has none."""
     field = release_field(outcome)
     if field is None:

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.evaluation.context import ContextFor
-from supportable.answer.problems.fails_for_all import surely_failing
+from supportable.answer.problems.fails_for_all import find_sure_failures
 from supportable.answer.problems.trying import try_deployment
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, derive
@@ -97,8 +97,8 @@ def _select_disputed_part(deployment: Deployment, names: Collection[str]) -> Dep
 def _find_ended_life_cycles(deployment: Deployment, names: Collection[str], context_for: ContextFor) -> set[str]:
     """Return the life-cycle rules that fail on some nodes, unless a stated purchase lifts them."""
     what_if = try_deployment(_select_disputed_part(deployment, names), context_for)
-    failures = surely_failing(what_if.context, what_if.strict)
-    not_lifted = [failure.judged.clause for failure in failures if not failure.bought]
+    failures = find_sure_failures(what_if.context, what_if.strict)
+    not_lifted = [failure.outcome.clause for failure in failures if not failure.bought]
     return {clause.id for clause in not_lifted if clause.life_cycle}
 
 

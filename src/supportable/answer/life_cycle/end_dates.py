@@ -10,18 +10,18 @@ and `EndDate.assumed` then says so. Any other rule gives a date only if no assum
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.answer.answer import end_of_support
+from supportable.answer.answer import describe_release_end
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.caveats import BoughtAhead, End, EndKind
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import EvaluatedRules, Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import is_known
 from supportable.answer.groups import SOON_DAYS
-from supportable.answer.life_cycle.dated_tables import ListedUntil, last_day, last_day_sold, release_field, release_name
+from supportable.answer.life_cycle.dated_tables import ListedUntil, find_last_listed, last_day_sold, name_dated_release, release_field
 from supportable.answer.problems.ended_extension import states_a_purchase
-from supportable.answer.problems.findings import Failure, FailureBasis, failing, failures, matrices_of
+from supportable.answer.problems.findings import Failure, FailureBasis, list_failed_rules, make_failures, matrices_of
 from supportable.answer.problems.release_pages import find_release_page
 from supportable.evidence.waiver import Waiver
 from supportable.facts.dates import next_date
@@ -94,7 +94,7 @@ class EndDate(NamedTuple):
         return self.nodes is None or nodes is None or not set(self.nodes).isdisjoint(nodes)
 
 
-def end_dates_of(context: Context, rules: EvaluatedRules, failed: Sequence[Failure]) -> tuple[EndDate, ...]:
+def end_dates_of(context: RuleContext, rules: EvaluatedRules, failed: Sequence[Failure]) -> tuple[EndDate, ...]:
     """Return the ends that lie ahead, the earliest first."""
     node_groups = _nodes_by_life_cycle(context)
     rule_ends = _ends_of_requirements(rules, node_groups, context)
@@ -107,7 +107,7 @@ def end_dates_of(context: Context, rules: EvaluatedRules, failed: Sequence[Failu
     return earliest_first([*rule_ends, *offer_ends, *_ends_of_waivers(rules, context)])
 
 
-def _ends_of_requirements(rules: EvaluatedRules, node_groups: Sequence[list[str]], context: Context) -> list[EndDate]:
+def _ends_of_requirements(rules: EvaluatedRules, node_groups: Sequence[list[str]], context: RuleContext) -> list[EndDate]:
     """Return the ends of the requirements that pass, for the whole cluster or for a group of nodes with the same releases.
 
     A life cycle is a rule on every node, so it does not pass for the whole cluster if one node's release has ended or is not known,
@@ -138,7 +138,7 @@ def earliest_first(ends: Iterable[EndDate]) -> tuple[EndDate, ...]:
     return tuple(sorted(ends, key=lambda end: (end.day, end.kind.value)))
 
 
-def first_end(end_dates: Sequence[EndDate], passed: Iterable[ClauseOutcome], nodes: Collection[str] | None) -> EndDate | None:
+def find_first_rule_end(end_dates: Sequence[EndDate], passed: Iterable[ClauseOutcome], nodes: Collection[str] | None) -> EndDate | None:
     """Return the first date in the list after which one of these rules is no longer met, or lifted by an offer, on these nodes."""
     codes = {rule.clause.id: rule.code for rule in passed}
     for end in end_dates:
@@ -149,9 +149,9 @@ def first_end(end_dates: Sequence[EndDate], passed: Iterable[ClauseOutcome], nod
 
 def ends_of_passed_rules(rules: EvaluatedRules, known: Deployment) -> Iterator[EndDate]:
     """Yield the last day of each dated requirement that passes. `known` is the deployment without its assumptions."""
-    status_rules = [rule for rule in rules.judged if rule.can_lower_status]
+    status_rules = [rule for rule in rules.outcomes if rule.can_lower_status]
     requirements = [rule for rule in status_rules if not rule.is_about_minor_updates]
-    failed = [rule for rule in failing(requirements) if rule.clause.life_cycle]
+    failed = [rule for rule in list_failed_rules(requirements) if rule.clause.life_cycle]
     ended_fields = {release_field(rule) for rule in failed}
     # The end of a minor release leaves the phases of its major release as they are.
     wholly_ended_fields = {release_field(rule) for rule in failed if not rule.clause.part_of}
@@ -169,21 +169,21 @@ def ends_of_passed_rules(rules: EvaluatedRules, known: Deployment) -> Iterator[E
 
 def _end_of(rule: ClauseOutcome, evaluator: Evaluator, known: Deployment) -> EndDate | None:
     """Return until when a rule passes with the defaults of the evaluator; `known` is the deployment without them."""
-    last_listed = evaluator.of(rule, _find_last_day)
+    last_listed = evaluator.compute_cached(rule, _find_last_day)
     if last_listed is None:
         return None
     field = release_field(rule) or ""
-    product = release_name(rule, known, last_listed.item)
+    product = name_dated_release(rule, known, last_listed.item)
     if field and not product:
         return None  # The release was only assumed.
-    assumed = tuple(name for name in evaluator.of(rule, _deciding_defaults) if not is_known(name, known))
+    assumed = tuple(name for name in evaluator.compute_cached(rule, _deciding_defaults) if not is_known(name, known))
     is_topic_rule = bool(rule.clause.part_of)  # It dates a feature, such as an update stream, and not the release as a whole.
     dates_minor_release = is_topic_rule and field == OS_RELEASE and OS_MINOR_RELEASE in rule.required
     if dates_minor_release:
         product += _minor_suffix(known, last_listed.item)
     if rule.clause.life_cycle and product:
         page = find_release_page(rule, known, [last_listed.item])
-        end = EndDate(last_listed.day, EndKind.LIFE_CYCLE, rule, end_of_support(product), field, product, assumed, page=page)
+        end = EndDate(last_listed.day, EndKind.LIFE_CYCLE, rule, describe_release_end(product), field, product, assumed, page=page)
         rows = (row for matrix in rule.pack.matrices for row in matrix.rows)
         follows_planned_end = is_topic_rule and any(row.planned_end and row.dates.until == end.day for row in rows)
         return end._replace(kind=EndKind.STREAM, text=describe_margin(product), is_margin=True) if follows_planned_end else end
@@ -206,7 +206,7 @@ def describe_margin(release: str) -> str:
 
 
 def _find_last_day(rule: ClauseOutcome, evaluator: Evaluator) -> ListedUntil | None:
-    return last_day(rule.clause, matrices_of(rule), evaluator.deployment)
+    return find_last_listed(rule.clause, matrices_of(rule), evaluator.deployment)
 
 
 def _deciding_defaults(rule: ClauseOutcome, evaluator: Evaluator) -> list[str]:
@@ -216,13 +216,13 @@ def _deciding_defaults(rule: ClauseOutcome, evaluator: Evaluator) -> list[str]:
     deciding_fields = []
     for field in sorted(rule.required):
         if any(is_assumed(holder.fact(field)) for holder in fact_holders):
-            without_it = last_day(rule.clause, matrices_of(rule), deployment.without([field]))
-            if without_it != evaluator.of(rule, _find_last_day):
+            without_it = find_last_listed(rule.clause, matrices_of(rule), deployment.without([field]))
+            if without_it != evaluator.compute_cached(rule, _find_last_day):
                 deciding_fields.append(field)
     return deciding_fields
 
 
-def _nodes_by_life_cycle(context: Context) -> list[list[str]]:
+def _nodes_by_life_cycle(context: RuleContext) -> list[list[str]]:
     """Group the names of the nodes that no life-cycle rule tells apart."""
     fields: list[str] = []
     for compiled in life_cycle_parts(context.packs):
@@ -237,32 +237,32 @@ def _fields_of_rules(pack: Pack) -> set[str]:
     return {field for clause in pack.clauses for field in fields_read(clause, pack.matrices)}
 
 
-def _life_cycle_ends_of_nodes(names: Sequence[str], context: Context, with_defaults: Deployment) -> Iterator[EndDate]:
+def _life_cycle_ends_of_nodes(names: Sequence[str], context: RuleContext, with_defaults: Deployment) -> Iterator[EndDate]:
     """Yield the ends of the life cycles of these nodes, judged as if they were the whole cluster."""
     subset = only_nodes(with_defaults, names)
     subset = subset.with_all_nodes(subset.nodes)
     outcomes = context._replace(packs=life_cycle_parts(context.packs)).run(subset)
-    rules = EvaluatedRules(Evaluator(subset, context.memory), outcomes)
+    rules = EvaluatedRules(Evaluator(subset, context.cache), outcomes)
     for end in ends_of_passed_rules(rules, only_nodes(context.known, names)):
         if end.kind is EndKind.LIFE_CYCLE:
             yield end._replace(nodes=tuple(names))
 
 
-def _find_extended_end(end: EndDate, context: Context) -> EndDate | None:
+def _find_extended_end(end: EndDate, context: RuleContext) -> EndDate | None:
     """Return the end of the extended support that was bought to follow a regular end, as it is judged on the day after."""
     if end.kind is not EndKind.LIFE_CYCLE:
         return None
     known = context.known if end.nodes is None else only_nodes(context.known, end.nodes)
     known = known.with_all_nodes(known.nodes) if known.nodes else known
-    for failure in failures(known, [end.rule], list(_offers_after(end, context, known))):
+    for failure in make_failures(known, [end.rule], list(_offers_after(end, context, known))):
         for extended in _ends_of_offers([failure], known):
             if not failure.included and extended.day > end.day:
-                bought_ahead = BoughtAhead(failure.offered, end.product, end.day)
+                bought_ahead = BoughtAhead(failure.offer_name, end.product, end.day)
                 return extended._replace(assumed=end.assumed, nodes=end.nodes, bought_ahead=bought_ahead)
     return None
 
 
-def _offers_after(end: EndDate, context: Context, known: Deployment) -> Iterator[ClauseOutcome]:
+def _offers_after(end: EndDate, context: RuleContext, known: Deployment) -> Iterator[ClauseOutcome]:
     """Yield the clauses that may offer to lift a rule on the day after its end, with the tables of that day."""
     for pack in (compiled.pack for compiled in context.packs):
         for clause in pack.clauses:
@@ -279,33 +279,35 @@ def _ends_of_offers(failed: Sequence[Failure], known: Deployment) -> Iterator[En
     for failure in failed:
         if not failure.bought:
             continue
-        assert failure.offer is not None and failure.sold_by is not None
+        assert failure.offer is not None and failure.offer_rule is not None
         deployment = failure.fails_in if failure.fails_in and failure.basis is FailureBasis.ON_SOME_NODES else known
-        last_sold = last_day_sold(failure.sold_by, deployment)
-        if last_sold is not None and (product := release_name(failure.judged, deployment, last_sold.item)):
+        last_sold = last_day_sold(failure.offer_rule, deployment)
+        if last_sold is not None and (product := name_dated_release(failure.outcome, deployment, last_sold.item)):
             text = f"{product} reaches end of {failure.offer.name}"
-            page = find_release_page(failure.judged, deployment, [last_sold.item])
-            yield EndDate(last_sold.day, EndKind.OFFER, failure.judged, text, release_field(failure.judged) or "", product, page=page)
+            page = find_release_page(failure.outcome, deployment, [last_sold.item])
+            yield EndDate(last_sold.day, EndKind.OFFER, failure.outcome, text, release_field(failure.outcome) or "", product, page=page)
 
 
-def _split_by_os(ends: Sequence[EndDate], failed: Sequence[Failure], groups: Sequence[list[str]], context: Context) -> Iterator[EndDate]:
+def _split_by_os(
+    ends: Sequence[EndDate], failed: Sequence[Failure], groups: Sequence[list[str]], context: RuleContext
+) -> Iterator[EndDate]:
     """Yield the ends of offers, with one for each group of nodes whose operating system rests on an offer."""
     yield from (end for end in ends if end.field != OS_RELEASE)
     lifted_rules = {end.rule for end in ends if end.field == OS_RELEASE}
     if not lifted_rules:
         return
-    os_failures = [failure for failure in failed if failure.judged in lifted_rules]
+    os_failures = [failure for failure in failed if failure.outcome in lifted_rules]
     for names in groups:
         subset = only_nodes(context.known, names)
         codes = {rule.clause.id: rule.code for rule in context.run(subset)}
-        failed_here = [failure for failure in os_failures if codes.get(failure.judged.clause.id) != CODE_TRUE]
+        failed_here = [failure for failure in os_failures if codes.get(failure.outcome.clause.id) != CODE_TRUE]
         yield from (end._replace(nodes=tuple(names)) for end in _ends_of_offers(failed_here, subset))
 
 
-def _ends_of_waivers(rules: EvaluatedRules, context: Context) -> Iterator[EndDate]:
+def _ends_of_waivers(rules: EvaluatedRules, context: RuleContext) -> Iterator[EndDate]:
     if not context.waived:
         return
-    for rule in rules.judged:
+    for rule in rules.outcomes:
         waiver = context.waived.get(rule.clause.id)
         if waiver is not None and rule.code == CODE_FALSE:
             yield end_of_waiver(waiver, rule)

@@ -9,14 +9,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.next_step import describe_finishing
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure, FailureBasis
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
@@ -33,7 +33,7 @@ from supportable.upgrades.successors import SERVICE_PACK_OF, Successor, is_in_su
 def with_general_fixes(
     problems: Sequence[Problem],
     failures: Iterable[Failure],
-    context: Context,
+    context: RuleContext,
     *,
     strict_outcomes: Sequence[ClauseOutcome],
     mixed: Deployment | None,
@@ -43,15 +43,15 @@ def with_general_fixes(
     moves = {}
     for failure in failures:
         if move := _describe_move(failure, context, strict_outcomes=strict_outcomes, mixed=mixed, as_of=as_of):
-            moves[failure.judged.clause.id] = move
+            moves[failure.outcome.clause.id] = move
     return tuple(problem.with_move(moves[problem.clause]) if problem.clause in moves else problem for problem in problems)
 
 
 def _describe_move(
-    failure: Failure, context: Context, *, strict_outcomes: Sequence[ClauseOutcome], mixed: Deployment | None, as_of: str
+    failure: Failure, context: RuleContext, *, strict_outcomes: Sequence[ClauseOutcome], mixed: Deployment | None, as_of: str
 ) -> str:
     """Return the fix for an end of support; empty if the pack's own fix stays."""
-    field = dated_field(failure.judged)
+    field = dated_field(failure.outcome)
     if not field or failure.bought:
         return ""
     nodes = nodes_behind(failure, field, context)
@@ -72,7 +72,7 @@ def _describe_move(
             return f"Move to a supported release, such as {target.name}{purchase}."
         return f"Move to a supported release that fits the rest of the system{purchase}."
 
-    if failure.offer and failure.judged.clause.move:
+    if failure.offer and failure.outcome.clause.move:
         return f"Move to a release that is still supported{purchase}."
     return ""
 
@@ -89,11 +89,11 @@ def _is_within_reach(target: Successor, nodes: Sequence[KnownValues]) -> bool:
     )
 
 
-def _is_accepted_by_rules(target: Successor, context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> bool:
+def _is_accepted_by_rules(target: Successor, context: RuleContext, strict_outcomes: Sequence[ClauseOutcome]) -> bool:
     """Return whether the rules accept a release with everything else that is known of the system."""
     facts = dict(target.facts)
     outdated_fields = outdated_by_upgrade(context.known.node_views()[0], facts)
-    upgraded = supposing(context.known.without(outdated_fields), facts)
+    upgraded = suppose_values(context.known.without(outdated_fields), facts)
     requirements = [rule for rule in context.run(upgraded) if rule.can_lower_status]
     other_requirements = [rule for rule in requirements if not rule.gives_end_date]
     rules = [rule for rule in other_requirements if not facts.keys().isdisjoint(rule.fields)]
@@ -125,13 +125,13 @@ def dated_field(rule: ClauseOutcome) -> str:
     return (release_field(rule) or "") if is_vendors else ""
 
 
-def nodes_behind(failure: Failure, field: str, context: Context) -> list[KnownValues]:
+def nodes_behind(failure: Failure, field: str, context: RuleContext) -> list[KnownValues]:
     """Return the nodes that have the release of a failed life cycle, one with the oldest first."""
     deployment = failure.fails_in if failure.fails_in and failure.basis is FailureBasis.ON_SOME_NODES else context.known
     if len({node.values.get(field) for node in deployment.nodes}) > 1:
         # The other nodes may run another vendor's product.
         single_nodes = [deployment.with_all_nodes([node]) for node in deployment.nodes]
-        failing_nodes = [part.nodes[0] for part in single_nodes if failure.judged in context.run(part)]
+        failing_nodes = [part.nodes[0] for part in single_nodes if failure.outcome in context.run(part)]
         deployment = deployment.with_nodes(failing_nodes)
     return oldest_first(deployment.node_views(), field)
 

@@ -11,7 +11,7 @@ from supportable.facts.field_names import HYPERVISOR_VERSION, VIRTUAL
 
 def mark_ends_of_hosts(problems: Sequence[Problem], failures: Iterable[Failure], known: Deployment) -> tuple[Problem, ...]:
     """Return the problems, with `is_end_of_hosts` set. In a cluster of hosts, such as vSAN, their release is the system's own."""
-    life_cycles = [failure.judged for failure in failures if failure.judged.clause.life_cycle]
+    life_cycles = [failure.outcome for failure in failures if failure.outcome.clause.life_cycle]
     host_clauses = {rule.clause.id for rule in life_cycles if release_field(rule) == HYPERVISOR_VERSION}
     if not host_clauses or not any(node.values.get(VIRTUAL) is True for node in known.nodes):
         return tuple(problems)

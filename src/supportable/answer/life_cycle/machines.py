@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
-from supportable.answer.caveats import EndKind, Machine
-from supportable.answer.evaluation.context import Context
+from supportable.answer.caveats import EndKind, LoneMachine
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.questions import is_known
-from supportable.answer.life_cycle.alone import life_cycles_alone
-from supportable.answer.life_cycle.dated_tables import last_day, release_field, release_name
+from supportable.answer.life_cycle.alone import evaluate_life_cycles
+from supportable.answer.life_cycle.dated_tables import find_last_listed, name_dated_release, release_field
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.life_cycle.streams import needs_later_minor
 from supportable.answer.problems.findings import matrices_of
@@ -32,7 +32,7 @@ def leads_with_life_cycle(status: Status, known: Deployment) -> bool:
     return status == status_without_cluster and may_be_a_machine(known)
 
 
-def find_machine(context: Context, end_dates: Sequence[EndDate]) -> Machine | None:
+def find_machine(context: RuleContext, end_dates: Sequence[EndDate]) -> LoneMachine | None:
     """Return the life cycles of a machine, if its releases are all in support."""
     known = context.known
     releases = _list_first_ends(end_dates)
@@ -44,7 +44,7 @@ def find_machine(context: Context, end_dates: Sequence[EndDate]) -> Machine | No
     os_ends = [end for end in releases if end.field == OS_RELEASE]
     needing_updates = [end.product for end in os_ends if needs_later_minor(context, nodes=None, day=end.day)]
     may_be_clustered = SERVICE not in known.values and is_machine(known) and not no_cluster_found(known)
-    return Machine(
+    return LoneMachine(
         releases=tuple(end.as_end() for end in releases),
         unknown=tuple(_list_unknown_parts(known)),
         may_be_clustered=may_be_clustered,
@@ -69,19 +69,19 @@ def _list_first_ends(end_dates: Sequence[EndDate]) -> list[EndDate]:
     return sorted(by_field.values(), key=lambda end: (end.day, end.product))
 
 
-def _name_releases_without_end(context: Context, fields: Collection[str]) -> dict[str, str]:
+def _name_releases_without_end(context: RuleContext, fields: Collection[str]) -> dict[str, str]:
     """Return, by field, the names of the releases that a life cycle lists as in support without a last day."""
-    rules = life_cycles_alone(context)
+    rules = evaluate_life_cycles(context)
     names = {}
-    for rule in rules.judged:
+    for rule in rules.outcomes:
         field = release_field(rule)
         if field is None or field not in fields:
             continue
         is_passed_life_cycle = rule.code == CODE_TRUE and rule.can_lower_status and rule.has_end_dates
         if not is_passed_life_cycle:
             continue
-        if last_day(rule.clause, matrices_of(rule), rules.evaluator.deployment) is None:
-            names[field] = release_name(rule, context.known)
+        if find_last_listed(rule.clause, matrices_of(rule), rules.evaluator.deployment) is None:
+            names[field] = name_dated_release(rule, context.known)
     return names
 
 

@@ -7,13 +7,13 @@ of the pack fails. For RHEL 9.2 on 2026-12-29, standard updates ended on 2023-11
 from collections.abc import Iterable, Iterator, Sequence, Set
 
 from supportable.answer.caveats import EndedFixes
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.life_cycle.streams import Streams, find_streams, minor_of, roadmap_of, stated_end, streams_by_node
+from supportable.answer.life_cycle.streams import UpdateStreams, find_streams, minor_of, roadmap_of, stated_end, streams_by_node
 from supportable.answer.next_step import NOTICE_DAYS, Target
 from supportable.answer.parts import Assumption
 from supportable.answer.problem import Problem
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is
 from supportable.facts.dates import NO_DATE, add_days, next_date
@@ -72,13 +72,13 @@ def minors_with_fixes(node: Values, packs: Iterable[Compiled], *, as_of: str, ou
     return sorted(last_days, key=last_days.__getitem__)
 
 
-def find_ended_fixes(context: Context, *, as_of: str) -> tuple[EndedFixes, ...]:
+def find_ended_fixes(context: RuleContext, *, as_of: str) -> tuple[EndedFixes, ...]:
     """Return each minor release of the nodes that is past its end of fixes."""
     ended = [_find_end_of_fixes(streams, context, as_of=as_of) for streams in streams_by_node(context).values()]
     return tuple(dict.fromkeys(filter(None, ended)))
 
 
-def _find_end_of_fixes(streams: Streams, context: Context, *, as_of: str) -> EndedFixes | None:
+def _find_end_of_fixes(streams: UpdateStreams, context: RuleContext, *, as_of: str) -> EndedFixes | None:
     """Return when fixes for a node's minor release ended; `None` if they continue."""
     node, minors = streams.node, streams.minors
     row = streams.rows[streams.own or minors.table]
@@ -108,7 +108,7 @@ def _find_end_of_fixes(streams: Streams, context: Context, *, as_of: str) -> End
     )
 
 
-def assume_included_stream(context: Context, *, as_of: str) -> Iterator[Assumption]:
+def assume_included_stream(context: RuleContext, *, as_of: str) -> Iterator[Assumption]:
     """Yield the assumption behind a stream that the nodes have only through an edition that nobody stated."""
     for streams in streams_by_node(context).values():
         is_stated = OS_EDITION in streams.node or streams.node.get(OS_EXTENDED_SUPPORT) == streams.own
@@ -118,7 +118,7 @@ def assume_included_stream(context: Context, *, as_of: str) -> Iterator[Assumpti
             return
 
 
-def name_updates(problems: Sequence[Problem], context: Context, *, as_of: str) -> tuple[Problem, ...]:
+def add_update_fixes(problems: Sequence[Problem], context: RuleContext, *, as_of: str) -> tuple[Problem, ...]:
     """Return the problems; where a minor release gets no more updates, the fix names one that fits the system."""
     rules = minor_release_rules().intersection(problem.clause for problem in problems)
     if not rules or not _list_updates(context, as_of, outlasting=""):
@@ -128,7 +128,7 @@ def name_updates(problems: Sequence[Problem], context: Context, *, as_of: str) -
     return tuple(problem.with_move(move) if problem.clause in rules else problem for problem in problems)
 
 
-def choose_update(context: Context, *, as_of: str, outlasting: str = "") -> Target | None:
+def choose_update(context: RuleContext, *, as_of: str, outlasting: str = "") -> Target | None:
     """Return the minor release that fits the system and gets fixes for longest, if there is one."""
     for minor in _list_updates(context, as_of, outlasting):
         if _is_accepted_by_rules(minor, context):
@@ -139,7 +139,7 @@ def choose_update(context: Context, *, as_of: str, outlasting: str = "") -> Targ
     return None
 
 
-def _list_updates(context: Context, as_of: str, outlasting: str) -> list[int]:
+def _list_updates(context: RuleContext, as_of: str, outlasting: str) -> list[int]:
     """Return the minor releases to which all nodes can go, the best first; none if the nodes differ in their system."""
     nodes = [node for node in context.known.node_views() if OS_MINOR_RELEASE in node]
     if len({node.get(OS_RELEASE) for node in nodes}) != 1:
@@ -154,7 +154,7 @@ def _list_updates(context: Context, as_of: str, outlasting: str) -> list[int]:
     return updates
 
 
-def assume_updated(context: Context) -> Iterator[Assumption]:
+def assume_updated(context: RuleContext) -> Iterator[Assumption]:
     """Yield the assumption about a minor release that is not stated, and may have lost its updates."""
     systems = {node.values.get(OS_RELEASE) for node in context.known.nodes if OS_MINOR_RELEASE not in node.values}
     if any(_has_rule_on_minors(compiled.pack, systems) for compiled in context.packs):
@@ -175,13 +175,13 @@ def _has_rule_on_minors(pack: Pack, systems: Set[object]) -> bool:
     return False
 
 
-def _is_accepted_by_rules(minor: int, context: Context) -> bool:
+def _is_accepted_by_rules(minor: int, context: RuleContext) -> bool:
     """Return whether each rule that judges this system's minor releases would pass with another one, or only wait for a fact."""
     updated = _with_minor_on_all_nodes(context.known, minor)
     unmet_clauses = set()
     for rule in context.run(updated):
         if rule.can_lower_status and OS_MINOR_RELEASE in rule.required and rule.code != CODE_TRUE:
-            _, requires = Evaluator(updated).at(rule)
+            _, requires = Evaluator(updated).evaluate_clause(rule)
             if rule.code == CODE_FALSE or not requires.missing:
                 unmet_clauses.add(rule.clause.id)
     # A table may end before the installed release. One that decides no earlier release either is silent for another reason.
@@ -190,10 +190,10 @@ def _is_accepted_by_rules(minor: int, context: Context) -> bool:
 
 def _with_minor_on_all_nodes(known: Deployment, minor: int) -> Deployment:
     """Return the known nodes on a minor release. They stand for all, or every table would wait for the missing ones."""
-    return supposing(known.with_all_nodes(known.nodes), {OS_MINOR_RELEASE: minor})
+    return suppose_values(known.with_all_nodes(known.nodes), {OS_MINOR_RELEASE: minor})
 
 
-def _list_decided(minor: int, context: Context) -> set[str]:
+def _list_decided(minor: int, context: RuleContext) -> set[str]:
     """Return the ids of the rules that pass or fail with all nodes on a minor release."""
     outcomes = context.run(_with_minor_on_all_nodes(context.known, minor))
     return {rule.clause.id for rule in outcomes if rule.code in (CODE_TRUE, CODE_FALSE)}

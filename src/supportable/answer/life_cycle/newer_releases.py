@@ -26,7 +26,7 @@ from supportable.policy.tables.versions import unknown_releases
 _VERSION = "workload.version"
 
 
-def newer_releases(known: Deployment) -> tuple[NewerRelease, ...]:
+def find_newer_releases(known: Deployment) -> tuple[NewerRelease, ...]:
     """Return the releases, service packs and versions that follow the last known one of their product."""
     named_releases = (*_find_in_unread_words(known), *_find_application_release(known), *_find_in_node_builds(known))
     newer = [release._replace(comes_with_dates=(release.field, release.newest_id) in source_dates()) for release in named_releases]

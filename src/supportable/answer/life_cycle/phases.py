@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import may_be_sold
-from supportable.answer.life_cycle.streams import Streams, stated_end
+from supportable.answer.life_cycle.streams import UpdateStreams, stated_end
 from supportable.answer.points import Phase
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import holds
@@ -26,7 +26,7 @@ SUPPORT, _MAINSTREAM, _EXTENDED = "support", "mainstream", "extended"
 _NAMES = {_MAINSTREAM: "mainstream support", _EXTENDED: "long-term support"}
 
 
-def find_entries(field: str, node: KnownValues) -> list[DatedRelease]:
+def find_dated_releases(field: str, node: KnownValues) -> list[DatedRelease]:
     """Return the entries that may date a node's release. Of its updates, the one that lasts longest comes last."""
     numbered_product = releases_for(SERVICE_PACK_OF.get(field, field), node)
     entries = []
@@ -77,7 +77,7 @@ def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deploym
             yield Phase(_NAMES.get(name, name.replace("-", " ")), day)
 
 
-def list_streams(streams: Streams) -> Iterator[Phase]:
+def list_streams(streams: UpdateStreams) -> Iterator[Phase]:
     """Yield the update streams of a minor release, the node's own first, each with the end that its vendor gives."""
     minors = streams.minors
     for stream in dict.fromkeys((streams.own, minors.table, *minors.offers)):

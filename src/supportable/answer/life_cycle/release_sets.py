@@ -9,12 +9,12 @@ from typing import NamedTuple
 from supportable.answer.caveats import EndKind
 from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.evaluation.questions import is_known
-from supportable.answer.life_cycle.alone import life_cycles_alone
+from supportable.answer.life_cycle.alone import evaluate_life_cycles
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.end_dates import EndDate, end_dates_of
 from supportable.answer.life_cycle.newer_releases import numbered_life_cycles
-from supportable.answer.problems.fails_for_all import surely_failing
-from supportable.answer.problems.trying import supposing, try_deployment
+from supportable.answer.problems.fails_for_all import find_sure_failures
+from supportable.answer.problems.trying import suppose_values, try_deployment
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ParsedPhrase, Source, Value
@@ -118,12 +118,12 @@ def _judge_candidates(candidates: _Candidates, deployment: Deployment, context_f
     ended: list[str] = []
     ends: list[EndDate] = []
     for value, name in candidates.names.items():
-        what_if = try_deployment(supposing(deployment, {candidates.field: value}, source=candidates.phrase.source), context_for)
-        failed = [failure.judged for failure in surely_failing(what_if.context, what_if.strict) if not failure.bought]
+        what_if = try_deployment(suppose_values(deployment, {candidates.field: value}, source=candidates.phrase.source), context_for)
+        failed = [failure.outcome for failure in find_sure_failures(what_if.context, what_if.strict) if not failure.bought]
         if any(rule.clause.life_cycle and release_field(rule) == candidates.field for rule in failed):
             ended.append(name)
         else:
-            ends += end_dates_of(what_if.context, life_cycles_alone(what_if.context), failed=())
+            ends += end_dates_of(what_if.context, evaluate_life_cycles(what_if.context), failed=())
     field_ends = [end for end in ends if end.field == candidates.field]
     release_ends = [end for end in field_ends if end.kind is EndKind.LIFE_CYCLE or end.bought_ahead]
     next_end = None if ended else min(release_ends, key=lambda end: end.day, default=None)
@@ -137,4 +137,4 @@ def _settle_on_newest(candidates: _Candidates, deployment: Deployment) -> Deploy
     warning = f"`{typed_phrase.typed}` was checked as {name}, the newest release that it names"
     settled_phrase = typed_phrase._replace(meaning=name, values=((candidates.field, value),), warning=warning)
     others = [phrase for phrase in deployment.parsed_phrases if phrase.values or phrase.typed != typed_phrase.typed]
-    return supposing(deployment, {candidates.field: value}, source=typed_phrase.source).with_phrases((*others, settled_phrase))
+    return suppose_values(deployment, {candidates.field: value}, source=typed_phrase.source).with_phrases((*others, settled_phrase))

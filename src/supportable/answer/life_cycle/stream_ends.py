@@ -7,11 +7,11 @@ count as a change for the worse.
 from collections.abc import Sequence
 
 from supportable.answer.caveats import EndKind
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.groups import GRACE_SOON_DAYS, SOON_DAYS
 from supportable.answer.life_cycle.end_dates import EndDate, describe_margin, earliest_first, end_of_waiver
-from supportable.answer.life_cycle.streams import Streams, find_stream_waiver, streams_by_node
+from supportable.answer.life_cycle.streams import UpdateStreams, find_stream_waiver, streams_by_node
 from supportable.answer.next_step import NOTICE_DAYS
 from supportable.answer.problems.release_pages import find_release_page
 from supportable.evidence.names import name_of
@@ -20,7 +20,7 @@ from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE
 from supportable.policy.engine.compile import CODE_TRUE
 
 
-def with_stream_ends(end_dates: Sequence[EndDate], context: Context, *, as_of: str) -> tuple[EndDate, ...]:
+def with_stream_ends(end_dates: Sequence[EndDate], context: RuleContext, *, as_of: str) -> tuple[EndDate, ...]:
     """Return the ends with those of the nodes' superseded minor releases, the earliest first."""
     by_text: dict[str, EndDate] = {}
     for streams in streams_by_node(context).values():
@@ -33,7 +33,7 @@ def with_stream_ends(end_dates: Sequence[EndDate], context: Context, *, as_of: s
     return earliest_first([*other_ends, *(end for text, end in by_text.items() if text not in listed_texts)])
 
 
-def _find_end(streams: Streams, context: Context, as_of: str) -> EndDate | None:
+def _find_end(streams: UpdateStreams, context: RuleContext, as_of: str) -> EndDate | None:
     """Return the end of a superseded minor release: of the node's stream, else of the longest, or of a waiver that outlasts it."""
     stream = streams.own or streams.longest
     day = streams.last_day(stream)
@@ -53,7 +53,7 @@ def _find_end(streams: Streams, context: Context, as_of: str) -> EndDate | None:
     return end if day >= as_of else None
 
 
-def make_stream_end(streams: Streams, stream: str, context: Context) -> EndDate | None:
+def make_stream_end(streams: UpdateStreams, stream: str, context: RuleContext) -> EndDate | None:
     """Return the last day on which a stream counts as running, if a rule fails after it."""
     minors, day = streams.minors, streams.last_day(stream)
     rule_id = minors.rule if day == streams.last_day(streams.longest) else minors.stream_rules.get(stream)
@@ -69,7 +69,7 @@ def make_stream_end(streams: Streams, stream: str, context: Context) -> EndDate 
     return end._replace(is_margin=bool(streams.rows[stream].planned_end))
 
 
-def _describe_end(streams: Streams, stream: str) -> str:
+def _describe_end(streams: UpdateStreams, stream: str) -> str:
     if stream == streams.minors.table:
         return describe_margin(streams.release)
     offer = name_of(OS_EXTENDED_SUPPORT, stream)

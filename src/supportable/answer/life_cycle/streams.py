@@ -8,9 +8,9 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.assuming.defaults import ASSUMED
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.problems.findings import Failure, FailureBasis, failures
+from supportable.answer.problems.findings import Failure, FailureBasis, make_failures
 from supportable.evidence.waiver import Waiver
 from supportable.facts.conditions import Matrix, Row
 from supportable.facts.dates import NO_DATE, next_date
@@ -26,7 +26,7 @@ from supportable.policy.tables.products import MinorReleases, all_minor_releases
 from supportable.upgrades.successors import is_in_support
 
 
-class Streams(NamedTuple):
+class UpdateStreams(NamedTuple):
     """The rows that date a node's minor release: one for the standard updates, and one for each offer that is sold for it."""
 
     node: Values
@@ -126,7 +126,7 @@ def _name_table(matrix: Matrix) -> str:
     return matrix.id.partition(".")[2]
 
 
-def find_streams(node: Values, packs: Iterable[Compiled]) -> Streams | None:
+def find_streams(node: Values, packs: Iterable[Compiled]) -> UpdateStreams | None:
     """Return the streams of a node whose minor release has dates. `node` includes the facts of its deployment."""
     minors = minor_releases(family_of(node.get(OS_RELEASE))) if OS_MINOR_RELEASE in node else None
     if minors is None or (pack := roadmap_of(packs, minors)) is None:
@@ -136,10 +136,10 @@ def find_streams(node: Values, packs: Iterable[Compiled]) -> Streams | None:
     for matrix in pack.matrices:
         if _name_table(matrix) in (minors.table, *minors.offers):
             rows |= {_name_table(matrix): row for row in matrix.rows if row.id == number}
-    return Streams(node, minors, pack, rows) if minors.table in rows else None
+    return UpdateStreams(node, minors, pack, rows) if minors.table in rows else None
 
 
-def streams_by_node(context: Context) -> dict[str, Streams]:
+def streams_by_node(context: RuleContext) -> dict[str, UpdateStreams]:
     """Return the streams of each kind of node that has any."""
     by_node = {}
     for node in context.known.nodes:
@@ -148,7 +148,7 @@ def streams_by_node(context: Context) -> dict[str, Streams]:
     return by_node
 
 
-def needs_later_minor(context: Context, nodes: Collection[str] | None, day: str) -> bool:
+def needs_later_minor(context: RuleContext, nodes: Collection[str] | None, day: str) -> bool:
     """Return whether one of these nodes gets fixes until a day only on a later minor release; `None` stands for all."""
     for name, streams in streams_by_node(context).items():
         ends_earlier = not streams.is_final and streams.last_day(streams.own or streams.minors.table) < day
@@ -157,7 +157,7 @@ def needs_later_minor(context: Context, nodes: Collection[str] | None, day: str)
     return False
 
 
-def find_ended_streams(context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> list[Failure]:
+def find_ended_streams(context: RuleContext, strict_outcomes: Sequence[ClauseOutcome]) -> list[Failure]:
     """Return the further rules that fail, waived or not, supposing that a node has no longer stream than its known one.
 
     The strict verdict leaves them unknown, because an edition or a purchase that nobody named may give a longer stream.
@@ -172,10 +172,12 @@ def find_ended_streams(context: Context, strict_outcomes: Sequence[ClauseOutcome
         return []
     update_rules = [rule for rule in context.run(supposed) if rule.is_about_minor_updates]
     failed = [rule for rule in update_rules if rule not in strict_outcomes]
-    return [failure._replace(basis=FailureBasis.BY_OWN_STREAM, fails_in=supposed) for failure in failures(supposed, failed, outcomes=())]
+    return [
+        failure._replace(basis=FailureBasis.BY_OWN_STREAM, fails_in=supposed) for failure in make_failures(supposed, failed, outcomes=())
+    ]
 
 
-def find_stream_waiver(context: Context) -> Waiver | None:
+def find_stream_waiver(context: RuleContext) -> Waiver | None:
     """Return the longest waiver that lifts another end of the minor release. It records a stream that the packs do not know."""
     if not context.waived:
         return None
@@ -194,15 +196,15 @@ def _is_stream_rule(clause_id: str) -> bool:
     return any(clause_id in minors.stream_rules.values() for minors in all_minor_releases())
 
 
-def without_outlasted(failed: Sequence[Failure], context: Context) -> list[Failure]:
+def without_outlasted(failed: Sequence[Failure], context: RuleContext) -> list[Failure]:
     """Leave out the rules on a stream that has ended, if the nodes have a longer one: by a waiver, or beside the stated one."""
     if find_stream_waiver(context):
-        failed = [failure for failure in failed if not _is_stream_rule(failure.judged.clause.id)]
-    if not any(failure.judged.clause.part_of for failure in failed):
+        failed = [failure for failure in failed if not _is_stream_rule(failure.outcome.clause.id)]
+    if not any(failure.outcome.clause.part_of for failure in failed):
         return list(failed)
     node_streams = streams_by_node(context).values()
     if not all(streams.has_offer and not streams.rows[streams.own].has_expired for streams in node_streams):
         return list(failed)
     roadmaps = {streams.pack.id for streams in node_streams}
 
-    return [failure for failure in failed if not (failure.judged.clause.part_of and failure.judged.pack.id in roadmaps)]
+    return [failure for failure in failed if not (failure.outcome.clause.part_of and failure.outcome.pack.id in roadmaps)]

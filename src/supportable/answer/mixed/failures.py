@@ -12,14 +12,14 @@ from supportable.answer.assuming.oldest_node import has_own_version
 from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
-from supportable.answer.mixed.kinds import Kind
+from supportable.answer.mixed.kinds import NodeKind
 from supportable.answer.problems.findings import Failure, FailureBasis
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODE_FIELD_OF, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.policy.engine.templates import placeholders_of
 
-_KindFailures = Sequence[tuple[Kind, Failure]]
+_KindFailures = Sequence[tuple[NodeKind, Failure]]
 
 
 def combine_failures(cluster_failures: Sequence[Failure], kind_failures: _KindFailures, stated: Deployment) -> Iterator[Failure]:
@@ -29,11 +29,11 @@ def combine_failures(cluster_failures: Sequence[Failure], kind_failures: _KindFa
     """
     cluster_failures_by_rule: dict[str, list[Failure]] = {}
     for failure in cluster_failures:
-        cluster_failures_by_rule.setdefault(failure.judged.clause.id, []).append(failure)
-    by_rule: dict[str, list[tuple[Kind, Failure]]] = {clause_id: [] for clause_id in cluster_failures_by_rule}
+        cluster_failures_by_rule.setdefault(failure.outcome.clause.id, []).append(failure)
+    by_rule: dict[str, list[tuple[NodeKind, Failure]]] = {clause_id: [] for clause_id in cluster_failures_by_rule}
     for kind, failure in kind_failures:
         if not _is_about_the_mix(failure):
-            by_rule.setdefault(failure.judged.clause.id, []).append((kind, failure))
+            by_rule.setdefault(failure.outcome.clause.id, []).append((kind, failure))
 
     own_version_count = sum(has_own_version(node, stated) for node in stated.nodes)
     for clause_id, rule_failures in by_rule.items():
@@ -43,7 +43,7 @@ def combine_failures(cluster_failures: Sequence[Failure], kind_failures: _KindFa
             yield from merged
         elif _is_about_the_mix(of_cluster[0]):
             yield from of_cluster
-        elif not own_version_count or not of_cluster[0].judged.reads_version:
+        elif not own_version_count or not of_cluster[0].outcome.reads_version:
             yield from of_cluster if all(_stands_for(of_cluster[0], failure) for failure in merged) else merged
         elif own_version_count == len(stated.nodes):
             # The cluster's version is not that of a listed node, so no kind has judged it.
@@ -59,7 +59,7 @@ def _stands_for(cluster_failure: Failure, kind_failure: Failure) -> bool:
 
 def _is_about_the_mix(failure: Failure) -> bool:
     """Return whether a rule compares nodes, or depends on an upgrade in progress, of which a single kind knows nothing."""
-    return failure.judged.compares_nodes or ROLLING_UPGRADE in failure.judged.fields
+    return failure.outcome.compares_nodes or ROLLING_UPGRADE in failure.outcome.fields
 
 
 def _identify_purchase(failure: Failure) -> Hashable:
@@ -75,9 +75,9 @@ def _list_version_fields(rule: ClauseOutcome) -> list[str]:
 
 def _merge_kinds(rule_failures: _KindFailures, stated: Deployment) -> list[Failure]:
     """Merge the failures of the kinds that break a rule in the same way."""
-    groups: dict[Hashable, list[tuple[Kind, Failure]]] = {}
+    groups: dict[Hashable, list[tuple[NodeKind, Failure]]] = {}
     for kind, failure in rule_failures:
-        version = tuple(kind.context.known.values.get(field) for field in _list_version_fields(failure.judged))
+        version = tuple(kind.context.known.values.get(field) for field in _list_version_fields(failure.outcome))
         groups.setdefault((version, _identify_purchase(failure), failure.basis), []).append((kind, failure))
 
     merged = []

@@ -22,9 +22,9 @@ from supportable.upgrades.catching_up import describe_replacing, find_catch_up
 _STATE_BOTH = f"If this is part of the upgrade in progress, state `{ROLLING_UPGRADE}: true`."
 
 
-def with_other_ways_out(problems: Sequence[Problem], failures: Sequence[Failure], cluster: Deployment) -> tuple[Problem, ...]:
+def with_alternative_fixes(problems: Sequence[Problem], failures: Sequence[Failure], cluster: Deployment) -> tuple[Problem, ...]:
     """Return the problems of a cluster whose nodes differ, with longer fixes. Lists of systems keep showing the shorter one."""
-    rules = {failure.judged.clause.id: failure.judged for failure in failures if failure.judged.compares_nodes}
+    rules = {failure.outcome.clause.id: failure.outcome for failure in failures if failure.outcome.compares_nodes}
     return tuple(_extend_fix(problem, rules.get(problem.clause), cluster) for problem in problems)
 
 

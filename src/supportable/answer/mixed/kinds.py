@@ -6,7 +6,7 @@ from collections.abc import Hashable
 from typing import NamedTuple
 
 from supportable.answer.assuming.oldest_node import has_own_version, only_nodes
-from supportable.answer.evaluation.context import Context, ContextFor
+from supportable.answer.evaluation.context import ContextFor, RuleContext
 from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.facts import field_names
 from supportable.facts.builds import NODE_BUILD
@@ -28,15 +28,15 @@ _DISTINGUISHING_FIELDS = (
 )
 
 
-class Kind(NamedTuple):
+class NodeKind(NamedTuple):
     """Nodes that are alike. `stated` is the cluster as if all its nodes were like these, so that rules on their number still work."""
 
     names: tuple[str, ...]
     stated: Deployment
-    context: Context
+    context: RuleContext
 
 
-def list_kinds(stated: Deployment, known: Deployment, context_for: ContextFor) -> tuple[Kind, ...]:
+def list_node_kinds(stated: Deployment, known: Deployment, context_for: ContextFor) -> tuple[NodeKind, ...]:
     """Return the kinds of node; none if nothing tells the nodes apart. `known` is the deployment with its derived facts."""
     fields = [field for field in _DISTINGUISHING_FIELDS if differ_in(known, field)]
     if any(has_own_version(node, known) for node in known.nodes):
@@ -54,5 +54,5 @@ def list_kinds(stated: Deployment, known: Deployment, context_for: ContextFor) -
         # The rules on an upgrade in progress are about the mix.
         subset = only_nodes(stated, set(names)).without([ROLLING_UPGRADE])
         uniform_cluster = derive(subset.with_nodes(CollapsedNodes(subset.nodes, len(stated.nodes))))
-        kinds.append(Kind(tuple(names), uniform_cluster, context_for(uniform_cluster)))
+        kinds.append(NodeKind(tuple(names), uniform_cluster, context_for(uniform_cluster)))
     return tuple(kinds)

@@ -17,11 +17,11 @@ def settle_by_kinds(whole: WithDefaults, kinds: Sequence[WithDefaults]) -> WithD
     """
     outcomes_by_clause: dict[str, list[ClauseOutcome]] = {}
     for kind in kinds:
-        for outcome in kind.judged:
+        for outcome in kind.outcomes:
             outcomes_by_clause.setdefault(outcome.clause.id, []).append(outcome)
 
-    defaults_by_field = {field: default for part in (*kinds, whole) for field, default in part.defaulted.entries.items()}
-    settled = {outcome: outcome for outcome in whole.judged}
+    defaults_by_field = {field: default for part in (*kinds, whole) for field, default in part.defaulted.defaults_by_field.items()}
+    settled = {outcome: outcome for outcome in whole.outcomes}
     for outcome, missing in whole.undecided():
         kind_outcomes = outcomes_by_clause.get(outcome.clause.id, [])
         # A default that only the mix would break is a question about the mix.
@@ -32,7 +32,7 @@ def settle_by_kinds(whole: WithDefaults, kinds: Sequence[WithDefaults]) -> WithD
             settled[outcome] = kind_outcomes[0]
         elif missing and all(read.field in defaults_by_field for read in missing):
             del settled[outcome]  # With its usual values, it applies to no kind.
-    return whole._replace(judged=tuple(settled.values()), defaulted=whole.defaulted._replace(entries=defaults_by_field))
+    return whole._replace(outcomes=tuple(settled.values()), defaulted=whole.defaulted._replace(defaults_by_field=defaults_by_field))
 
 
 def add_open_points(whole: Completeness, kinds: Sequence[Completeness]) -> Completeness:
@@ -44,6 +44,6 @@ def add_open_points(whole: Completeness, kinds: Sequence[Completeness]) -> Compl
     parts = (whole, *kinds)
     return whole._replace(
         gaps=tuple(gaps.values()),
-        lacking=tuple(dict.fromkeys(field for part in parts for field in part.lacking)),
+        missing_fields=tuple(dict.fromkeys(field for part in parts for field in part.missing_fields)),
         inconclusive_clauses=tuple(dict.fromkeys(rule for part in parts for rule in part.inconclusive_clauses)),
     )

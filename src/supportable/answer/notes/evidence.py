@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from supportable.answer.assuming.missing_nodes import missing_nodes
+from supportable.answer.assuming.missing_nodes import list_undescribed_nodes
 from supportable.answer.decision import Decision
 from supportable.answer.parts import EvidenceNotes
 from supportable.facts.deployment import Deployment
@@ -46,7 +46,7 @@ def evidence_notes(decision: Decision, deployment: Deployment, unread: Sequence[
     other_files = [unread_file.file for unread_file in unread if unread_file.file not in accounted_for]
     without_facts = _list_without_facts([*other_files, *(file for file in empty_files if file not in accounted_for)], deployment)
     other_unread = _name_unread(unread, set(other_files).difference(without_facts))
-    nodes_without_report = missing_nodes(deployment) if reports else ()
+    nodes_without_report = list_undescribed_nodes(deployment) if reports else ()
     set_aside = tuple(report for report in deployment.collected if report.use is not ReportUse.WHOLE)
     shown_with_doubts = {doubt.remedy for doubt in decision.doubts}
     remedies = [remedy for report in reports for remedy in report.remedies if remedy not in shown_with_doubts]

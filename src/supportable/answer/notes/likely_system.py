@@ -15,7 +15,7 @@ from supportable.facts.field_names import OS_EDITION, OS_MINOR_RELEASE, OS_RELEA
 from supportable.facts.signs import signs_named
 
 
-def likely_system(deployment: Deployment) -> dict[str, Value | Absence] | None:
+def guess_os_facts(deployment: Deployment) -> dict[str, Value | Absence] | None:
     """Return the facts of the operating system for which the version of the cluster software was built, if a pack knows it."""
     version = deployment.values.get("cluster.version")
     os_facts = dict(fact for sign in (signs_named("build", version) if isinstance(version, str) else ()) for fact in sign.shows)

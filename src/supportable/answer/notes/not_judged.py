@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.answer.assuming.oldest_node import has_own_version
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS, questions_for
 from supportable.facts import derived
@@ -26,18 +26,18 @@ from supportable.policy.engine.topics import topics_of
 from supportable.policy.tables.defaults import defaults, defaults_of
 from supportable.upgrades.unfinished import is_upgrade_shown
 
-Reads = list[tuple[ClauseOutcome, set[str]]]
+FieldsByRule = list[tuple[ClauseOutcome, set[str]]]
 """Clauses, each with the fields that it counts as reading."""
 _PARTS_OF_A_NAME = (*IDENTIFYING_FIELDS, "workload.version", "nodes.hypervisor_host")
 """Facts that come with the name of a product, which has a row in the stack."""
 
 
-def reads_of(context: Context, outcomes: Sequence[ClauseOutcome]) -> Reads:
+def list_fields_by_rule(context: RuleContext, outcomes: Sequence[ClauseOutcome]) -> FieldsByRule:
     """Return the clauses that may apply, each with the fields it reads and the fields those are derived from."""
     inputs = _find_inputs(context.known)
     reads = []
     for outcome in outcomes:
-        fields = set(outcome.judges)
+        fields = set(outcome.judged_fields)
         if outcome.clause.offer is not None:
             fields.update(test.field for test in atoms_of(outcome.clause.offer.bought))
         # An input may be derived in turn.
@@ -67,7 +67,7 @@ def _find_inputs(known: Deployment) -> dict[str, set[str]]:
     return inputs
 
 
-def list_read_fields(reads: Reads) -> set[str]:
+def list_read_fields(reads: FieldsByRule) -> set[str]:
     """Return the fields that count as judged: those of the clauses that are decided, or that can lower the status."""
     read_fields: set[str] = set()
     for outcome, fields in reads:
@@ -76,7 +76,7 @@ def list_read_fields(reads: Reads) -> set[str]:
     return read_fields
 
 
-def not_judged(deployment: Deployment, reads: Reads) -> tuple[str, ...]:
+def list_unjudged_fields(deployment: Deployment, reads: FieldsByRule) -> tuple[str, ...]:
     """Return the stated fields and topics that no rule for this system reads, except those that identify the system."""
     value_maps = (deployment.values, *(node.values for node in deployment.nodes))
     judged_fields = list_read_fields(reads) | _list_judged_without_a_rule(deployment)
@@ -134,7 +134,7 @@ def find_confirmations(known: Deployment) -> set[str]:
     return fields
 
 
-def written_by_the_user(fields: Sequence[str], deployment: Deployment, collected: set[str]) -> tuple[str, ...]:
+def keep_user_written(fields: Sequence[str], deployment: Deployment, collected: set[str]) -> tuple[str, ...]:
     """Return the fields that do not come from collected files alone. Such files hold many facts that nobody meant to ask about."""
     if not collected:
         return tuple(fields)

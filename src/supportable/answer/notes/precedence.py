@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.answer.assuming.consistent_defaults import WithDefaults, assumed_fields
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.parts import PassedCheck, Precedence
 from supportable.answer.problem import Problem
@@ -21,12 +21,12 @@ _PRECEDENCE_REASONS = {"later-document": "the later one", "narrower-subject": "t
 
 
 def find_contradictions(
-    problems: Sequence[Problem], passed: Sequence[PassedCheck], context: Context, with_defaults: WithDefaults
+    problems: Sequence[Problem], passed: Sequence[PassedCheck], context: RuleContext, with_defaults: WithDefaults
 ) -> tuple[Precedence, ...]:
     """Return the conflicts between documents that affect these problems and passed checks."""
     failed_clauses = {problem.clause for problem in problems}
     cited_clauses = failed_clauses | {check.clause for check in passed}
-    decided = {outcome.clause.id: outcome for outcome in with_defaults.judged if outcome.code in (CODE_TRUE, CODE_FALSE)}
+    decided = {outcome.clause.id: outcome for outcome in with_defaults.outcomes if outcome.code in (CODE_TRUE, CODE_FALSE)}
     yielding: list[Clause] = []
     for compiled in context.packs:
         yielding += [clause for clause in compiled.pack.clauses if clause.yields_to and not clause.part_of]
@@ -51,7 +51,7 @@ def _says_otherwise(clause: Clause, prevailing: ClauseOutcome, *, with_defaults:
     """Return whether an overridden clause would give another answer. `has_problem` is true if the prevailing one gives a problem."""
     # When packs are selected, an overridden clause gets "the other does not apply" as a second condition. Take only its own.
     original_clause = clause._replace(applies=clause.applies.parts[0])  # type: ignore[union-attr]
-    applies, requires = with_defaults.evaluator.at(prevailing._replace(clause=original_clause))
+    applies, requires = with_defaults.evaluator.evaluate_clause(prevailing._replace(clause=original_clause))
     if applies.truth is not TRUE:
         return False
     if clause.requires is None:

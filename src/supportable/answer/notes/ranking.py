@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from supportable.answer.assuming.consistent_defaults import WithDefaults
-from supportable.answer.assuming.defaults import doubted
-from supportable.answer.evaluation.context import Context
+from supportable.answer.assuming.defaults import find_doubted_defaults
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import is_known
 from supportable.answer.notes.hints import open_question
@@ -29,7 +29,7 @@ QUESTIONS_MAX = 5
 
 
 def ranked_questions(
-    context: Context,
+    context: RuleContext,
     with_defaults: WithDefaults,
     *,
     unless_bought: Sequence[Failure],
@@ -42,7 +42,7 @@ def ranked_questions(
     The order is: purchases, defaults that other facts put in doubt, facts that a required question needs, facts that most clauses need, and
     assumptions that are often wrong.
     """
-    known, doubtful_defaults = context.known, doubted(context.known)
+    known, doubtful_defaults = context.known, find_doubted_defaults(context.known)
     purchase_fields_to_ask = purchases_to_ask(unless_bought, known)
     fields = _rank_missing_fields(lacking, waiting, doubtful_defaults)
     questions: list[tuple[str, tuple[str, ...]]]
@@ -53,7 +53,7 @@ def ranked_questions(
         # The condition of a topic has no field, and no question.
         if not assumption.ask or not assumption.fields:
             continue
-        question = (with_defaults.defaulted.entries[assumption.fields[0]].question, assumption.fields)
+        question = (with_defaults.defaulted.defaults_by_field[assumption.fields[0]].question, assumption.fields)
         if assumption.fields[0] == TOPOLOGY and _contradicts_design(waiting, with_defaults):
             questions.insert(len(purchase_fields_to_ask), question)
         else:

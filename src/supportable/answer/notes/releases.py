@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.answer.answer import PolicyDataAge
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.newer_releases import numbered_life_cycles
 from supportable.answer.life_cycle.streams import roadmap_of
@@ -21,7 +21,7 @@ from supportable.policy.tables.release_dates import dated_releases, source_dates
 from supportable.upgrades.releases import releases_for
 
 
-def find_data_age(context: Context, outcomes: Sequence[ClauseOutcome]) -> PolicyDataAge:
+def find_data_age(context: RuleContext, outcomes: Sequence[ClauseOutcome]) -> PolicyDataAge:
     """Return how old the rules and dates for a system are, and which of them are not signed."""
     renewable, hand_written = _date_life_cycles(context.known, outcomes)
     knowledge = PolicyDataAge(
@@ -50,7 +50,7 @@ def with_unsigned(knowledge: PolicyDataAge, packs: Sequence[Pack]) -> PolicyData
     return knowledge._replace(unsigned=tuple(by_id), installed_dates=only_dates)
 
 
-def _date_minor_releases(context: Context) -> str:
+def _date_minor_releases(context: RuleContext) -> str:
     """Return the day of the least current table of minor releases that a node was looked up in."""
     days = []
     for node in context.known.nodes:

@@ -4,9 +4,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.answer.caveats import PossibleEdition
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.life_cycle.dated_tables import last_day, release_name
+from supportable.answer.life_cycle.dated_tables import find_last_listed, name_dated_release
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import describe_failure, matrices_of
 from supportable.facts.conditions import Is
@@ -34,7 +34,7 @@ class _End(NamedTuple):
     name: str
 
 
-def find_possible_editions(context: Context, problems: Sequence[Problem], bought: Sequence[str]) -> tuple[PossibleEdition, ...]:
+def find_possible_editions(context: RuleContext, problems: Sequence[Problem], bought: Sequence[str]) -> tuple[PossibleEdition, ...]:
     """Return the editions that the nodes may run, and whose offer is not among those `bought`."""
     stated_editions = {node.values.get(OS_EDITION) for node in context.known.nodes}
     possible_editions = []
@@ -63,7 +63,7 @@ def _list_editions_with_offer(pack: Pack) -> list[_Edition]:
     return editions
 
 
-def _try_edition(edition: _Edition, context: Context, problems: Sequence[Problem]) -> PossibleEdition | None:
+def _try_edition(edition: _Edition, context: RuleContext, problems: Sequence[Problem]) -> PossibleEdition | None:
     with_edition = context.known.with_facts({OS_EDITION: fact_for(edition.value)})
     edition_rules = [(rule, node) for rule, node in _rules_by_node(with_edition, context) if rule.dated_edition == OS_EDITION]
     for rule, node in edition_rules:
@@ -82,7 +82,7 @@ def _try_edition(edition: _Edition, context: Context, problems: Sequence[Problem
     return PossibleEdition(end.name, end.day, plain_name=regular_end.name, plain_until=regular_end.day)
 
 
-def _rules_by_node(deployment: Deployment, context: Context) -> Iterator[tuple[ClauseOutcome, Deployment]]:
+def _rules_by_node(deployment: Deployment, context: RuleContext) -> Iterator[tuple[ClauseOutcome, Deployment]]:
     """Yield the outcomes of the life cycles for each node alone, with the deployment of that node."""
     life_cycles = context._replace(packs=life_cycle_parts(context.packs))
     for node in deployment.nodes:
@@ -94,6 +94,6 @@ def _list_ends(rules: Iterable[tuple[ClauseOutcome, Deployment]]) -> list[_End]:
     """Return the ends of the rules that pass, the earliest first."""
     ends = []
     for rule, node in rules:
-        if rule.code == CODE_TRUE and (last_listed := last_day(rule.clause, matrices_of(rule), node)):
-            ends.append(_End(last_listed.day, release_name(rule, node)))
+        if rule.code == CODE_TRUE and (last_listed := find_last_listed(rule.clause, matrices_of(rule), node)):
+            ends.append(_End(last_listed.day, name_dated_release(rule, node)))
     return sorted(ends)

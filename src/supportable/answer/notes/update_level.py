@@ -39,7 +39,7 @@ class _InstalledBuild(NamedTuple):
     is_exact: bool
 
 
-def update_level(known: Deployment, as_of: str) -> UpdateLevel | None:
+def find_update_level(known: Deployment, as_of: str) -> UpdateLevel | None:
     """Return the oldest installed update and the newest of its branch on a date; `None` if the facts show no released update."""
     table = builds_by_release().get(str(known.values[WORKLOAD_RELEASE])) if WORKLOAD_RELEASE in known.values else None
     if table is None:

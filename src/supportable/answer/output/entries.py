@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
-from supportable.answer.age import UPDATE_DATES, is_stale, life_cycles_note
+from supportable.answer.age import UPDATE_DATES, describe_dates_age, is_stale
 from supportable.answer.answer import Answer
 from supportable.answer.caveats import End, EndKind
 from supportable.answer.groups import Group, is_soon, time_left
@@ -45,7 +45,7 @@ _PLATFORM_KIND = "hypervisor"
 """The kind of component that a hypervisor or a cloud is."""
 
 
-class Form(StrEnum):
+class WrapMode(StrEnum):
     """How the paragraphs of an entry may be broken into lines."""
 
     PROSE = "prose"
@@ -57,13 +57,13 @@ class Form(StrEnum):
     """Each paragraph is a command, which is never broken."""
 
 
-class Entry(NamedTuple):
+class LabelledEntry(NamedTuple):
     """A label, its paragraphs and the CSS class of its colour. An entry without a paragraph is not shown."""
 
     label: str
     paragraphs: Sequence[str]
     tone: str = ""
-    form: Form = Form.PROSE
+    form: WrapMode = WrapMode.PROSE
 
 
 def deadline(answer: Answer) -> str:
@@ -95,7 +95,7 @@ def _find_stream_end(answer: Answer) -> End | None:
     return first if first.kind is EndKind.STREAM and first.day == answer.until else None
 
 
-def validity(answer: Answer) -> str:
+def describe_validity(answer: Answer) -> str:
     """Return until when an answer is valid, and what ends then. For a system whose status is unknown, only say what ends."""
     if answer.group is Group.UNKNOWN and answer.outlook.ending_release:
         return f"Support for {answer.outlook.ending_release} ends on {day_in_words(answer.until or '')}."
@@ -112,7 +112,7 @@ def describe_expiry(answer: Answer) -> str:
         if is_day_shown:
             return ""
     if not answer.in_headline.until:
-        return validity(answer)
+        return describe_validity(answer)
     return "" if _find_stream_end(answer) or answer.outlook.bought_offers else f"On that day {answer.ends}."
 
 
@@ -121,23 +121,23 @@ def has_several_problems(answer: Answer) -> bool:
     return len(answer.problem_groups) > 1 and len(answer.shown_problems) > 1
 
 
-def urgent_entry(answer: Answer) -> Entry:
+def urgent_entry(answer: Answer) -> LabelledEntry:
     """Return the entry "Now", on the extended support to arrange first because there is too little time for an upgrade."""
-    return Entry("Now", [describe_urgent_extensions(answer)], tone="limited")
+    return LabelledEntry("Now", [describe_urgent_extensions(answer)], tone="limited")
 
 
-def urgent_entries(answer: Answer) -> Iterator[Entry]:
+def urgent_entries(answer: Answer) -> Iterator[LabelledEntry]:
     """Yield the `urgent_entry`, and the links for its dates if no next step further down has them."""
     yield urgent_entry(answer)
     if has_several_problems(answer):
         urgent = {step.product for step in answer.next_steps if needs_extension_first(step)}
-        yield Entry("Source", _list_end_pages(answer, urgent - _list_dated_below(answer)))
+        yield LabelledEntry("Source", _list_end_pages(answer, urgent - _list_dated_below(answer)))
 
 
-def gap_entries(answer: Answer) -> Iterator[Entry]:
+def gap_entries(answer: Answer) -> Iterator[LabelledEntry]:
     """Yield what no rule covers, beyond the points in the headline."""
     if not answer.stack:
-        yield Entry("Found", [answer.found], tone="open")
+        yield LabelledEntry("Found", [answer.found], tone="open")
     if not answer.not_covered or answer.remarks.newer_releases:
         return
     further_gaps = answer.not_covered[answer.in_headline.gaps :]
@@ -145,11 +145,11 @@ def gap_entries(answer: Answer) -> Iterator[Entry]:
     address = answer.silent[0].address if to_read and answer.silent else ""
     open_rule = f" Open rule: {address}" if address else ""
     if not further_gaps:
-        yield Entry("Ask", [f"the vendor{to_read or ' about what is not covered here'}.{open_rule}"], tone="open")
+        yield LabelledEntry("Ask", [f"the vendor{to_read or ' about what is not covered here'}.{open_rule}"], tone="open")
         return
     *others, last = filter(None, _take_first(further_gaps, GAPS_MAX, "point"))
     either = " either" if answer.in_headline.gaps else ""
-    yield Entry("Open", [*others, f"{last} {NO_RULE}{either}. Ask the vendor{to_read}.{open_rule}"], tone="open")
+    yield LabelledEntry("Open", [*others, f"{last} {NO_RULE}{either}. Ask the vendor{to_read}.{open_rule}"], tone="open")
 
 
 def describe_missing_documents(answer: Answer) -> list[str]:
@@ -159,27 +159,27 @@ def describe_missing_documents(answer: Answer) -> list[str]:
     return [f"{heading}: {documents}." for heading, documents in lists.items() if documents]
 
 
-def action_entries(answer: Answer, follow_up: FollowUp, *, full: bool = False) -> Iterator[Entry]:
+def action_entries(answer: Answer, follow_up: FollowUp, *, full: bool = False) -> Iterator[LabelledEntry]:
     """Yield what to do besides the fixes. The long answer has its own list of sources."""
     lags = list_lags_to_finish(answer)  # A lag is an upgrade that some nodes have not had yet.
-    yield Entry(label_due(answer), describe_due(answer, below_headline=True))
+    yield LabelledEntry(label_due(answer), describe_due(answer, below_headline=True))
     warnings = list(dict.fromkeys(text for lag in lags for text in lag.checklist.warnings))
-    yield Entry("Warning", warnings, tone="limited", form=Form.INSTRUCTIONS)
+    yield LabelledEntry("Warning", warnings, tone="limited", form=WrapMode.INSTRUCTIONS)
     if full:
         for lag in lags:
-            yield Entry("Before", lag.checklist.before, form=Form.INSTRUCTIONS)
-            yield Entry("Do", lag.checklist.do, form=Form.INSTRUCTIONS)
-            yield Entry("After", lag.checklist.after, form=Form.INSTRUCTIONS)
+            yield LabelledEntry("Before", lag.checklist.before, form=WrapMode.INSTRUCTIONS)
+            yield LabelledEntry("Do", lag.checklist.do, form=WrapMode.INSTRUCTIONS)
+            yield LabelledEntry("After", lag.checklist.after, form=WrapMode.INSTRUCTIONS)
     guides = [f"Upgrade guide: {lag.guide}" for lag in lags if lag.guide]
-    yield Entry("Source", guides if full else [*guides, *_list_end_pages(answer, _list_dated_below(answer))])
+    yield LabelledEntry("Source", guides if full else [*guides, *_list_end_pages(answer, _list_dated_below(answer))])
     if lags or any(step.targets for step in answer.next_steps):
-        yield Entry("Steps", follow_up.plan.splitlines(), form=Form.COMMANDS)
-    yield Entry("Or extend", [describe_extensions(answer)])
+        yield LabelledEntry("Steps", follow_up.plan.splitlines(), form=WrapMode.COMMANDS)
+    yield LabelledEntry("Or extend", [describe_extensions(answer)])
     # The newest update of an ended application may be only for those who bought an extension, and is no fix.
     ended_rows = [row for row in answer.stack if row.ended]
     has_ended = any(row.layer is Layer.APPLICATION and not row.program for row in ended_rows)
     if answer.update_level and (full or not has_ended):
-        yield Entry("Updates", [answer.update_level.text])
+        yield LabelledEntry("Updates", [answer.update_level.text])
 
 
 def _list_dated_below(answer: Answer) -> set[str]:
@@ -211,21 +211,21 @@ def _list_end_pages(answer: Answer, due: Collection[str]) -> list[str]:
     return [f"End of {joined(products)}: {address}" for address, products in products_by_address.items()]
 
 
-def advice_entry(answer: Answer) -> Entry:
+def advice_entry(answer: Answer) -> LabelledEntry:
     """Return the first recommendations that the system does not follow."""
-    return Entry("Advice", _take_first([advice.text for advice in answer.other_advice], ADVICE_MAX, "recommendation"))
+    return LabelledEntry("Advice", _take_first([advice.text for advice in answer.other_advice], ADVICE_MAX, "recommendation"))
 
 
-def question_entries(answer: Answer) -> Iterator[Entry]:
+def question_entries(answer: Answer) -> Iterator[LabelledEntry]:
     """Yield the first questions and the one on nodes without evidence, each with how to find out."""
     questions = choose_questions(answer)
     for question in questions:
         how = f"{question.how.rstrip('.')}." if question.how and question.has_method else ""
         if question.fields == answer.in_headline.question:
-            yield Entry("Find out", [how], tone="open")
+            yield LabelledEntry("Find out", [how], tone="open")
         else:
-            yield Entry("Question", [f"{question.with_rule} To find out: {how}" if how else question.with_rule], tone="open")
-    yield Entry("", [more_in_full(len(_open_questions(answer)) - len(questions), "question")])
+            yield LabelledEntry("Question", [f"{question.with_rule} To find out: {how}" if how else question.with_rule], tone="open")
+    yield LabelledEntry("", [more_in_full(len(_open_questions(answer)) - len(questions), "question")])
 
 
 def choose_questions(answer: Answer) -> list[OpenQuestion]:
@@ -245,17 +245,17 @@ def _open_questions(answer: Answer) -> list[OpenQuestion]:
         # The status waits for this one.
         asked_fields.discard(answer.questions[0].fields)
     asked_fields.update((step.extension.field,) for step in answer.next_steps if step.extension)
-    return [question for question in list_asked(answer) if question.fields not in asked_fields]
+    return [question for question in list_shown_questions(answer) if question.fields not in asked_fields]
 
 
-def list_asked(answer: Answer) -> list[OpenQuestion]:
+def list_shown_questions(answer: Answer) -> list[OpenQuestion]:
     """Return the questions to show to people. Whether an upgrade is in progress is not asked, but stated as a condition."""
     if answer.half_upgraded is None or answer.in_headline.question == (ROLLING_UPGRADE,):
         return list(answer.questions)
     return [question for question in answer.questions if question.fields != (ROLLING_UPGRADE,)]
 
 
-def list_doubtful(answer: Answer) -> list[Assumption]:
+def list_risky_assumptions(answer: Answer) -> list[Assumption]:
     """Return the assumptions that are often wrong, and that no question is about."""
     if answer.depends_on_purchase:
         # The conditions of support can wait while there may be none.
@@ -265,13 +265,13 @@ def list_doubtful(answer: Answer) -> list[Assumption]:
     return [assumption for assumption in often_wrong if assumption.fields not in asked_fields]
 
 
-def confirm_entry(answer: Answer) -> Entry:
+def confirm_entry(answer: Answer) -> LabelledEntry:
     """Return what support requires and was assumed, with a command to check it."""
     commands = {question.fields: question.how for question in answer.questions if any(piece.code for piece in pieces(question.how))}
     requirements: dict[str, str] = {}
-    for assumption in list_doubtful(answer):
-        if assumption.if_so:
-            requirements[assumption.if_so] = requirements.get(assumption.if_so) or commands.get(assumption.fields, "")
+    for assumption in list_risky_assumptions(answer):
+        if assumption.condition:
+            requirements[assumption.condition] = requirements.get(assumption.condition) or commands.get(assumption.fields, "")
     points = []
     for text, command in requirements.items():
         is_in_headline = answer.status == SUPPORTED and text not in answer.remarks.more_conditions
@@ -279,16 +279,16 @@ def confirm_entry(answer: Answer) -> Entry:
             points.append(f"that {text}. To find out: {command.rstrip('.')}.")
         elif not is_in_headline:
             points.append(f"that {text}.")
-    return Entry("Confirm", points, tone="open", form=Form.INSTRUCTIONS)
+    return LabelledEntry("Confirm", points, tone="open", form=WrapMode.INSTRUCTIONS)
 
 
-def assumed_entry(answer: Answer) -> Entry:
+def assumed_entry(answer: Answer) -> LabelledEntry:
     """Return the other assumptions that are often wrong."""
-    return Entry("Assumed", [" ".join(map(_make_sentence, _list_assumed(answer)))])
+    return LabelledEntry("Assumed", [" ".join(map(_make_sentence, _list_assumed(answer)))])
 
 
 def _list_assumed(answer: Answer) -> list[str]:
-    situations = [assumption.text for assumption in list_doubtful(answer) if not assumption.if_so]
+    situations = [assumption.text for assumption in list_risky_assumptions(answer) if not assumption.condition]
     is_taken_for_single = any(part.implied and part.fields.get(SERVICE) is ABSENT for part in answer.understood)
     if is_taken_for_single and (answer.assumed or answer.next_steps):
         situations.insert(0, "this is a single server")
@@ -310,25 +310,25 @@ def _make_sentence(clause: str) -> str:
     return as_sentence(clause) if first_word.isalpha() and first_word.islower() else f"{clause.removesuffix('.')}."
 
 
-def unchecked_entry(answer: Answer, *, full: bool = False) -> Entry:
+def unchecked_entry(answer: Answer, *, full: bool = False) -> LabelledEntry:
     """Return all that was not read or not checked."""
     items = answer.unchecked_items if full else shortened(answer.unchecked_items, UNCHECKED_MAX, spare=1)
-    return Entry("Unchecked", [f"{'; '.join(dict.fromkeys(items))}." if items else ""])
+    return LabelledEntry("Unchecked", [f"{'; '.join(dict.fromkeys(items))}." if items else ""])
 
 
-def installed_entry(answer: Answer, *, full: bool = False) -> Entry:
+def installed_entry(answer: Answer, *, full: bool = False) -> LabelledEntry:
     """Return how many installed programs were not checked, and with `full` their names."""
     installed = answer.installed
     if full and installed.unchecked:
-        return Entry("Installed", [printable(f"{installed.describe()}: {'; '.join(installed.unchecked)}.")])
-    return Entry("Installed", [f"{installed.describe()}." if installed.is_whole_list else ""])
+        return LabelledEntry("Installed", [printable(f"{installed.describe()}: {'; '.join(installed.unchecked)}.")])
+    return LabelledEntry("Installed", [f"{installed.describe()}." if installed.is_whole_list else ""])
 
 
-def case_entries(answer: Answer) -> Iterator[Entry]:
+def case_entries(answer: Answer) -> Iterator[LabelledEntry]:
     """Yield the entry "In a case": the first thing that a vendor's support does about a third-party component other than the platform."""
     notes = [note for note in answer.third_party if _PLATFORM_KIND not in note.component.kinds]
     if notes and not answer.depends_on_purchase and not explain_limited_support(answer):
-        yield Entry("In a case", list(merge_case_notes(notes))[:1])
+        yield LabelledEntry("In a case", list(merge_case_notes(notes))[:1])
 
 
 def explain_limited_support(answer: Answer) -> list[str]:
@@ -357,7 +357,7 @@ def merge_case_notes(notes: Sequence[ComponentNote]) -> Iterator[str]:
 def describe_dates(answer: Answer) -> list[str]:
     """Return the date and gaps of the evidence, the date of the life cycles, and any unsigned update."""
     sentences = list(describe_evidence(answer))
-    if dates := life_cycles_note(answer.policy_data.dates_as_of, answer.policy_data.minor_dates_as_of):
+    if dates := describe_dates_age(answer.policy_data.dates_as_of, answer.policy_data.minor_dates_as_of):
         sentences.append(dates)
     if is_stale(answer.policy_data.renewable_as_of, answer.as_of):
         sentences.append(UPDATE_DATES)
@@ -381,7 +381,7 @@ def describe_other_ages(answer: Answer) -> list[str]:
     return [f"Over six months old: {joined(stale_data)}. Only newer packs renew them."] if stale_data else []
 
 
-def closing(answer: Answer) -> str:
+def describe_closing(answer: Answer) -> str:
     """Return the dates, the number of assumptions, and how to get the rest."""
     count = len({assumption.text for assumption in answer.assumed})
     if count:

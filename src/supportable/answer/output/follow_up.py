@@ -22,7 +22,7 @@ class OpenPoint(NamedTuple):
     """How to find out."""
 
 
-class Addition(NamedTuple):
+class InputAddition(NamedTuple):
     """Words or a line that the user should add to the input.
 
     With `is_example`, the user puts in their own value. `place` is set if it does not go where the other additions do.
@@ -44,7 +44,7 @@ class Addition(NamedTuple):
 class FollowUp(NamedTuple):
     """How replies are given for one kind of input, such as a typed question or a deployment file."""
 
-    spell: Callable[[OpenPoint], Sequence[Addition]] = lambda _: ()
+    find_additions: Callable[[OpenPoint], Sequence[InputAddition]] = lambda _: ()
     """Returns what to add to the input to settle a point."""
     place: str = ""
     """Where to add it, as in "to your question"."""
@@ -52,19 +52,19 @@ class FollowUp(NamedTuple):
     """The whole command that makes a plan."""
     advise_on_unread: Callable[[Sequence[str]], Sequence[str]] = lambda _: ()
     """Gives the sentences on what to do with these unrecognised words, and with features that no rule covers."""
-    ask_again: Callable[[Sequence[Addition]], str] | None = None
+    ask_again: Callable[[Sequence[InputAddition]], str] | None = None
     """Gives the whole command with some additions."""
     ask_without: str = ""
     """The whole command that asks without the unread words."""
 
-    def list_additions(self, points: Sequence[OpenPoint]) -> list[Addition]:
+    def list_additions(self, points: Sequence[OpenPoint]) -> list[InputAddition]:
         """Return what to add for some points, each once."""
-        return list(dict.fromkeys(addition for point in points for addition in self.spell(point)))
+        return list(dict.fromkeys(addition for point in points for addition in self.find_additions(point)))
 
-    def instruct(self, additions: Sequence[Addition]) -> str:
+    def instruct(self, additions: Sequence[InputAddition]) -> str:
         """Say what to add and where.
 
-        >>> FollowUp(place="to a.yaml").instruct([Addition("x: 1"), Addition("y: 2", place="under b"), Addition("z: 3")])
+        >>> FollowUp(place="to a.yaml").instruct([InputAddition("x: 1"), InputAddition("y: 2", place="under b"), InputAddition("z: 3")])
         'add `x: 1` and `z: 3` to a.yaml, and add `y: 2` under b'
         """
         by_place: dict[str, list[str]] = {}
@@ -77,10 +77,10 @@ class FollowUp(NamedTuple):
         add_instructions = [f"add {joined(texts)} {place}" for place, texts in by_place.items()]
         return ", and ".join([*add_instructions, *changes])
 
-    def describe_reply(self, additions: Sequence[Addition]) -> str:
+    def describe_reply(self, additions: Sequence[InputAddition]) -> str:
         """Say how to reply; empty without additions.
 
-        >>> FollowUp(place="to a.yaml").describe_reply([Addition("x: 1", is_example=True, subject="edition")])
+        >>> FollowUp(place="to a.yaml").describe_reply([InputAddition("x: 1", is_example=True, subject="edition")])
         'Add your edition, such as `x: 1`, to a.yaml.'
         """
         if commands := [addition for addition in additions if addition.is_command]:
@@ -100,18 +100,18 @@ class FollowUp(NamedTuple):
         return f"{sentence} Once confirmed, also add {_quote(confirmed)}." if confirmed else sentence
 
 
-def _quote(additions: Sequence[Addition]) -> str:
+def _quote(additions: Sequence[InputAddition]) -> str:
     return joined([f"`{addition.text}`" for addition in additions])
 
 
-def introduce_command(additions: Sequence[Addition]) -> str:
+def introduce_command(additions: Sequence[InputAddition]) -> str:
     """Return the words above the command that asks again."""
     opening = "Ask again" if all(addition.is_example for addition in additions) else "Once confirmed, ask again"
     subjects = _name_subjects(additions)
     return f"{opening} and state the {subjects.removeprefix('own ')}, as in:" if subjects else f"{opening}:"
 
 
-def _name_subjects(additions: Sequence[Addition]) -> str:
+def _name_subjects(additions: Sequence[InputAddition]) -> str:
     """Return which values the reader must supply; empty if none is an example."""
     subjects = [addition.subject for addition in additions if addition.is_example]
     if all(subjects) and len(subjects) <= _SUBJECTS_MAX:

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.answer import Answer
-from supportable.answer.output.entries import Entry, describe_expiry
+from supportable.answer.output.entries import LabelledEntry, describe_expiry
 from supportable.answer.output.follow_up import NO_FOLLOW_UP, FollowUp
-from supportable.answer.output.layout import entry_lines, heading_lines, indented, separated
+from supportable.answer.output.layout import entry_lines, heading_lines, indent_paragraphs, join_sections
 from supportable.answer.output.problem_words import problem_entries
 from supportable.answer.output.reply_text import describe_follow_up, release_lines
 from supportable.answer.output.rule_text import Paint, procedure_lines, rule_lines
 from supportable.answer.output.sections import (
     DatesSection,
     EntrySection,
-    Item,
+    ListItem,
     ListSection,
     ProblemSection,
     RuleSection,
@@ -23,7 +23,7 @@ from supportable.answer.output.sections import (
     build_sections,
     describe_checked_rows,
 )
-from supportable.answer.output.servers import Servers
+from supportable.answer.output.servers import ServerTable
 from supportable.answer.output.stack_text import stack_lines
 from supportable.answer.problem import Problem
 from supportable.answer.status import PROCESS, VERDICT
@@ -31,23 +31,23 @@ from supportable.pages.words import printable, unbroken_code, wrap_lines
 
 
 def full_lines(
-    answer: Answer, name: str, as_of: str, width: int, paint: Paint, servers: Servers | None = None, follow_up: FollowUp = NO_FOLLOW_UP
+    answer: Answer, name: str, as_of: str, width: int, paint: Paint, servers: ServerTable | None = None, follow_up: FollowUp = NO_FOLLOW_UP
 ) -> list[str]:
     """Return the headline, the stack and every section of the answer."""
     notes = [*answer.notes, describe_expiry(answer)]
-    heading = [*heading_lines(answer, name, as_of, width, paint), *indented(notes, width)]
+    heading = [*heading_lines(answer, name, as_of, width, paint), *indent_paragraphs(notes, width)]
     blocks: list[Iterable[str]] = [heading]
     if answer.kind == VERDICT:
         rows = list(describe_checked_rows(answer).values())
         blocks.append(stack_lines(rows, width, paint))
     elif not answer.passages and not answer.demand:
-        blocks.append(indented([describe_follow_up(answer, ())], width))
+        blocks.append(indent_paragraphs([describe_follow_up(answer, ())], width))
     for section in build_sections(answer, servers, follow_up=follow_up):
         body = _lay_out(section, answer, width, paint)
         blocks.append(add_title(section.title, body, width, paint))
     if answer.kind != VERDICT:
         blocks.append(release_lines(answer, width, paint))
-    return separated(blocks)
+    return join_sections(blocks)
 
 
 def add_title(title: str, body: Iterable[str], width: int, paint: Paint) -> list[str]:
@@ -62,10 +62,10 @@ def lay_out_list(section: ListSection, width: int) -> Iterator[str]:
     for number, item in enumerate(section.items, 1):
         marker = f"{number}." if section.numbered else "-"
         yield from lay_out_item(item, width, marker)
-    yield from indented(section.remarks, width)
+    yield from indent_paragraphs(section.remarks, width)
 
 
-def lay_out_item(item: Item, width: int, marker: str = "-") -> Iterator[str]:
+def lay_out_item(item: ListItem, width: int, marker: str = "-") -> Iterator[str]:
     """Yield an item after its marker, and its detail below it."""
     indent = len(f"  {marker} ")
     text, detail = (unbroken_code(printable(part), width - indent) for part in item)
@@ -79,20 +79,20 @@ def _lay_out(section: Section, answer: Answer, width: int, paint: Paint) -> Iter
         case ListSection():
             return lay_out_list(section, width)
         case ProblemSection():
-            return separated([_lay_out_problem(same_problems, width, paint) for same_problems in section.items])
+            return join_sections([_lay_out_problem(same_problems, width, paint) for same_problems in section.items])
         case RuleSection():
             return _lay_out_rules(section, answer, width, paint)
         case EntrySection():
             return entry_lines(section.items, width, paint)
         case DatesSection():
-            return indented([" ".join(section.items)], width)
+            return indent_paragraphs([" ".join(section.items)], width)
         case ServerSection():
             return _lay_out_servers(section, width)
 
 
 def _lay_out_problem(same_problems: Sequence[Problem], width: int, paint: Paint) -> Iterator[str]:
     # A waiver and `explain` need the id.
-    rules = Entry("Rule", list(dict.fromkeys(problem.clause for problem in same_problems)))
+    rules = LabelledEntry("Rule", list(dict.fromkeys(problem.clause for problem in same_problems)))
     return entry_lines([*problem_entries(same_problems, full=True), rules], width, paint)
 
 
@@ -105,7 +105,7 @@ def _lay_out_rules(section: RuleSection, answer: Answer, width: int, paint: Pain
         yield from rule_lines(rules, width, paint, numbered=numbered, ids=True)
     if answer.kind != VERDICT:
         yield ""
-        yield from indented([describe_follow_up(answer, rules)], width)
+        yield from indent_paragraphs([describe_follow_up(answer, rules)], width)
 
 
 def _lay_out_servers(section: ServerSection, width: int) -> Iterator[str]:
@@ -116,4 +116,4 @@ def _lay_out_servers(section: ServerSection, width: int) -> Iterator[str]:
         facts = "; ".join(f"{heading}: {value}" for heading, value in cells)
         names_by_facts.setdefault(facts, []).append(name)
     for facts, names in names_by_facts.items():
-        yield from lay_out_item(Item(", ".join(names), facts), width)
+        yield from lay_out_item(ListItem(", ".join(names), facts), width)

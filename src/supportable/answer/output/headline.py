@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from supportable.answer.age import is_stale, old_life_cycles
+from supportable.answer.age import describe_stale_dates, is_stale
 from supportable.answer.answer import Answer, TypedWords
 from supportable.answer.caveats import EndKind
 from supportable.answer.decision import Decision, Guess
@@ -60,7 +60,7 @@ class _Draft(NamedTuple):
     text: str
     status_only: str
     notes: tuple[str, ...] = ()
-    says: InHeadline = InHeadline()
+    covered: InHeadline = InHeadline()
 
 
 class Headline(NamedTuple):
@@ -72,7 +72,7 @@ class Headline(NamedTuple):
     text: str
     notes: tuple[str, ...] = ()
     more_conditions: tuple[str, ...] = ()
-    says: InHeadline = InHeadline()
+    covered: InHeadline = InHeadline()
 
 
 def write_headline(decision: Decision) -> Headline:
@@ -90,7 +90,7 @@ def add_warnings(headline: Headline, decision: Decision) -> Headline:
         warnings.append(UNSIGNED)
     # A warning that the user cannot clear would teach them to ignore all.
     if is_stale(decision.policy_data.renewable_as_of, decision.as_of):
-        warnings.append(old_life_cycles(decision.policy_data.renewable_as_of))
+        warnings.append(describe_stale_dates(decision.policy_data.renewable_as_of))
     if warnings:
         text = f"{text} ({'; '.join(warnings)})"
     if decision.forbidden_elsewhere:
@@ -100,8 +100,8 @@ def add_warnings(headline: Headline, decision: Decision) -> Headline:
         further_warnings = [f"Warning: {problems[0].text} {_say_who_forbids(problems)}" for problems in others]
         # Other notes may stand between the headline and this one.
         notes = (_say_who_forbids(first, "the setting in the warning"), *further_warnings, *notes)
-    says = headline.says._replace(clauses=list_in_headline(decision, headline.says))
-    return headline._replace(text=text, notes=notes, says=says)
+    says = headline.covered._replace(clauses=list_in_headline(decision, headline.covered))
+    return headline._replace(text=text, notes=notes, covered=says)
 
 
 def describe_status(decision: Decision) -> Headline:
@@ -109,14 +109,14 @@ def describe_status(decision: Decision) -> Headline:
     conditions = list_conditions(decision)
     leading = _choose_conditions(decision)
     if decision.status == SUPPORTED:
-        draft = _draft_supported(decision, " and ".join(leading))._replace(says=InHeadline(until=True))
+        draft = _draft_supported(decision, " and ".join(leading))._replace(covered=InHeadline(until=True))
     else:
         draft = _draft_other_status(decision)
     if count_conditionals(draft.text) <= 1:
-        return Headline(draft.text, draft.notes, tuple(text for text in conditions if text not in leading), draft.says)
+        return Headline(draft.text, draft.notes, tuple(text for text in conditions if text not in leading), draft.covered)
     if conditions:
-        return Headline(draft.status_only, draft.notes, conditions, draft.says)
-    return Headline(draft.status_only, (as_sentence(draft.text), *draft.notes), says=draft.says)
+        return Headline(draft.status_only, draft.notes, conditions, draft.covered)
+    return Headline(draft.status_only, (as_sentence(draft.text), *draft.notes), covered=draft.covered)
 
 
 def list_conditions(decision: Decision) -> tuple[str, ...]:
@@ -162,8 +162,8 @@ def _choose_conditions(decision: Decision) -> list[str]:
     releases, requirements = [], []
     for assumption in decision.assumed:
         if assumption.is_release_choice or assumption.is_from_line:
-            releases.append(assumption.if_so)
-        elif assumption.ask and assumption.if_so:
+            releases.append(assumption.condition)
+        elif assumption.ask and assumption.condition:
             # A requirement without fields is only about using a feature.
             is_relevant = assumption.fields or decision.asks_about_condition
             if is_relevant:
@@ -174,7 +174,7 @@ def _choose_conditions(decision: Decision) -> list[str]:
     nodes = [assumption for assumption in requirements if assumption.fields == (NODES,)]
     important = [*fencing[:1], *nodes]
     chosen = important[:2] if requirements and requirements[0] in important else requirements[:1]
-    return [*releases[:1], *(assumption.if_so for assumption in chosen)][:2]
+    return [*releases[:1], *(assumption.condition for assumption in chosen)][:2]
 
 
 def warning_of(answer: Answer | Decision) -> str:
@@ -233,12 +233,12 @@ def _draft_failed(decision: Decision) -> _Draft:
     certain_problems = [problem for problem in decision.problems if problem.unless is None]
     deciding_problems = [problem for problem in certain_problems if problem.status == decision.status]
     if first.unless:
-        status = f"{verdict_on([first])} unless {first.unless}"
+        status = f"{describe_verdict([first])} unless {first.unless}"
         others = deciding_problems
     else:
         same_text = [problem for problem in deciding_problems if problem.text == first.text]
         agreeing = [problem for problem in same_text if _is_unmet(problem) == _is_unmet(first)]
-        status = verdict_on([first, *agreeing])
+        status = describe_verdict([first, *agreeing])
         named_issuers = {problem.issuer for problem in agreeing}
         others = [problem for problem in deciding_problems if problem.issuer not in named_issuers]
     by_status = [problem for problem in others if not _is_unmet(problem)]
@@ -247,7 +247,7 @@ def _draft_failed(decision: Decision) -> _Draft:
     return _Draft(f"{status}: {first.brief_text}", status, notes, InHeadline(problem=first.clause))
 
 
-def verdict_on(problems: Sequence[Problem]) -> str:
+def describe_verdict(problems: Sequence[Problem]) -> str:
     """Return what problems of one status and basis mean, with their vendors: "Does not meet Microsoft's requirements"."""
     issuers = [problem.issuer for problem in problems]
     if _is_unmet(problems[0]):
@@ -262,7 +262,7 @@ def _is_unmet(problem: Problem) -> bool:
 
 
 def _say_also(problems: Sequence[Problem], *, reason: str) -> str:
-    verdict = verdict_on(problems)
+    verdict = describe_verdict(problems)
     if any(problem.text == reason for problem in problems):
         why = ""
     elif all(problem.is_end_of_hosts for problem in problems):
@@ -283,11 +283,11 @@ def _draft_open(decision: Decision) -> _Draft:
     if decision.depends_on_purchase:
         first = next(problem for problem in decision.problems if problem.unless)
         label = label_of(first.status, [first])
-        return _Draft(first.text_with_unless, f"{label}, unless {first.unless}", says=InHeadline(problem=first.clause))
+        return _Draft(first.text_with_unless, f"{label}, unless {first.unless}", covered=InHeadline(problem=first.clause))
     upgrade = decision.caveats.unfinished_upgrade
     if upgrade and upgrade.rows_meanwhile:
         status = say_supported_meanwhile(upgrade)
-        return _Draft(f"{status}: {say_who_runs_what(upgrade.lags[0])}", status, says=InHeadline(upgrade=True))
+        return _Draft(f"{status}: {say_who_runs_what(upgrade.lags[0])}", status, covered=InHeadline(upgrade=True))
     typed_words = decision.typed_words
     assumed = {assumption.fields for assumption in decision.assumed}
     only_confirms = all(question.fields in assumed for question in decision.questions)
@@ -301,8 +301,8 @@ def _draft_open(decision: Decision) -> _Draft:
         return _Draft(MORE_INFORMATION, MORE_INFORMATION)
     if guess := _find_leading_guess(decision):
         first = decision.problems[0]
-        status = f"{verdict_on([first])}, if the nodes run {guess.system}"
-        return _Draft(f"{status}: {first.text.rstrip('.')}", status, says=InHeadline(problem=first.clause))
+        status = f"{describe_verdict([first])}, if the nodes run {guess.system}"
+        return _Draft(f"{status}: {first.text.rstrip('.')}", status, covered=InHeadline(problem=first.clause))
     return _ask_first_question(decision)
 
 
@@ -350,7 +350,7 @@ def _draft_not_covered(decision: Decision) -> _Draft:
     # Where there is no room for both, the stack says what is supported.
     text = with_supported_part if supported_part and len(with_supported_part + others) <= LENGTH_MAX else gap
     text = f"{describe_machine(decision)}. {text}" if decision.machine else text
-    return _Draft(text + others, LABELS[NOT_COVERED], says=InHeadline(gaps=named_count))
+    return _Draft(text + others, LABELS[NOT_COVERED], covered=InHeadline(gaps=named_count))
 
 
 def _who_supports_what(stack: Sequence[StackRow], as_of: str) -> str:

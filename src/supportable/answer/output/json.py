@@ -17,7 +17,7 @@ from supportable.answer.parts import (
     EvidenceNotes,
     Passage,
     Rule,
-    Understood,
+    UnderstoodPhrase,
     Update,
     UpdateLevel,
 )
@@ -91,7 +91,7 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
     return {key: value for key, value in optional.items() if value}
 
 
-def _understood(part: Understood) -> dict[str, Any]:
+def _understood(part: UnderstoodPhrase) -> dict[str, Any]:
     fields = {name: _value(value) for name, value in part.fields.items()}
     return {"words": part.words, "text": part.text, "fields": fields, "implied": part.implied}
 
@@ -172,7 +172,7 @@ def _target(target: Target) -> dict[str, Any]:
         "facts": dict(target.facts),
         "through": list(target.through),
         "together_with": list(target.together_with),
-        "also": list(target.also),
+        "also": list(target.further_work),
         "covered": target.is_covered,
     }
 

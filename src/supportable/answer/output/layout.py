@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.answer import Answer
-from supportable.answer.output.entries import Entry, Form, deadline, more_in_full
+from supportable.answer.output.entries import LabelledEntry, WrapMode, deadline, more_in_full
 from supportable.answer.output.problem_words import list_problems, problem_entries
 from supportable.answer.output.rule_text import Paint
 from supportable.answer.output.stack_text import COLOURS
@@ -31,7 +31,7 @@ def heading_lines(answer: Answer, name: str, as_of: str, width: int, paint: Pain
         yield from (paint(line, style) for line in wrap_lines(printable(text), width, 0, 2))
 
 
-def entry_lines(entries: Iterable[Entry], width: int, paint: Paint) -> Iterator[str]:
+def entry_lines(entries: Iterable[LabelledEntry], width: int, paint: Paint) -> Iterator[str]:
     """Yield each entry with its label in a column on the left."""
     for label, paragraphs, tone, form in entries:
         lines = [line for text in paragraphs for line in _break_into_lines(printable(text), form, width)]
@@ -40,13 +40,13 @@ def entry_lines(entries: Iterable[Entry], width: int, paint: Paint) -> Iterator[
         yield from lines
 
 
-def _break_into_lines(text: str, form: Form, width: int) -> list[str]:
-    if form is Form.COMMANDS:
+def _break_into_lines(text: str, form: WrapMode, width: int) -> list[str]:
+    if form is WrapMode.COMMANDS:
         return [" " * _INDENT + text]
-    if form is Form.INSTRUCTIONS:
+    if form is WrapMode.INSTRUCTIONS:
         return _break_instructions(text, width)
     # Prose gives code two thirds of its room.
-    room = width - _INDENT if form is Form.PROSE else (width - _INDENT - 1) * 3 // 2
+    room = width - _INDENT if form is WrapMode.PROSE else (width - _INDENT - 1) * 3 // 2
     return wrap_lines(unbroken_code(text, room), width, _INDENT, _INDENT)
 
 
@@ -70,15 +70,15 @@ def problem_lines(answer: Answer, width: int, paint: Paint, *, said: str = "") -
     if problems and any(problem.clause == said for problem in problems[0]):
         del entries_by_problem[0][0]
     sections = [entry_lines(entries, width, paint) for entries in entries_by_problem]
-    return separated([*sections, indented([more_in_full(len(problems) - len(entries_by_problem), "problem")], width)])
+    return join_sections([*sections, indent_paragraphs([more_in_full(len(problems) - len(entries_by_problem), "problem")], width)])
 
 
-def indented(paragraphs: Iterable[str], width: int) -> list[str]:
+def indent_paragraphs(paragraphs: Iterable[str], width: int) -> list[str]:
     """Return paragraphs without a label."""
     return [line for text in paragraphs for line in wrap_lines(unbroken_code(printable(text), width), width, 2, 4)]
 
 
-def separated(sections: Sequence[Iterable[str]]) -> list[str]:
+def join_sections(sections: Sequence[Iterable[str]]) -> list[str]:
     """Return the sections that have lines, with an empty line between them."""
     lines: list[str] = []
     for section in sections:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.answer import Answer
-from supportable.answer.caveats import HalfUpgraded, Lag
-from supportable.answer.locations import nodes_named
+from supportable.answer.caveats import HalfUpgraded, UpgradeLag
+from supportable.answer.locations import name_nodes
 from supportable.answer.next_step import NextStep, describe_finishing
 from supportable.evidence.names import issuer_name
 from supportable.facts.field_names import ROLLING_UPGRADE
@@ -21,11 +21,11 @@ def say_supported_meanwhile(upgrade: HalfUpgraded) -> str:
     return f"Supported {'only ' if upgrade.allowed_by else ''}during a rolling upgrade"
 
 
-def say_who_runs_what(lag: Lag) -> str:
+def say_who_runs_what(lag: UpgradeLag) -> str:
     """Return the releases with their nodes, or alone if the nodes have no names."""
-    if not all(nodes_named(nodes) for _, nodes in lag.releases):
+    if not all(name_nodes(nodes) for _, nodes in lag.releases):
         return f"the nodes run {joined([release for release, _ in lag.releases])}"
-    parts = [f"{nodes_named(nodes)} {'runs' if len(nodes) == 1 else 'run'} {release}" for release, nodes in lag.releases]
+    parts = [f"{name_nodes(nodes)} {'runs' if len(nodes) == 1 else 'run'} {release}" for release, nodes in lag.releases]
     return ", and ".join(parts)
 
 
@@ -39,7 +39,7 @@ def list_mix_notes(upgrade: HalfUpgraded, *, is_in_headline: bool) -> Iterator[s
         yield f"{issuer_name(limit.issuer)}: {limit.text}"
 
 
-def list_lags_to_finish(answer: Answer) -> list[Lag]:
+def list_lags_to_finish(answer: Answer) -> list[UpgradeLag]:
     """Return the upgrades that some nodes have not had yet, unless a fix or a move to another release replaces them."""
     if answer.half_upgraded is None or answer.findings:
         return []

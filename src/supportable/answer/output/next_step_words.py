@@ -14,7 +14,7 @@ from supportable.answer.groups import is_soon
 from supportable.answer.next_step import Extension, NextStep
 from supportable.answer.output.follow_up import OpenPoint
 from supportable.answer.output.mix_words import describe_lags, list_lags_to_finish
-from supportable.answer.output.route_words import Move, describe_move, describe_second_route, list_moves
+from supportable.answer.output.route_words import RecommendedMove, describe_move, describe_second_route, list_moves
 from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_SUPPORTED
 from supportable.facts.field_names import WORKLOAD_RELEASE
@@ -90,7 +90,7 @@ def _is_only_day_above(step: NextStep, answer: Answer) -> bool:
     return is_in_headline and not answer.notes and not list_urgent_extensions(answer)
 
 
-def _describe_due_move(move: Move, *, is_day_said: bool) -> str:
+def _describe_due_move(move: RecommendedMove, *, is_day_said: bool) -> str:
     step, day = move.first, day_in_words(move.first.day or "")
     if step.behind is not None:
         return capitalised(describe_move(move))
@@ -111,7 +111,7 @@ def _describe_other_step(step: NextStep) -> str:
     return f"By {day}: {step.fix}"
 
 
-def name_targets(problem: Problem, steps: Sequence[NextStep]) -> Problem:
+def add_route_to_fix(problem: Problem, steps: Sequence[NextStep]) -> Problem:
     """Return an end of support with the recommended route in its fix, and any other problem as it is."""
     for move in list_moves(steps):
         if any(step.is_fix_of(problem) for step in move.steps):
@@ -125,7 +125,7 @@ def name_targets(problem: Problem, steps: Sequence[NextStep]) -> Problem:
     return problem
 
 
-def _describe_fixing_move(move: Move, steps: Sequence[NextStep]) -> str:
+def _describe_fixing_move(move: RecommendedMove, steps: Sequence[NextStep]) -> str:
     """Return the move of a fix. Its target may fit only after another upgrade, whose instruction stands further down."""
     begun_releases = []
     for step in steps:

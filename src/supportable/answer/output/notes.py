@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.caveats import End, EndedFixes, EndKind, Machine, NonMemberServers, PossibleEdition, SupersededUpdate
+from supportable.answer.caveats import End, EndedFixes, EndKind, LoneMachine, NonMemberServers, PossibleEdition, SupersededUpdate
 from supportable.answer.decision import Decision
 from supportable.answer.output.evidence_words import describe_reports
 from supportable.answer.output.fault_words import STATE_NOTES, describe_faults
@@ -301,7 +301,7 @@ def _say_not_known(parts: Sequence[str]) -> str:
     return f"{joined(parts)} {'is' if len(parts) == 1 else 'are'} not known"
 
 
-def _describe_day(end: End, machine: Machine) -> str:
+def _describe_day(end: End, machine: LoneMachine) -> str:
     day = day_in_words(end.day) + (" with extended support" if end.kind is EndKind.OFFER else "")
     if end.product == machine.to_keep_updated:
         day += " if you keep updating"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from supportable.answer.partial_result import Cited, Objection, PartialResult, TableResult
+from supportable.answer.partial_result import CitedDocument, Objection, PartialResult, TableResult
 from supportable.answer.parts import Assumption, list_requirements
 from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_SUPPORTED, OPEN, SUPPORTED
@@ -33,7 +33,7 @@ def describe_apart_from_end(result: PartialResult) -> str:
     return f"{opening} no problem was found{condition}"
 
 
-def describe_documents_result(result: PartialResult, documents: Sequence[Cited]) -> str:
+def describe_documents_result(result: PartialResult, documents: Sequence[CitedDocument]) -> str:
     """Return the headline of the answer by chosen documents."""
     if text := _describe_deciding_document(result) or _describe_open_table(result):
         return text[0].upper() + text[1:]
@@ -51,10 +51,10 @@ def describe_ends(ends: Sequence[Problem]) -> str:
     return " ".join([*sentences, "Other rules were not checked."])
 
 
-def name_document(document: Cited) -> str:
+def name_document(document: CitedDocument) -> str:
     """Return an article by its number, and any other document by its title.
 
-    >>> name_document(Cited("acme", "KB12345", "Clusters"))
+    >>> name_document(CitedDocument("acme", "KB12345", "Clusters"))
     'KB 12345'
     """
     if numbered := re.fullmatch(r"([A-Z]{2,4})(\d{5,})", document.id):
@@ -68,15 +68,15 @@ def _describe_deciding_document(result: PartialResult) -> str:
         return _describe_objection(objection, table)
     if table is None:
         return ""
-    if table.lists is FALSE:
+    if table.is_listed is FALSE:
         return _describe_table(table) if table.needs else ""
     question = result.questions[0].text if result.questions else ""
-    if table.lists is TRUE:
+    if table.is_listed is TRUE:
         text = _describe_table(table) + _say_assuming(table.assumed, table.needs)
         # The table is silent on replication, and an ended system lists nothing to confirm.
         for assumption in result.assumed:
-            if assumption.if_so and REPLICATION in assumption.fields:
-                text += f". Confirm that {assumption.if_so}"
+            if assumption.condition and REPLICATION in assumption.fields:
+                text += f". Confirm that {assumption.condition}"
         return f"{text}. Still open: {question}" if question else text
     if table.needs:
         return f"{name_document(table.document)} lists this combination{_say_assuming(table.assumed, table.needs)}"
@@ -85,7 +85,7 @@ def _describe_deciding_document(result: PartialResult) -> str:
 
 def _describe_open_table(result: PartialResult) -> str:
     table = result.table
-    if table is None or not table.is_for_clusters or table.lists is FALSE or not result.questions:
+    if table is None or not table.is_for_clusters or table.is_listed is FALSE or not result.questions:
         return ""
     return f"{name_document(table.document)} may list this combination: {result.questions[0].text}"
 
@@ -102,15 +102,15 @@ def _describe_objection(objection: Objection, table: TableResult | None) -> str:
         verdict = f"{document} would give it limited support ({issuer_name(problem.issuer)}: {objection.grade})"
     else:
         verdict = f"it does not meet the requirements of {document}"
-    if table is not None and table.is_for_clusters and table.lists in (TRUE, FALSE):
-        conjunction = "but" if table.lists is TRUE else "and"
+    if table is not None and table.is_for_clusters and table.is_listed in (TRUE, FALSE):
+        conjunction = "but" if table.is_listed is TRUE else "and"
         verdict = f"{_describe_table(table)}, {conjunction} {verdict}"
     return f"{verdict}: {problem.text_with_unless}"
 
 
 def _describe_table(table: TableResult) -> str:
-    verb = "lists" if table.lists is TRUE else "does not list"
-    nearest = f" (nearest listed: {table.needs})" if table.needs and table.lists is FALSE else ""
+    verb = "lists" if table.is_listed is TRUE else "does not list"
+    nearest = f" (nearest listed: {table.needs})" if table.needs and table.is_listed is FALSE else ""
     subject = "this combination" if table.is_for_clusters else "these releases as compatible"
     return f"{name_document(table.document)} {verb} {subject}{nearest}"
 
@@ -118,9 +118,9 @@ def _describe_table(table: TableResult) -> str:
 def _say_assuming(assumed: Sequence[Assumption], needs: str = "") -> str:
     # That the listed nodes are all the nodes goes without saying.
     assumed = [assumption for assumption in assumed if assumption.fields != (NODES,)]
-    conditions = list(dict.fromkeys(assumption.if_so for assumption in assumed if assumption.if_so))
+    conditions = list(dict.fromkeys(assumption.condition for assumption in assumed if assumption.condition))
     if needs:
         conditions.append(f"it runs {needs}")
-    others = list(dict.fromkeys(assumption.text for assumption in assumed if not assumption.if_so))
+    others = list(dict.fromkeys(assumption.text for assumption in assumed if not assumption.condition))
     text = f", if {joined(conditions)}" if conditions else ""
     return f"{text} (assumed: {'; '.join(others)})" if others else text

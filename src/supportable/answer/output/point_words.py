@@ -12,13 +12,13 @@ from supportable.answer.output.headline import (
     add_warnings,
     as_sentence,
     describe_status,
+    describe_verdict,
     list_conditions,
-    verdict_on,
 )
 from supportable.answer.output.notes import list_notes
 from supportable.answer.output.problem_order import order_problems
 from supportable.answer.parts import InHeadline
-from supportable.answer.points import DirectAnswer, LifeCycle, ListedRelease, NodeLimit, Opposite, Pairings, Worst
+from supportable.answer.points import DirectAnswer, LifeCycle, ListedRelease, NodeLimit, Opposite, Pairings, WorstSystems
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.facts.field_names import OS_RELEASE
 from supportable.pages.status import label_of
@@ -51,7 +51,9 @@ def write_opening(direct_answer: DirectAnswer, on_day: str) -> str:
 def describe_requirement(direct_answer: DirectAnswer) -> str:
     """Return what happens to a system that lacks something required."""
     first = direct_answer.problems[0]
-    verdict = verdict_on([problem for problem in direct_answer.problems if (problem.status, problem.basis) == (first.status, first.basis)])
+    verdict = describe_verdict(
+        [problem for problem in direct_answer.problems if (problem.status, problem.basis) == (first.status, first.basis)]
+    )
     verb = "is " if first.status == NOT_SUPPORTED else ""
     return f"{_OPPOSITES[direct_answer.opposite or Opposite.WITHOUT]}, the system {verb}{verdict[0].lower()}{verdict[1:]}"
 
@@ -68,7 +70,7 @@ def _describe_point(point: HeadlineSubject | None, decision: Decision) -> Headli
             return describe_status(decision)
         case LifeCycle():
             says = InHeadline(life_cycle=True, asked_date=point.is_asked, problem=decision.problems[0].clause if decision.problems else "")
-            return Headline(describe_end(point, decision.as_of), tuple(_describe_other_dates(point, decision)), says=says)
+            return Headline(describe_end(point, decision.as_of), tuple(_describe_other_dates(point, decision)), covered=says)
         case NodeLimit():
             if point.is_stated:
                 return _introduce_status(f"Up to {point.nodes} nodes.", decision)
@@ -77,7 +79,7 @@ def _describe_point(point: HeadlineSubject | None, decision: Decision) -> Headli
             return _describe_pairings(point)
         case Comparison():
             return _describe_comparison(point, decision)
-        case Worst():
+        case WorstSystems():
             return _introduce_status(f"{joined(point.names)}:", decision)
 
 
@@ -154,7 +156,7 @@ def _describe_comparison(comparison: Comparison, decision: Decision) -> Headline
     life_cycles = [candidate.headline_subject for candidate in by_name.values() if isinstance(candidate.headline_subject, LifeCycle)]
     if len(life_cycles) == len(by_name):
         text = ". ".join(describe_end(life_cycle, decision.as_of) for life_cycle in life_cycles)
-        return Headline(text, says=InHeadline(life_cycle=True, asked_date=True))
+        return Headline(text, covered=InHeadline(life_cycle=True, asked_date=True))
     if all(candidate.status in _UNDECIDED for candidate in by_name.values()):
         notes = tuple(_describe_candidate(name, candidate) for name, candidate in by_name.items())
         return Headline(f"{MORE_INFORMATION} for {joined(list(by_name))}", notes)

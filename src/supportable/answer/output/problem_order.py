@@ -12,7 +12,7 @@ from supportable.answer.problem import Problem, group_alike
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
 from supportable.facts.vocabulary import tables_of_all_revisions
 
-Alike = tuple[Problem, ...]
+ProblemGroup = tuple[Problem, ...]
 """Problems that are shown as one (`group_alike`). The first stands for all."""
 
 
@@ -21,7 +21,7 @@ def order_problems(decision: Decision) -> Decision:
     if len(decision.problems) < 2:
         return decision
 
-    def weigh(group: Alike) -> tuple[bool, ...]:
+    def weigh(group: ProblemGroup) -> tuple[bool, ...]:
         """Sort the worst first. Of two with one status, that which a purchase may lift is the milder."""
         first = group[0]
         is_leading = first.text in decision.leading_problems
@@ -43,9 +43,9 @@ def order_problems(decision: Decision) -> Decision:
     return decision._replace(problems=problems, next_steps=tuple(steps))
 
 
-def _put_prerequisites_first(problems: Sequence[Alike]) -> list[Alike]:
+def _put_prerequisites_first(problems: Sequence[ProblemGroup]) -> list[ProblemGroup]:
     """Put a problem directly before the first one whose fix must wait for its own, by the `after` that plans use."""
-    ordered: list[Alike] = []
+    ordered: list[ProblemGroup] = []
     for problem in problems:
         waiting = (index for index, earlier in enumerate(ordered) if _must_wait(earlier[0], problem[0]))
         ordered.insert(next(waiting, len(ordered)), problem)

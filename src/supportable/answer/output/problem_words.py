@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.answer import Answer
-from supportable.answer.output.entries import Entry, Form
-from supportable.answer.output.route_words import Move, list_moves
+from supportable.answer.output.entries import LabelledEntry, WrapMode
+from supportable.answer.output.route_words import RecommendedMove, list_moves
 from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_SUPPORTED
 from supportable.evidence.names import issuer_name
@@ -38,7 +38,7 @@ def list_problems(answer: Answer) -> list[tuple[Problem, ...]]:
     return problems
 
 
-def _find_fixing_move(problem: Problem, above: Sequence[tuple[Problem, ...]], moves: Sequence[Move]) -> int | None:
+def _find_fixing_move(problem: Problem, above: Sequence[tuple[Problem, ...]], moves: Sequence[RecommendedMove]) -> int | None:
     """Return the number of an earlier problem whose move to later releases fixes this one too."""
     if not problem.fix or problem.general_fix:
         return None
@@ -65,18 +65,18 @@ def _say_to_wait(problem: Problem) -> Problem:
     return problem._replace(fix=f"Do this after fixing the next {others}. {problem.fix}")
 
 
-def problem_entries(same_problems: Sequence[Problem], *, full: bool = False) -> Iterator[Entry]:
+def problem_entries(same_problems: Sequence[Problem], *, full: bool = False) -> Iterator[LabelledEntry]:
     """Yield what is wrong, the fix, each vendor's words, and where the facts were found."""
     first = same_problems[0]
     text = f"{first.text_with_unless}." if first.unless else first.text
-    yield Entry("Problem", [text], "unsupported" if first.status == NOT_SUPPORTED else "limited")
+    yield LabelledEntry("Problem", [text], "unsupported" if first.status == NOT_SUPPORTED else "limited")
     with_fix = next((problem for problem in same_problems if problem.fix), None)
     # A second route is a paragraph of its own.
     routes = (with_fix.with_second_route("").fix, with_fix.second_route) if with_fix else ()
-    yield Entry("Fix", list(filter(None, routes)), form=Form.INSTRUCTIONS)
+    yield LabelledEntry("Fix", list(filter(None, routes)), form=WrapMode.INSTRUCTIONS)
     for problem in same_problems:
-        yield Entry("Source", [_cite_in_full(problem) if full else _cite_briefly(problem)])
-    yield Entry("Found in", [_describe_locations(same_problems)])
+        yield LabelledEntry("Source", [_cite_in_full(problem) if full else _cite_briefly(problem)])
+    yield LabelledEntry("Found in", [_describe_locations(same_problems)])
 
 
 def _cite_briefly(problem: Problem) -> str:

@@ -7,7 +7,7 @@ if fencing is enabled" it is "Once confirmed, ask again:", and the same question
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.answer import Answer
-from supportable.answer.output.entries import Entry, Form, choose_questions, list_asked, list_doubtful
+from supportable.answer.output.entries import LabelledEntry, WrapMode, choose_questions, list_risky_assumptions, list_shown_questions
 from supportable.answer.output.follow_up import FollowUp, OpenPoint, introduce_command
 from supportable.answer.output.next_step_words import list_extensions, list_purchases
 from supportable.answer.parts import OpenQuestion
@@ -27,7 +27,7 @@ _COMES_AFTER = {
 def list_open_points(answer: Answer) -> list[OpenPoint]:
     """Return the questions of the short answer, then what it asks to confirm."""
     points = [point_of(question, answer) for question in choose_questions(answer)]
-    points += [OpenPoint(assumption.fields, assumption) for assumption in list_doubtful(answer) if assumption.if_so]
+    points += [OpenPoint(assumption.fields, assumption) for assumption in list_risky_assumptions(answer) if assumption.condition]
     points += _list_unasked(answer)
     asked_fields = {point.fields[0] for point in points if point.fields}
     asked_fields.update(question.fields[0] for question in answer.questions if question.fields)
@@ -37,7 +37,7 @@ def list_open_points(answer: Answer) -> list[OpenPoint]:
 
 def _list_unasked(answer: Answer) -> list[OpenPoint]:
     """Return the point that an upgrade is in progress, if the answer takes that for granted and nobody stated it."""
-    return [point_of(question, answer) for question in answer.questions if question not in list_asked(answer)]
+    return [point_of(question, answer) for question in answer.questions if question not in list_shown_questions(answer)]
 
 
 def point_of(question: OpenQuestion, answer: Answer) -> OpenPoint:
@@ -49,7 +49,7 @@ def point_of(question: OpenQuestion, answer: Answer) -> OpenPoint:
     return OpenPoint(question.fields, assumption, question.suggested, question.suggested_with, question.how)
 
 
-def reply_entries(answer: Answer, points: Sequence[OpenPoint], follow_up: FollowUp) -> Iterator[Entry]:
+def reply_entries(answer: Answer, points: Sequence[OpenPoint], follow_up: FollowUp) -> Iterator[LabelledEntry]:
     """Yield how to reply to some questions and points to confirm, and to a word that keeps the answer undecided."""
     additions = follow_up.list_additions([point for point in points if point not in _list_unasked(answer)])
     replaced = [addition.replaces for addition in additions]
@@ -60,10 +60,10 @@ def reply_entries(answer: Answer, points: Sequence[OpenPoint], follow_up: Follow
     if follow_up.ask_without:
         yield from offer_shorter_question(follow_up, conditional_replies)
     elif is_ready_to_run and follow_up.ask_again and not advice:
-        yield Entry("Reply", [*conditional_replies, introduce_command(additions)], form=Form.TO_COPY)
-        yield Entry("", [follow_up.ask_again(additions)], form=Form.COMMANDS)
+        yield LabelledEntry("Reply", [*conditional_replies, introduce_command(additions)], form=WrapMode.TO_COPY)
+        yield LabelledEntry("", [follow_up.ask_again(additions)], form=WrapMode.COMMANDS)
     else:
-        yield Entry("Reply", [*conditional_replies, *advice, follow_up.describe_reply(additions)], form=Form.TO_COPY)
+        yield LabelledEntry("Reply", [*conditional_replies, *advice, follow_up.describe_reply(additions)], form=WrapMode.TO_COPY)
 
 
 def _describe_conditional_replies(answer: Answer, follow_up: FollowUp) -> Iterator[str]:
@@ -75,8 +75,10 @@ def _describe_conditional_replies(answer: Answer, follow_up: FollowUp) -> Iterat
         yield f"If you have bought {joined(list(names))}, {follow_up.instruct(additions)}."
 
 
-def offer_shorter_question(follow_up: FollowUp, other_replies: Sequence[str] = ()) -> Iterator[Entry]:
+def offer_shorter_question(follow_up: FollowUp, other_replies: Sequence[str] = ()) -> Iterator[LabelledEntry]:
     """Yield the command that goes on without the unread words, if there is one."""
     if follow_up.ask_without:
-        yield Entry("Reply", [*other_replies, "If the quoted words may affect support, reword them. If not, run:"], form=Form.TO_COPY)
-        yield Entry("", [follow_up.ask_without], form=Form.COMMANDS)
+        yield LabelledEntry(
+            "Reply", [*other_replies, "If the quoted words may affect support, reword them. If not, run:"], form=WrapMode.TO_COPY
+        )
+        yield LabelledEntry("", [follow_up.ask_without], form=WrapMode.COMMANDS)

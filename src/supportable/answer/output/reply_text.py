@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 
 from supportable.answer.answer import Answer
-from supportable.answer.output.entries import APART_FROM_QUESTION, Entry, more_in_full
-from supportable.answer.output.layout import entry_lines, indented, problem_lines, separated
+from supportable.answer.output.entries import APART_FROM_QUESTION, LabelledEntry, more_in_full
+from supportable.answer.output.layout import entry_lines, indent_paragraphs, join_sections, problem_lines
 from supportable.answer.output.rule_text import Paint, procedure_lines, rule_lines, source_of
 from supportable.answer.output.stack_text import stack_lines
 from supportable.answer.output.stack_words import describe_short_stack
@@ -49,7 +49,7 @@ def reply_lines(answer: Answer, width: int, paint: Paint) -> list[str]:
     sections = [problems, listing] if answer.problems_come_first else [listing, problems]
     left_out = len(answer.passages) + len(answer.more_rules) - len(rules)
     hint = describe_follow_up(answer, rules)
-    return separated([*sections, indented([f"{hint} {more_in_full(left_out, 'rule')}"], width)])
+    return join_sections([*sections, indent_paragraphs([f"{hint} {more_in_full(left_out, 'rule')}"], width)])
 
 
 def release_lines(answer: Answer, width: int, paint: Paint) -> list[str]:
@@ -83,7 +83,7 @@ def verdict_rule_lines(answer: Answer, width: int, paint: Paint) -> Iterator[str
         rules, listing = {}, []
     checks = _choose_checks(answer, asked_check, rules.values())
     passed_entries = dict.fromkeys(_describe_check(check, answer) for check in checks)
-    yield from separated([listing, entry_lines(passed_entries, width, paint)])
+    yield from join_sections([listing, entry_lines(passed_entries, width, paint)])
 
 
 def _find_asked_check(answer: Answer) -> PassedCheck | None:
@@ -97,7 +97,7 @@ def _find_asked_check(answer: Answer) -> PassedCheck | None:
 def _closest_rule_lines(rule: Rule, answer: Answer, width: int, paint: Paint) -> list[str]:
     is_quoted_above = any(rule.text in note for note in answer.notes)
     if is_quoted_above:
-        return indented([f"Source: {source_of(rule)} {rule.address}"], width)
+        return indent_paragraphs([f"Source: {source_of(rule)} {rule.address}"], width)
     return ["  The closest rule to your question:", *rule_lines({1: rule}, width, paint, numbered=False)]
 
 
@@ -118,11 +118,15 @@ def _choose_checks(answer: Answer, asked_check: PassedCheck | None, listed_rules
     return [check for check in checks if check.by_waiver]
 
 
-def _describe_check(check: PassedCheck, answer: Answer) -> Entry:
+def _describe_check(check: PassedCheck, answer: Answer) -> LabelledEntry:
     if not check.condition:
-        return Entry("Waived" if check.by_waiver else "Passed", (check.text,), "full")
+        return LabelledEntry("Waived" if check.by_waiver else "Passed", (check.text,), "full")
     if check.condition not in answer.requirements:
-        return Entry("Rule", (check.text,))
+        return LabelledEntry("Rule", (check.text,))
     # The headline or "Confirm" has the condition. If that is most of the rule, only its source is left to give.
     is_whole_rule = 2 * len(check.condition) > len(check.plain_text)
-    return Entry("Source", (f"For the condition, see {check.source}",)) if is_whole_rule else Entry("Rule", (check.plain_text,))
+    return (
+        LabelledEntry("Source", (f"For the condition, see {check.source}",))
+        if is_whole_rule
+        else LabelledEntry("Rule", (check.plain_text,))
+    )

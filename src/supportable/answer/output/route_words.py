@@ -28,12 +28,12 @@ METHODS = {
 _METHODS_OF_A_MACHINE = {**METHODS, Method.ROLLING: "in place", Method.OFFLINE: "in place"}
 
 
-class Move(NamedTuple):
+class RecommendedMove(NamedTuple):
     """A recommended target, the steps that it settles with the most urgent first, and the targets of the second route."""
 
     target: Target
     steps: tuple[NextStep, ...]
-    instead: tuple[Target, ...] = ()
+    second_route: tuple[Target, ...] = ()
 
     @property
     def first(self) -> NextStep:
@@ -46,16 +46,16 @@ class Move(NamedTuple):
         on_the_route = [target for target in _list_targets(self) if _target_key(target) <= _target_key(self.target)]
         return any(target.needs_newer_hosts for target in (self.target, *on_the_route))
 
-    def with_steps(self, steps: Sequence[NextStep]) -> Move:
+    def with_steps(self, steps: Sequence[NextStep]) -> RecommendedMove:
         return self._replace(steps=(*self.steps, *steps))
 
 
-def list_moves(steps: Sequence[NextStep]) -> list[Move]:
+def list_moves(steps: Sequence[NextStep]) -> list[RecommendedMove]:
     """Return the recommended moves in the order of the steps. Each begins where those before it have ended."""
     recommended = _group_by_target(steps)
     # No second route offers a target that is recommended, or that an earlier move has already considered for its own.
     used_keys = {_target_key(move.target) for move in recommended}
-    moves: list[Move] = []
+    moves: list[RecommendedMove] = []
     for move in recommended:
         index = _find_move_that_includes(move, moves)
         if index is not None:
@@ -65,23 +65,23 @@ def list_moves(steps: Sequence[NextStep]) -> list[Move]:
         used_keys.update(alternatives)
         done_legs = _list_done_legs(moves, move.first.application)
         second_route = [_continue_after(done_legs, target) for target in _choose_second_route(move, list(alternatives.values()))]
-        moves.append(Move(_continue_after(done_legs, move.target), move.steps, instead=tuple(second_route)))
+        moves.append(RecommendedMove(_continue_after(done_legs, move.target), move.steps, second_route=tuple(second_route)))
     return moves
 
 
-def _group_by_target(steps: Sequence[NextStep]) -> list[Move]:
+def _group_by_target(steps: Sequence[NextStep]) -> list[RecommendedMove]:
     """Return a move for each recommended target, with the steps that share it. A step with a fix of its own needs no move."""
-    by_target: dict[frozenset[object], Move] = {}
+    by_target: dict[frozenset[object], RecommendedMove] = {}
     for step in steps:
         if step.recommended is None or step.fix:
             continue
         key = _target_key(step.recommended)
-        move = by_target.get(key, Move(step.recommended, steps=()))
+        move = by_target.get(key, RecommendedMove(step.recommended, steps=()))
         by_target[key] = move.with_steps([step])
     return list(by_target.values())
 
 
-def _find_move_that_includes(move: Move, earlier: Sequence[Move]) -> int | None:
+def _find_move_that_includes(move: RecommendedMove, earlier: Sequence[RecommendedMove]) -> int | None:
     """Return the index of an earlier move that leaves nothing to do, as "SLES 15 SP7 with SPS 08" does for "SPS 08"."""
     for index, other in enumerate(earlier):
         done_legs = _list_done_legs([other], move.first.application)
@@ -90,7 +90,7 @@ def _find_move_that_includes(move: Move, earlier: Sequence[Move]) -> int | None:
     return None
 
 
-def _list_done_legs(moves: Sequence[Move], application: str) -> list[Leg]:
+def _list_done_legs(moves: Sequence[RecommendedMove], application: str) -> list[Leg]:
     """Return the upgrades of some moves. Each application has its own release, in the same field."""
     done_legs = []
     for move in moves:
@@ -102,7 +102,7 @@ def _list_done_legs(moves: Sequence[Move], application: str) -> list[Leg]:
     return done_legs
 
 
-def _list_targets(move: Move) -> list[Target]:
+def _list_targets(move: RecommendedMove) -> list[Target]:
     return [target for step in move.steps for target in step.targets]
 
 
@@ -111,7 +111,7 @@ def _target_key(target: Target) -> frozenset[object]:
     return frozenset(target.facts)
 
 
-def _choose_second_route(move: Move, others: Sequence[Target]) -> tuple[Target, ...]:
+def _choose_second_route(move: RecommendedMove, others: Sequence[Target]) -> tuple[Target, ...]:
     """Return the other targets in the order of the work, unless they leave an ended release or need a new cluster twice."""
     remaining_steps = _list_remaining_steps(move, others)
     if any(step.ended for step in remaining_steps):
@@ -123,14 +123,14 @@ def _choose_second_route(move: Move, others: Sequence[Target]) -> tuple[Target, 
     return tuple(sorted(others, key=lambda target: target.main_field != WORKLOAD_RELEASE))
 
 
-def _list_remaining_steps(move: Move, targets: Sequence[Target]) -> list[NextStep]:
+def _list_remaining_steps(move: RecommendedMove, targets: Sequence[Target]) -> list[NextStep]:
     """Return the steps of a move whose releases other targets would leave in place."""
     replaced = {field for target in targets for field in target.fields}
     # Each target of a step replaces the release that the step is about.
     return [step for step in move.steps if step.targets[0].main_field not in replaced]
 
 
-def describe_move(move: Move) -> str:
+def describe_move(move: RecommendedMove) -> str:
     """Return the instruction for the recommended move, with a small first letter."""
     target, step = move.target, move.first
     if step.behind is None:
@@ -138,24 +138,24 @@ def describe_move(move: Move) -> str:
     else:
         instruction = f"finish {describe_finishing(step.behind)} to {_describe_target(target, step)}."
     instruction = _add_purchases(instruction, [target])
-    note = f"Note: {' '.join(target.also)}" if target.also else ""
+    note = f"Note: {' '.join(target.further_work)}" if target.further_work else ""
     return " ".join(filter(None, (instruction, *_list_provisos([target], step), note)))
 
 
-def describe_second_route(move: Move) -> str:
+def describe_second_route(move: RecommendedMove) -> str:
     """Return the sentences on the route that is not recommended; empty if there is none."""
     if move.first.may_be_replaced:
         return describe_replacing(move.first.behind or ())
-    if not move.instead:
+    if not move.second_route:
         return ""
-    ends = [target.until for target in move.instead] + [step.day for step in _list_remaining_steps(move, move.instead)]
+    ends = [target.until for target in move.second_route] + [step.day for step in _list_remaining_steps(move, move.second_route)]
     until = min(filter(None, ends), default="")
     lasts = f"That lasts until {day_in_words(until)}." if until else "No end is announced for that."
-    further_work = dict.fromkeys(work for target in move.instead for work in target.also)
-    other_work = " ".join(work for work in further_work if work not in move.target.also)
+    further_work = dict.fromkeys(work for target in move.second_route for work in target.further_work)
+    other_work = " ".join(work for work in further_work if work not in move.target.further_work)
     note = f"Note: {other_work}" if other_work else ""
-    instruction = _add_purchases(_describe_alternative(move.instead, move.first), move.instead)
-    provisos = _list_provisos(move.instead, move.first)
+    instruction = _add_purchases(_describe_alternative(move.second_route, move.first), move.second_route)
+    provisos = _list_provisos(move.second_route, move.first)
     return " ".join(filter(None, (f"Or {instruction}", lasts, *provisos, note)))
 
 

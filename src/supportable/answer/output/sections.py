@@ -8,11 +8,11 @@ from typing import ClassVar, NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.output import entries
-from supportable.answer.output.entries import Entry, describe_missing_documents
+from supportable.answer.output.entries import LabelledEntry, describe_missing_documents
 from supportable.answer.output.follow_up import NO_FOLLOW_UP, FollowUp
 from supportable.answer.output.problem_words import list_problems
 from supportable.answer.output.reply_entries import list_open_points, point_of, reply_entries
-from supportable.answer.output.servers import Servers
+from supportable.answer.output.servers import ServerTable
 from supportable.answer.output.stack_words import RowText, describe_stack, is_unchecked_component
 from supportable.answer.parts import Rule
 from supportable.answer.problem import Problem
@@ -21,7 +21,7 @@ from supportable.answer.status import NOT_COVERED, PROCESS, RULES, VERDICT
 from supportable.evidence.names import issuer_name
 
 
-class Item(NamedTuple):
+class ListItem(NamedTuple):
     """An item of a list, and a line of less importance below it."""
 
     text: str
@@ -34,7 +34,7 @@ class ListSection:
 
     layout: ClassVar = "list"
     title: str
-    items: Sequence[Item]
+    items: Sequence[ListItem]
     remarks: Sequence[str] = ()
     numbered: bool = False
     in_columns: bool = False
@@ -64,7 +64,7 @@ class EntrySection:
 
     layout: ClassVar = "entries"
     title: ClassVar = ""
-    items: Sequence[Entry]
+    items: Sequence[LabelledEntry]
 
 
 @dataclass(frozen=True)
@@ -96,7 +96,7 @@ def describe_checked_rows(answer: Answer) -> dict[StackRow, RowText]:
 
 
 def build_sections(
-    answer: Answer, servers: Servers | None = None, *, interactive: bool = False, follow_up: FollowUp | None = None
+    answer: Answer, servers: ServerTable | None = None, *, interactive: bool = False, follow_up: FollowUp | None = None
 ) -> list[Section]:
     """Return the sections below the headline and the stack, without the empty ones.
 
@@ -111,7 +111,7 @@ def build_sections(
     sections.append(DatesSection(entries.describe_dates(answer)))
     if not interactive:
         sections += [_list_related_rules(answer), _list_questions(answer, follow_up)]
-    advice = [Item(passage.text, f"{issuer_name(passage.issuer)}: {passage.document}") for passage in answer.other_advice]
+    advice = [ListItem(passage.text, f"{issuer_name(passage.issuer)}: {passage.document}") for passage in answer.other_advice]
     sections += [
         ListSection("Recommendations not followed", advice),
         list_texts("Conflicting documents", (conflict.text for conflict in answer.contradictions)),
@@ -127,7 +127,7 @@ def build_sections(
 
 def list_texts(title: str, texts: Iterable[str], remarks: Sequence[str] = ()) -> ListSection:
     """Return a section that lists each text once."""
-    return ListSection(title, [Item(text) for text in dict.fromkeys(texts)], remarks)
+    return ListSection(title, [ListItem(text) for text in dict.fromkeys(texts)], remarks)
 
 
 def _order_problems_and_rules(answer: Answer) -> list[Section]:
@@ -166,27 +166,27 @@ def _list_gaps(answer: Answer) -> ListSection:
     return list_texts("Not covered by any rule here", points, remarks)
 
 
-def _collect_entries(answer: Answer, follow_up: FollowUp) -> Iterator[Entry]:
+def _collect_entries(answer: Answer, follow_up: FollowUp) -> Iterator[LabelledEntry]:
     if not answer.stack:
-        yield Entry("Found", [answer.found], tone="open")
+        yield LabelledEntry("Found", [answer.found], tone="open")
     yield from entries.action_entries(answer, follow_up, full=True)
     yield entries.confirm_entry(answer)
     yield entries.unchecked_entry(answer, full=True)
     yield entries.installed_entry(answer, full=True)
-    yield Entry("In a case", list(entries.merge_case_notes(answer.third_party)))
+    yield LabelledEntry("In a case", list(entries.merge_case_notes(answer.third_party)))
     yield entries.assumed_entry(answer)
     # Each question has its reply in the list of questions.
-    asked_fields = {question.fields for question in entries.list_asked(answer)}
+    asked_fields = {question.fields for question in entries.list_shown_questions(answer)}
     others = [point for point in list_open_points(answer) if point.fields not in asked_fields]
     yield from reply_entries(answer, others, follow_up)
 
 
 def _list_questions(answer: Answer, follow_up: FollowUp) -> ListSection:
     items = []
-    for question in entries.list_asked(answer):
+    for question in entries.list_shown_questions(answer):
         reply = follow_up.describe_reply(follow_up.list_additions([point_of(question, answer)]))
         how = f"{question.how.rstrip('.')}." if reply and question.has_method else question.how
-        items.append(Item(question.with_rule, f"{how} {reply}".strip() if question.has_method else reply or how))
+        items.append(ListItem(question.with_rule, f"{how} {reply}".strip() if question.has_method else reply or how))
     noun = "Question" if len(items) == 1 else "Questions"
     return ListSection(f"{noun} that could change the result", items, numbered=True)
 
@@ -210,4 +210,4 @@ def _list_checks(answer: Answer, *, with_stack: bool) -> ListSection:
 def _list_assumptions(answer: Answer) -> ListSection:
     texts = dict.fromkeys(assumption.text for assumption in answer.assumed)
     remark = "If one of these is wrong, state the fact and check again."
-    return ListSection("Assumptions", [Item(text) for text in texts], [remark], in_columns=True)
+    return ListSection("Assumptions", [ListItem(text) for text in texts], [remark], in_columns=True)

@@ -13,14 +13,14 @@ from supportable.facts.fields import FIELDS
 COLUMNS_MAX = 6
 
 
-class Servers(NamedTuple):
+class ServerTable(NamedTuple):
     """The headings of the columns after the name, and for each server its name and its values in words."""
 
     headings: tuple[str, ...]
     rows: tuple[tuple[str, tuple[str, ...]], ...]
 
 
-def servers_of(deployment: Deployment) -> Servers | None:
+def servers_of(deployment: Deployment) -> ServerTable | None:
     """Return the table of servers, `None` where no fact is known to differ."""
     nodes = deployment.nodes
     stated_fields = dict.fromkeys(field for node in nodes for field in node.values)
@@ -37,4 +37,4 @@ def servers_of(deployment: Deployment) -> Servers | None:
     for node in nodes:
         cells = tuple(name_of(field, node.values[field]) if field in node.values else "not known" for field in columns)
         rows.append((node.name, cells))
-    return Servers(tuple(map(label, columns)), tuple(rows))
+    return ServerTable(tuple(map(label, columns)), tuple(rows))

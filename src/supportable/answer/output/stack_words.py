@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.groups import Group, is_soon
-from supportable.answer.locations import nodes_named
+from supportable.answer.locations import name_nodes
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
@@ -125,7 +125,7 @@ def _name_layer(row: StackRow) -> str:
 
 def product_on_nodes(row: StackRow) -> str:
     """Return the product of a row, with its nodes unless it runs on all."""
-    nodes = nodes_named(row.nodes or ())
+    nodes = name_nodes(row.nodes or ())
     is_installed = row.program is not None and row.program.presence is Presence.INSTALLED
     if nodes:
         return f"{row.product} installed on {nodes}" if is_installed else f"{row.product} on {nodes}"

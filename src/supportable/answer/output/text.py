@@ -8,7 +8,7 @@ from supportable.answer.answer import Answer, describe_unchecked
 from supportable.answer.output import entries
 from supportable.answer.output.follow_up import NO_FOLLOW_UP, FollowUp
 from supportable.answer.output.headline import as_sentence
-from supportable.answer.output.layout import entry_lines, heading_lines, indented, problem_lines, separated
+from supportable.answer.output.layout import entry_lines, heading_lines, indent_paragraphs, join_sections, problem_lines
 from supportable.answer.output.next_step_words import describe_due, list_urgent_extensions
 from supportable.answer.output.reply_entries import list_open_points, offer_shorter_question, reply_entries
 from supportable.answer.output.reply_text import release_lines, reply_lines, verdict_rule_lines
@@ -23,18 +23,18 @@ def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool 
     """Return the short answer; `colour` adds ANSI escapes to the headline, statuses and labels."""
     paint = painter(colour)
     notes = [note for note in answer.notes if note not in answer.remarks.side_notes]
-    heading = [*heading_lines(answer, name, as_of, width, paint), *indented(notes, width)]
+    heading = [*heading_lines(answer, name, as_of, width, paint), *indent_paragraphs(notes, width)]
     body: list[Iterable[str]]
     if answer.demand:
         # The headline and its notes are the whole advice.
         body = []
     elif answer.kind == VERDICT:
-        heading += indented([entries.describe_expiry(answer), *entries.explain_limited_support(answer)], width)
+        heading += indent_paragraphs([entries.describe_expiry(answer), *entries.explain_limited_support(answer)], width)
         body = _verdict_sections(answer, width, paint, follow_up)
     else:
         body = [reply_lines(answer, width, paint), release_lines(answer, width, paint)]
         body.append(entry_lines([entries.unchecked_entry(answer), *offer_shorter_question(follow_up)], width, paint))
-    return "\n".join(separated([heading, *body, indented([entries.closing(answer)], width)])) + "\n"
+    return "\n".join(join_sections([heading, *body, indent_paragraphs([entries.describe_closing(answer)], width)])) + "\n"
 
 
 def _verdict_sections(answer: Answer, width: int, paint: Paint, follow_up: FollowUp) -> list[Iterable[str]]:
@@ -68,7 +68,7 @@ def _is_now_about_the_problem(answer: Answer) -> bool:
     return not extended_fields.isdisjoint(problem_fields)
 
 
-def _list_entries(answer: Answer, follow_up: FollowUp) -> Iterator[entries.Entry]:
+def _list_entries(answer: Answer, follow_up: FollowUp) -> Iterator[entries.LabelledEntry]:
     yield from entries.gap_entries(answer)
     yield from entries.action_entries(answer, follow_up)
     yield entries.advice_entry(answer)

@@ -12,7 +12,7 @@ from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
 
 
-def find_same(problem: Problem, own_problems: Sequence[Problem], others: Sequence[Problem]) -> list[Problem]:
+def find_same_problems(problem: Problem, own_problems: Sequence[Problem], others: Sequence[Problem]) -> list[Problem]:
     """Return those of `others`, the problems of another answer, that are the same fault as `problem`, however severe.
 
     `own_problems` are all problems of the answer that has `problem`.
@@ -35,11 +35,11 @@ def _has_more_instances(problem: Problem, own_problems: Sequence[Problem], same_
     return 0 < len({other.application for other in same_rule}) < len(applications)
 
 
-def not_among(problems: Sequence[Problem], others: Sequence[Problem]) -> tuple[Problem, ...]:
+def subtract_problems(problems: Sequence[Problem], others: Sequence[Problem]) -> tuple[Problem, ...]:
     """Return the problems that the others do not have, or have only with a milder status."""
     missing = []
     for problem in problems:
-        if all(_has_worse_status(problem, other) for other in find_same(problem, problems, others)):
+        if all(_has_worse_status(problem, other) for other in find_same_problems(problem, problems, others)):
             missing.append(problem)
     return tuple(missing)
 
@@ -48,7 +48,7 @@ def find_new_or_worse(before: Sequence[Problem], after: Sequence[Problem]) -> tu
     """Return the later problems that are new, more severe, or on more nodes."""
     new_or_worse = []
     for problem in after:
-        earlier = find_same(problem, after, before)
+        earlier = find_same_problems(problem, after, before)
         if all(_is_more_severe(problem, old) for old in earlier) or has_spread(problem, before, after):
             new_or_worse.append(problem)
     return tuple(new_or_worse)
@@ -56,7 +56,7 @@ def find_new_or_worse(before: Sequence[Problem], after: Sequence[Problem]) -> tu
 
 def has_spread(problem: Problem, before: Sequence[Problem], after: Sequence[Problem]) -> bool:
     """Return whether an earlier problem is now on more nodes. One rule gives a separate problem for each kind of node."""
-    nodes_before = sum(old.node_count for old in find_same(problem, after, before))
+    nodes_before = sum(old.node_count for old in find_same_problems(problem, after, before))
     nodes_after = sum(new.node_count for new in after if new.clause == problem.clause)
     return 0 < nodes_before < nodes_after
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.evaluation.questions import is_known, known_fields
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
-from supportable.answer.problems.fails_for_all import surely_failing
+from supportable.answer.problems.fails_for_all import find_sure_failures
 from supportable.answer.problems.findings import Failure, FailureBasis
 from supportable.answer.problems.trying import try_value
 from supportable.facts.deployment import Deployment
@@ -33,10 +33,10 @@ class _ReleaseResult(NamedTuple):
 
     @property
     def refused(self) -> set[str]:
-        return {field for failure in self.failures for field in failure.judged.required}
+        return {field for failure in self.failures for field in failure.outcome.required}
 
 
-def failing_on_every_system(deployment: Deployment, context_for: ContextFor) -> list[Failure]:
+def find_failures_on_every_os(deployment: Deployment, context_for: ContextFor) -> list[Failure]:
     """Return the failures of stated settings that fail on every operating system with a rule for them."""
     # A build or kernel is part of the real system, and means nothing on one that is only tried.
     suspect_fields = known_fields(deployment).difference(IDENTIFYING_FIELDS, DEPENDENT_FIELDS[OS_RELEASE])
@@ -47,10 +47,10 @@ def failing_on_every_system(deployment: Deployment, context_for: ContextFor) -> 
         return []
     if is_machine(deployment):
         return []  # Some systems imply a cluster, whose rules would then be held against a single server.
-    return failing_on_families(deployment, FIELDS[OS_RELEASE].families, suspect_fields, context_for)
+    return find_failures_on_families(deployment, FIELDS[OS_RELEASE].families, suspect_fields, context_for)
 
 
-def failing_on_families(
+def find_failures_on_families(
     deployment: Deployment, families: Sequence[Sequence[str]], settings: set[str], context_for: ContextFor, *, until_allowed: bool = False
 ) -> list[Failure]:
     """Return the failures of those `settings` that no release in these families of operating systems accepts.
@@ -69,10 +69,10 @@ def failing_on_families(
         reported_releases = releases if until_allowed else releases[:1]  # The newest comes first.
         for release_result in reported_releases:
             for failure in release_result.failures:
-                by_clause.setdefault(failure.judged.clause.id, failure)
+                by_clause.setdefault(failure.outcome.clause.id, failure)
     # A rule that requires something of the operating system may fail only because of the one that was tried.
-    os_independent = [failure for failure in by_clause.values() if OS_RELEASE not in failure.judged.required]
-    return [failure for failure in os_independent if not suspect_fields.isdisjoint(failure.judged.required)]
+    os_independent = [failure for failure in by_clause.values() if OS_RELEASE not in failure.outcome.required]
+    return [failure for failure in os_independent if not suspect_fields.isdisjoint(failure.outcome.required)]
 
 
 def _try_supported_releases(family: Sequence[str], deployment: Deployment, context_for: ContextFor) -> Iterator[_ReleaseResult]:
@@ -85,8 +85,8 @@ def _try_supported_releases(family: Sequence[str], deployment: Deployment, conte
         release_result = try_value(deployment, OS_RELEASE, release, context_for)
         if not is_known(SERVICE, release_result.context.known):
             return
-        release_failures = surely_failing(release_result.context, release_result.strict)
-        if any(failure.judged.clause.life_cycle for failure in release_failures):
+        release_failures = find_sure_failures(release_result.context, release_result.strict)
+        if any(failure.outcome.clause.life_cycle for failure in release_failures):
             return
         certain_failures = [
             failure._replace(basis=FailureBasis.ON_EVERY_SYSTEM, fails_in=release_result.deployment)

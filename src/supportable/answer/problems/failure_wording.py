@@ -31,7 +31,7 @@ _RELEASE_PLACEHOLDER = re.compile(r"\{workload\.release\}(?:\[[^]]*\])*")
 """The placeholders for a release of the application and its updates."""
 
 
-class Wording(NamedTuple):
+class FailureWording(NamedTuple):
     """One problem in words. `text` is `None` if the clause has no `failed` sentence that can be filled.
 
     `reads` are the facts behind it, `ended` the last date of support, and `date_tables` the tables that give this date.
@@ -45,7 +45,7 @@ class Wording(NamedTuple):
     without_nodes: str
 
 
-def wordings_of(clause: Clause, pack: Pack, deployment: Deployment, *, names_nodes: bool = False) -> list[Wording]:
+def wordings_of(clause: Clause, pack: Pack, deployment: Deployment, *, names_nodes: bool = False) -> list[FailureWording]:
     """Word a failure once for each group of failing nodes that its sentences describe alike, the earliest end of support first.
 
     A failure that lies in the combination of nodes, such as two releases in one cluster, is worded once.
@@ -82,7 +82,7 @@ def _reads_of_failed_alternatives(clause: Clause, explainer: Explainer) -> tuple
     return tuple(read for alternative in alternatives if alternative.truth is FALSE for read in alternative.reads)
 
 
-def _word_causes(clause: Clause, pack: Pack, deployment: Deployment, reads: tuple[FactUsed, ...]) -> list[Wording]:
+def _word_causes(clause: Clause, pack: Pack, deployment: Deployment, reads: tuple[FactUsed, ...]) -> list[FailureWording]:
     """Word a failure once for each cause that the nodes show. The facts that show the cause are cited first."""
     if not deployment.nodes or not list_causes(clause):
         return []
@@ -125,7 +125,7 @@ def _fails_alone(clause: Clause, pack: Pack, group: Deployment) -> bool:
     return requires.truth is FALSE and (bool(requires.reads) or applies.truth is TRUE)
 
 
-def _word_group(clause: Clause, pack: Pack, group: Deployment, reads: tuple[FactUsed, ...]) -> Wording:
+def _word_group(clause: Clause, pack: Pack, group: Deployment, reads: tuple[FactUsed, ...]) -> FailureWording:
     """Fill a clause's sentence and fix for one group of nodes."""
     expired_rows = endings(clause, pack.matrices, group)
     ended = _last_day(clause, pack, group)
@@ -139,7 +139,7 @@ def _word_group(clause: Clause, pack: Pack, group: Deployment, reads: tuple[Fact
         pack.issuer, group, reads, end=planned_end or ended, ended_by=ended_by, listed=nearest_listed, is_planned=bool(planned_end)
     )
     text = placeholders.fill(clause.failed) if clause.failed else None
-    return Wording(
+    return FailureWording(
         text=text,
         fix=_fill_fix(clause, group, placeholders),
         reads=reads,

@@ -16,7 +16,7 @@ from supportable.answer.evaluation.required_questions import can_answer
 from supportable.answer.locations import location_of
 from supportable.answer.problem import Problem
 from supportable.answer.problems.ended_extension import EndedExtension, find_ended_extension
-from supportable.answer.problems.failure_wording import Wording, wordings_of
+from supportable.answer.problems.failure_wording import FailureWording, wordings_of
 from supportable.answer.problems.release_pages import find_release_page
 from supportable.answer.problems.source_notes import source_note
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
@@ -51,9 +51,9 @@ class FailureBasis(Enum):
 class Failure(NamedTuple):
     """A failed requirement, and the support level that remains. In words, it is a `Problem`."""
 
-    judged: ClauseOutcome
+    outcome: ClauseOutcome
     level: Level
-    sold_by: ClauseOutcome | None = None
+    offer_rule: ClauseOutcome | None = None
     """The clause with the offer that lifts it, or may lift it."""
     bought: bool = False
     """Whether the deployment has that offer."""
@@ -66,10 +66,10 @@ class Failure(NamedTuple):
     @property
     def offer(self) -> Offer | None:
         """The offer that lifts it, or may lift it."""
-        return self.sold_by.clause.offer if self.sold_by else None
+        return self.offer_rule.clause.offer if self.offer_rule else None
 
     @property
-    def offered(self) -> str:
+    def offer_name(self) -> str:
         """The name of the offer, or its name as an included benefit."""
         assert self.offer is not None
         return self.offer.included if self.included else self.offer.name
@@ -77,12 +77,12 @@ class Failure(NamedTuple):
     @property
     def is_certain(self) -> bool:
         """Whether the failure is certain, because no offer can lift it."""
-        return self.sold_by is None
+        return self.offer_rule is None
 
     def repeats(self, earlier: "Failure", changed: Collection[str]) -> bool:
         """Return whether this is an earlier fault again, under the rule of another release: no worse, and not in a `changed` field."""
-        fields = self.judged.required
-        is_same_fault = bool(fields) and fields == earlier.judged.required
+        fields = self.outcome.required
+        is_same_fault = bool(fields) and fields == earlier.outcome.required
         return is_same_fault and fields.isdisjoint(changed) and self.level >= earlier.level
 
     def may_concern(self, nodes: Collection[str]) -> bool:
@@ -92,12 +92,12 @@ class Failure(NamedTuple):
         return any(node.name in nodes for node in self.fails_in.nodes)
 
 
-def failing(outcomes: Iterable[ClauseOutcome]) -> list[ClauseOutcome]:
+def list_failed_rules(outcomes: Iterable[ClauseOutcome]) -> list[ClauseOutcome]:
     """Return the clauses that are false and lower the status."""
     return [outcome for outcome in outcomes if outcome.code == CODE_FALSE and outcome.can_lower_status]
 
 
-def failures(deployment: Deployment, failed: Iterable[ClauseOutcome], outcomes: Sequence[ClauseOutcome]) -> list[Failure]:
+def make_failures(deployment: Deployment, failed: Iterable[ClauseOutcome], outcomes: Sequence[ClauseOutcome]) -> list[Failure]:
     """Return the requirements that fail, the worst first, each with an offer that lifts it or may lift it."""
     with_offer = [outcome for outcome in outcomes if outcome.clause.offer is not None]
     offer_rules = [outcome for outcome in with_offer if outcome.code != CODE_FALSE]
@@ -107,7 +107,7 @@ def failures(deployment: Deployment, failed: Iterable[ClauseOutcome], outcomes: 
     failed = list(failed)
     unsorted = [_make_failure(outcome, _remaining_level(outcome, failed), offer_rules, deployment) for outcome in failed]
     # On one level, the clauses with a sentence of their own come first.
-    return sorted(unsorted, key=lambda failure: (failure.level, not failure.judged.clause.failed))
+    return sorted(unsorted, key=lambda failure: (failure.level, not failure.outcome.clause.failed))
 
 
 def _make_failure(outcome: ClauseOutcome, level: Level, offer_rules: Sequence[ClauseOutcome], deployment: Deployment) -> Failure:
@@ -120,7 +120,7 @@ def _make_failure(outcome: ClauseOutcome, level: Level, offer_rules: Sequence[Cl
         has_offer = evaluate(offer.bought, _assume_no_platform_offer(deployment), matrices_of(offer_rule)).truth
         if has_offer is not FALSE:
             included = has_offer is TRUE and bool(offer.included) and not _names_a_purchase(offer, deployment)
-            failure = Failure(outcome, level, sold_by=offer_rule, bought=has_offer is TRUE, included=included)
+            failure = Failure(outcome, level, offer_rule=offer_rule, bought=has_offer is TRUE, included=included)
     return failure
 
 
@@ -183,9 +183,9 @@ def problems_and_wording(failure: Failure, evaluator: Evaluator) -> tuple[tuple[
     if failure.fails_in is not None and failure.basis is not FailureBasis.FOR_EVERY_VALUE:
         evaluator = Evaluator(failure.fails_in)
     unless = _describe_unless(failure, evaluator.deployment)
-    extension = find_ended_extension(failure.judged, evaluator.deployment) if failure.is_certain else None
+    extension = find_ended_extension(failure.outcome, evaluator.deployment) if failure.is_certain else None
     work = partial(_word_problems, failure, evaluator.deployment, unless, extension)
-    wordings = evaluator.worded(failure.judged, (failure.level, unless, extension), work=work)
+    wordings = evaluator.word_cached(failure.outcome, (failure.level, unless, extension), work=work)
     # Systems with different numbers of nodes share the words.
     problems = []
     for problem, has_own_sentence in wordings:
@@ -223,7 +223,7 @@ def _find_cause(failure: Failure, reads: Iterable[FactUsed]) -> tuple[tuple[str,
             facts.add((read.field, str(read.fact.value)))
         elif isinstance(read.fact, Absent):
             facts.add((read.field, str(ABSENT)))
-    if not failure.judged.required:
+    if not failure.outcome.required:
         # A prohibition reads what makes it apply. The release only selects the rule, unless it is what is prohibited.
         other_facts = {(field, value) for field, value in facts if field not in (OS_RELEASE, WORKLOAD_RELEASE)}
         facts = other_facts or facts
@@ -248,16 +248,16 @@ def _word_problems(
     # Collapsed nodes count all the machines, but yield only those that stand for the others.
     stands_for_more = len(list(deployment.nodes)) < len(deployment.nodes)
     names_nodes = failure.basis is FailureBasis.ON_SOME_NODES and stands_for_more
-    clause = extension.reword(failure.judged.clause) if extension else failure.judged.clause
-    wordings = wordings_of(clause, failure.judged.pack, deployment, names_nodes=names_nodes)
+    clause = extension.reword(failure.outcome.clause) if extension else failure.outcome.clause
+    wordings = wordings_of(clause, failure.outcome.pack, deployment, names_nodes=names_nodes)
     if extension:
         # `ended` stays the end of the release itself, by which problems and phases are compared.
         wordings = [wording._replace(date_tables=extension.tables) for wording in wordings]
     return tuple((_make_problem(failure, wording, unless, deployment), bool(wording.text)) for wording in wordings)
 
 
-def _make_problem(failure: Failure, wording: Wording, unless: str | None, deployment: Deployment) -> Problem:
-    clause, pack = failure.judged.clause, failure.judged.pack
+def _make_problem(failure: Failure, wording: FailureWording, unless: str | None, deployment: Deployment) -> Problem:
+    clause, pack = failure.outcome.clause, failure.outcome.pack
     if failure.level is Level.UNSUPPORTED:
         status, basis = NOT_SUPPORTED, Basis.GRADE
     else:
@@ -269,7 +269,7 @@ def _make_problem(failure: Failure, wording: Wording, unless: str | None, deploy
     is_dated = clause.life_cycle or "end" in placeholders_of(clause.failed)
     last_day = wording.ended if wording.ended and is_dated else ""
     without_nodes = wording.without_nodes if wording.without_nodes != wording.text else ""
-    page = find_release_page(failure.judged, deployment, {read.item for read in wording.reads})
+    page = find_release_page(failure.outcome, deployment, {read.item for read in wording.reads})
     sources = dict.fromkeys(source for read in wording.reads for source in read.fact.sources)
     locations = dict.fromkeys(location_of(source) for source in sources if source != ASSUMED)
     problem = Problem(
@@ -290,7 +290,7 @@ def _make_problem(failure: Failure, wording: Wording, unless: str | None, deploy
         last_day=last_day,
         basis=basis,
         source_note=source_note(clause, pack, wording.date_tables),
-        fields=failure.judged.fields,
+        fields=failure.outcome.fields,
         cause=_find_cause(failure, wording.reads),
         source_date=document.last_current,
         source_is_final=document.final,

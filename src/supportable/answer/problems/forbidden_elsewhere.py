@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from functools import partial
 
-from supportable.answer.evaluation.context import Context, context_for_packs
+from supportable.answer.evaluation.context import RuleContext, context_for_packs
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.problem import Problem
@@ -27,7 +27,9 @@ from supportable.policy.tables.causes import find_cause, shows_cause
 from supportable.policy.tables.defaults import Default, defaults
 
 
-def forbidden_elsewhere(stated: Deployment, context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> tuple[tuple[Problem, ...], ...]:
+def try_settings_elsewhere(
+    stated: Deployment, context: RuleContext, strict_outcomes: Sequence[ClauseOutcome]
+) -> tuple[tuple[Problem, ...], ...]:
     """Return, for each dangerous setting, the problems that it would be on other vendors' operating systems."""
     # Other systems are tried only for a marked setting, because that loads their packs.
     warnings = find_dangerous_settings(context.known)
@@ -39,19 +41,19 @@ def forbidden_elsewhere(stated: Deployment, context: Context, strict_outcomes: S
     by_setting: dict[str, dict[str, Problem]] = {}
     for failure in _try_on_other_systems(settings, stated, context):
         assert failure.fails_in is not None
-        setting = next(field for field in settings if field in failure.judged.required)
+        setting = next(field for field in settings if field in failure.outcome.required)
         problem = problem_of(failure, Evaluator(failure.fails_in))
-        problem = problem.with_fix(_find_fix_of_cause(failure.judged.clause, context.known) or warnings[setting])
+        problem = problem.with_fix(_find_fix_of_cause(failure.outcome.clause, context.known) or warnings[setting])
         # A vendor of this system that forbids the setting only on another of its products has chosen not to forbid it here.
         if problem.issuer not in context.involved:
             by_setting.setdefault(setting, {}).setdefault(problem.issuer, problem)
     return tuple(tuple(by_setting[field].values()) for field in settings if field in by_setting)
 
 
-def _try_on_other_systems(settings: Sequence[str], stated: Deployment, context: Context) -> list[Failure]:
+def _try_on_other_systems(settings: Sequence[str], stated: Deployment, context: RuleContext) -> list[Failure]:
     """Return the rules on these settings that the same cluster would fail on the families of operating system that no node has."""
     # Imported lazily for fast startup: few systems get this far.
-    from supportable.answer.problems.every_system import failing_on_families
+    from supportable.answer.problems.every_system import find_failures_on_families
 
     os_releases = {node.values.get(OS_RELEASE) for node in stated.nodes}
     families = [family for family in FIELDS[OS_RELEASE].families if os_releases.isdisjoint(family)]
@@ -62,7 +64,7 @@ def _try_on_other_systems(settings: Sequence[str], stated: Deployment, context: 
     cluster = stated.filter_facts(_describes_the_cluster)
     failures: list[Failure] = []
     for group in groups:
-        failures += failing_on_families(cluster, group, set(settings), context_for, until_allowed=True)
+        failures += find_failures_on_families(cluster, group, set(settings), context_for, until_allowed=True)
     return failures
 
 
@@ -74,7 +76,7 @@ def _find_fix_of_cause(clause: Clause, known: Deployment) -> Fix | None:
     return None
 
 
-def _choose_settings(warnings: Mapping[str, Fix], context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> list[str]:
+def _choose_settings(warnings: Mapping[str, Fix], context: RuleContext, strict_outcomes: Sequence[ClauseOutcome]) -> list[str]:
     """Return one setting for each warning, among those on which this system's vendors have no rule, not even a waived one."""
     fields_with_a_rule: set[str] = set()
     reported_warnings: set[Fix] = set()
@@ -133,7 +135,7 @@ def _describes_the_cluster(field: str, _fact: Fact) -> bool:
     return field.startswith("cluster.") and FIELDS[field].kind != "version"
 
 
-def _context_with_loaded_packs(deployment: Deployment, packs: Sequence[Compiled]) -> Context:
+def _context_with_loaded_packs(deployment: Deployment, packs: Sequence[Compiled]) -> RuleContext:
     """Return the context on another system, whose vendor's packs may have been skipped for the real one."""
     involved = context_for_packs(deployment, packs, applying=()).involved
     loaded_packs = [pack.skipped.open() if pack.skipped else pack for pack in packs if pack.pack.issuer in involved]

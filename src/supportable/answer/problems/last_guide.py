@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure, failing, failures, problem_of
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.findings import Failure, list_failed_rules, make_failures, problem_of
+from supportable.answer.problems.trying import suppose_values
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import HYPERVISOR_VERSION
 from supportable.facts.scopes import fits
@@ -28,16 +28,18 @@ class LastGuide(NamedTuple):
 
     def suppose(self, deployment: Deployment) -> Deployment:
         """Return a deployment as it would be on that version."""
-        return supposing(deployment, {HYPERVISOR_VERSION: self.version})
+        return suppose_values(deployment, {HYPERVISOR_VERSION: self.version})
 
-    def list_failures(self, context: Context) -> list[Failure]:
+    def list_failures(self, context: RuleContext) -> list[Failure]:
         """Return what would fail on that version, apart from life cycles."""
         supposed = self.suppose(context.known)
-        failed = [rule for rule in failing(context.run(supposed)) if HYPERVISOR_VERSION in rule.fields and not rule.clause.life_cycle]
-        return failures(supposed, failed, outcomes=())
+        failed = [
+            rule for rule in list_failed_rules(context.run(supposed)) if HYPERVISOR_VERSION in rule.fields and not rule.clause.life_cycle
+        ]
+        return make_failures(supposed, failed, outcomes=())
 
 
-def find_last_guide(context: Context) -> LastGuide | None:
+def find_last_guide(context: RuleContext) -> LastGuide | None:
     """Return the last guide for this kind of cluster, if a pack records that the next one is missing."""
     for missing_guide in context.looked_for:
         if not missing_guide.last_covered:
@@ -50,15 +52,15 @@ def find_last_guide(context: Context) -> LastGuide | None:
     return None
 
 
-def warn_by_last_guide(stated: Deployment, context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> Iterator[Problem]:
+def warn_by_last_guide(stated: Deployment, context: RuleContext, strict_outcomes: Sequence[ClauseOutcome]) -> Iterator[Problem]:
     """Yield the problems that hosts without a guide would have by the last one, each once."""
     guide = find_last_guide(context)
     if guide is None or not guide.is_outgrown:
         return
     release = release_name(HYPERVISOR_VERSION, guide.suppose(context.known).node_views()[0])
     evaluator = Evaluator(guide.suppose(stated))
-    reported_fields = {rule.required for rule in failing(strict_outcomes)}
+    reported_fields = {rule.required for rule in list_failed_rules(strict_outcomes)}
     for failure in guide.list_failures(context):
-        if failure.judged.required not in reported_fields:
-            reported_fields.add(failure.judged.required)
+        if failure.outcome.required not in reported_fields:
+            reported_fields.add(failure.outcome.required)
             yield problem_of(failure, evaluator)._replace(guide_for=release)

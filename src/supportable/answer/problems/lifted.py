@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.parts import PassedCheck
 from supportable.answer.problems.findings import Failure, describe_failure
@@ -17,8 +17,8 @@ def bought_checks(failed: Iterable[Failure]) -> Iterator[PassedCheck]:
     """Yield a passed check for each failure that an offer lifts."""
     for failure in failed:
         if failure.bought:
-            text = f"Still covered by {failure.offered}." if failure.included else f"{failure.offered}: purchased and still active."
-            yield PassedCheck(failure.judged.pack.issuer, failure.judged.clause.id, text)
+            text = f"Still covered by {failure.offer_name}." if failure.included else f"{failure.offer_name}: purchased and still active."
+            yield PassedCheck(failure.outcome.pack.issuer, failure.outcome.clause.id, text)
 
 
 def offer_scope(strict_outcomes: Iterable[ClauseOutcome]) -> str:
@@ -29,7 +29,7 @@ def offer_scope(strict_outcomes: Iterable[ClauseOutcome]) -> str:
     return ""
 
 
-def waived_checks(context: Context, strict_outcomes: Iterable[ClauseOutcome]) -> Iterator[PassedCheck]:
+def waived_checks(context: RuleContext, strict_outcomes: Iterable[ClauseOutcome]) -> Iterator[PassedCheck]:
     """Yield each waived failure with its vendor and expiry, and the remaining level if that is less than full support."""
     if not context.waived:
         return

@@ -17,7 +17,7 @@ _OS_FIELDS = (OS_RELEASE, OS_EDITION)
 _Cells = dict[str, Is | Order | Present]
 
 
-class Pair(NamedTuple):
+class ListedPair(NamedTuple):
     """The two halves of a row, each with its cells by field."""
 
     application: _Cells
@@ -30,7 +30,7 @@ class Pair(NamedTuple):
         return {field for field in known_fields if holds(cells[field], values[field]) is FALSE}
 
 
-def pairs_of(clause: Clause, pack: Pack) -> list[Pair]:
+def pairs_of(clause: Clause, pack: Pack) -> list[ListedPair]:
     """Return the rows of a clause's table, if that is a closed, undated list of such pairs."""
     table_ids = matrices_read(clause)
     tables = [matrix for matrix in pack.matrices if matrix.id in table_ids]
@@ -39,22 +39,22 @@ def pairs_of(clause: Clause, pack: Pack) -> list[Pair]:
     table = tables[0]
     if table.dated or table.unlisted is not FALSE or not all(row.listed for row in table.rows):
         return []
-    pairs = [Pair(_cells(row, _APPLICATION_FIELDS), _cells(row, _OS_FIELDS)) for row in table.rows]
+    pairs = [ListedPair(_cells(row, _APPLICATION_FIELDS), _cells(row, _OS_FIELDS)) for row in table.rows]
     has_releases = all(WORKLOAD_RELEASE in pair.application and OS_RELEASE in pair.system for pair in pairs)
     return pairs if has_releases else []
 
 
-def describe_pairs(pairs: Iterable[Pair]) -> list[str]:
+def describe_pairs(pairs: Iterable[ListedPair]) -> list[str]:
     """Return a line for each application, with all its systems."""
-    by_application: dict[str, list[Pair]] = {}
+    by_application: dict[str, list[ListedPair]] = {}
     for pair in pairs:
         by_application.setdefault(_name_application(pair), []).append(pair)
     return [f"{name} on {_name_systems(application_pairs)}" for name, application_pairs in by_application.items()]
 
 
-def describe_nearest(pairs: Iterable[Pair], values: KnownValues) -> str | None:
+def describe_nearest(pairs: Iterable[ListedPair], values: KnownValues) -> str | None:
     """Return what a node would have to run to be listed, without the half that already fits."""
-    by_effort: dict[tuple[bool, bool, int], list[Pair]] = {}
+    by_effort: dict[tuple[bool, bool, int], list[ListedPair]] = {}
     for pair in pairs:
         fields = pair.differences(values)
         # Another release of the application is the most work, then another of the system.
@@ -72,7 +72,7 @@ def describe_nearest(pairs: Iterable[Pair], values: KnownValues) -> str | None:
     return "; or ".join(describe_pairs(nearest))
 
 
-def describe_unstated(pairs: Iterable[Pair], values: KnownValues) -> str:
+def describe_unstated(pairs: Iterable[ListedPair], values: KnownValues) -> str:
     """Return the halves of a matching row, application or operating system, that the known values do not yet confirm."""
     fitting = [pair for pair in pairs if not pair.differences(values)]
     if not fitting:
@@ -91,17 +91,17 @@ def _cells(row: Row, fields: tuple[str, ...]) -> _Cells:
     return {field: by_field[field] for field in fields if field in by_field}
 
 
-def _named_cells(pair: Pair) -> _Cells:
+def _named_cells(pair: ListedPair) -> _Cells:
     # As in vendors' tables, the original release goes by its name alone.
     original = Is(SERVICE_PACK, (0,))
     return {field: cell for field, cell in pair.application.items() if cell != original}
 
 
-def _name_application(pair: Pair) -> str:
+def _name_application(pair: ListedPair) -> str:
     return " ".join(map(cell_in_words, _named_cells(pair).values()))
 
 
-def _name_systems(pairs: Iterable[Pair]) -> str:
+def _name_systems(pairs: Iterable[ListedPair]) -> str:
     by_release: dict[str, list[str]] = {}
     for pair in pairs:
         editions = by_release.setdefault(cell_in_words(pair.system[OS_RELEASE]), [])

@@ -45,7 +45,7 @@ def _worst_first(failed: Sequence[Failure], evaluator: Evaluator) -> list[Proble
     """
     failed = [failure for failure in failed if not any(_only_repeats(failure, other) for other in failed)]
     has_own_sentence = dict(problem_and_flag for failure in failed for problem_and_flag in problems_and_wording(failure, evaluator))
-    life_cycle_clauses = {failure.judged.clause.id for failure in failed if failure.judged.clause.life_cycle}
+    life_cycle_clauses = {failure.outcome.clause.id for failure in failed if failure.outcome.clause.life_cycle}
     problems = _distinct(has_own_sentence)
     vendors_by_text = Counter(problem.text for problem in problems)
     status_order = {status: number for number, status in enumerate(dict.fromkeys(problem.status for problem in problems))}
@@ -59,16 +59,16 @@ def _worst_first(failed: Sequence[Failure], evaluator: Evaluator) -> list[Proble
 
 def _only_repeats(failure: Failure, other: Failure) -> bool:
     """Return whether a failed rule only repeats that of another document, to which its own refers. The other is then cited."""
-    if failure is other or failure.level != other.level or failure.judged.clause.requires != other.judged.clause.requires:
+    if failure is other or failure.level != other.level or failure.outcome.clause.requires != other.outcome.clause.requires:
         return False
-    if WORKLOAD_PRODUCT not in other.judged.fields:
+    if WORKLOAD_PRODUCT not in other.outcome.fields:
         return False  # A general policy does not stand in for the application's own.
     return _refers_to(failure, other) and not _refers_to(other, failure)
 
 
 def _refers_to(failure: Failure, other: Failure) -> bool:
-    source, target = failure.judged.clause.citation.document, other.judged.clause.citation.document
-    return any(clause.citation.document == source and target in clause.documents for clause in failure.judged.pack.clauses)
+    source, target = failure.outcome.clause.citation.document, other.outcome.clause.citation.document
+    return any(clause.citation.document == source and target in clause.documents for clause in failure.outcome.pack.clauses)
 
 
 def _distinct(problems: Iterable[Problem]) -> tuple[Problem, ...]:

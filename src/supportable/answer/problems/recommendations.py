@@ -17,7 +17,7 @@ from supportable.policy.engine.compile import CODE_FALSE
 from supportable.policy.engine.evaluate import evaluate
 
 
-def not_followed(outcomes: Iterable[ClauseOutcome], known: Deployment) -> list[ClauseOutcome]:
+def list_unfollowed_advice(outcomes: Iterable[ClauseOutcome], known: Deployment) -> list[ClauseOutcome]:
     """Return the clauses that known facts violate and that only give a note; assumptions may decide whether they apply.
 
     Life-cycle phases are excluded, because the answer already gives the end of support.
@@ -43,7 +43,7 @@ def leaves_full_support(outcome: ClauseOutcome) -> bool:
 def advice_of(outcomes: Iterable[ClauseOutcome], deployment: Deployment) -> tuple[Passage, ...]:
     """Return a sentence for each clause that only gives advice, and is not followed."""
     passages: dict[str, Passage] = {}
-    for outcome in not_followed(outcomes, deployment):
+    for outcome in list_unfollowed_advice(outcomes, deployment):
         text, in_short = _write_note(outcome.clause, outcome.pack, deployment)
         is_recommendation = outcome.clause.kind == "recommendation"
         passages.setdefault(text, passage_of(outcome)._replace(text=text, is_recommendation=is_recommendation, in_short=in_short))

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 
 from supportable.answer.assuming.defaults import is_assumed
-from supportable.answer.locations import nodes_named
+from supportable.answer.locations import name_nodes
 from supportable.evidence.names import issuer_name, name_of, name_service_pack
 from supportable.facts.conditions import Is, Order, Present
 from supportable.facts.deployment import Deployment, Values
@@ -93,7 +93,7 @@ class Placeholders:
         # The nodes in a question have only generated names, which mean nothing to the user.
         reads = () if self.deployment.from_question else self.reads
         node_reads = [read for read in reads if read.field.startswith("nodes")]
-        return nodes_named(read.item for read in node_reads if read.item is not None)
+        return name_nodes(read.item for read in node_reads if read.item is not None)
 
     def _name_values(self, field: str) -> str | None:
         """Return the names of a field's values, or `None` if the sentence is better without them."""

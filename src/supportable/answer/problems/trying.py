@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.assuming.defaults import ASSUMED
-from supportable.answer.evaluation.context import Context, ContextFor
+from supportable.answer.evaluation.context import ContextFor, RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Source, Value, fact_for
@@ -12,15 +12,15 @@ from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 
 
-class Tried(NamedTuple):
+class WhatIf(NamedTuple):
     """A deployment with a tried value, its context, and the outcomes of its clauses without defaults."""
 
     deployment: Deployment
-    context: Context
+    context: RuleContext
     strict: Sequence[ClauseOutcome]
 
 
-def supposing(deployment: Deployment, values: Mapping[str, Value | Absence], *, source: Source = ASSUMED) -> Deployment:
+def suppose_values(deployment: Deployment, values: Mapping[str, Value | Absence], *, source: Source = ASSUMED) -> Deployment:
     """Return the deployment with these values. A node's field is set on every node, or on two placeholders if none is listed."""
     if not deployment.nodes and any(FIELDS[field].listing for field in values):
         deployment = deployment.with_nodes([Item("node 1", {}, {}), Item("node 2", {}, {})])
@@ -31,12 +31,12 @@ def supposing(deployment: Deployment, values: Mapping[str, Value | Absence], *, 
     return deployment.with_facts(facts)
 
 
-def try_value(deployment: Deployment, field: str, value: Value, context_for: ContextFor) -> Tried:
+def try_value(deployment: Deployment, field: str, value: Value, context_for: ContextFor) -> WhatIf:
     """Return what the rules say if a field has this value."""
-    return try_deployment(supposing(deployment, {field: value}), context_for)
+    return try_deployment(suppose_values(deployment, {field: value}), context_for)
 
 
-def try_deployment(supposed: Deployment, context_for: ContextFor) -> Tried:
+def try_deployment(supposed: Deployment, context_for: ContextFor) -> WhatIf:
     """Return what the rules say of a deployment that already has the value."""
     context = context_for(supposed)
-    return Tried(supposed, context, context.run(context.known))
+    return WhatIf(supposed, context, context.run(context.known))

@@ -9,15 +9,15 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property, lru_cache
 
-from supportable.answer.answer import end_of_support
-from supportable.answer.caveats import EndKind, Machine
+from supportable.answer.answer import describe_release_end
+from supportable.answer.caveats import EndKind, LoneMachine
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.locations import location_of
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure
 from supportable.answer.programs.dates_in_use import table_in_use
-from supportable.answer.programs.judged import PROGRAM_DATES, Dating, DoubtfulProgram, JudgedProgram
+from supportable.answer.programs.judged import PROGRAM_DATES, DoubtfulProgram, JudgedProgram, ProgramDates
 from supportable.answer.programs.placing import choose_surest, list_nodes
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import NOT_SUPPORTED
@@ -49,7 +49,7 @@ class DatedProgram(JudgedProgram):
     `records` are all its entries in the input. `find_system_end` returns the last day of support of its operating system.
     """
 
-    def __init__(self, records: Sequence[Dating], stated: Deployment, find_system_end: Callable[[], str]) -> None:
+    def __init__(self, records: Sequence[ProgramDates], stated: Deployment, find_system_end: Callable[[], str]) -> None:
         programs = [record.program for record in records]
         self.product, self.support = records[0].match.product, records[0].support
         assert self.support.end is not None
@@ -65,7 +65,7 @@ class DatedProgram(JudgedProgram):
     @cached_property
     def _rule(self) -> ClauseOutcome:
         move = f"Move to {self.support.target}." if self.support.target else _ANY_MOVE
-        return cite_end(self.end, move, CODE_FALSE if self.has_ended else CODE_TRUE)
+        return make_end_rule(self.end, move, CODE_FALSE if self.has_ended else CODE_TRUE)
 
     @property
     def failures(self) -> tuple[Failure, ...]:
@@ -79,7 +79,7 @@ class DatedProgram(JudgedProgram):
         if self.has_ended or not day:
             return ()
         release = self.support.release
-        return (EndDate(day, EndKind.LIFE_CYCLE, self._rule, end_of_support(release), self.field, release),)
+        return (EndDate(day, EndKind.LIFE_CYCLE, self._rule, describe_release_end(release), self.field, release),)
 
     @cached_property
     def row(self) -> StackRow:
@@ -110,7 +110,7 @@ class DatedProgram(JudgedProgram):
         is_unchecked = row.layer is Layer.COMPONENT and row.status is RowStatus.NOT_CHECKED
         return is_unchecked and table_in_use().find_product(row.product) == self.product
 
-    def add_to(self, machine: Machine) -> Machine:
+    def add_to(self, machine: LoneMachine) -> LoneMachine:
         """Add the program's end to the life cycles of a single machine, if the program runs or is the first to end."""
         ends_first = bool(self.end_dates) and all(self.end_dates[0].day < end.day for end in machine.releases)
         is_listed = any(end.product == self.support.release for end in machine.releases)
@@ -144,20 +144,22 @@ class DatedProgram(JudgedProgram):
         yield self.say_where(problem)
 
 
-def judge_dated_programs(datings: Iterable[Dating], stated: Deployment, find_system_end: Callable[[], str]) -> tuple[DatedProgram, ...]:
+def judge_dated_programs(
+    datings: Iterable[ProgramDates], stated: Deployment, find_system_end: Callable[[], str]
+) -> tuple[DatedProgram, ...]:
     """Return one program for each release, in the order of their names. The input may have up to five entries for one of .NET."""
     return tuple(DatedProgram(records, stated, find_system_end) for records in _group_releases(datings))
 
 
-def _group_releases(datings: Iterable[Dating]) -> list[list[Dating]]:
-    by_support: dict[Support, list[Dating]] = {}
+def _group_releases(datings: Iterable[ProgramDates]) -> list[list[ProgramDates]]:
+    by_support: dict[Support, list[ProgramDates]] = {}
     for dating in datings:
         by_support.setdefault(dating.support, []).append(dating)
     return sorted(by_support.values(), key=lambda records: (records[0].support.release.casefold(), repr(records[0].support)))
 
 
 @lru_cache(maxsize=4096)
-def cite_end(end: End, move: str = _ANY_MOVE, code: int = CODE_TRUE) -> ClauseOutcome:
+def make_end_rule(end: End, move: str = _ANY_MOVE, code: int = CODE_TRUE) -> ClauseOutcome:
     """Return the rule that stands for a date, in a pack of its own. Its id names the product, and any distribution."""
     rule_id = ".".join(filter(None, (PROGRAM_DATES, end.product, end.system)))
     product = table_in_use().products[end.product]
@@ -208,7 +210,7 @@ def find_cited_pack(rule_id: str) -> Pack:
     product, _, system = rule_id.removeprefix(f"{PROGRAM_DATES}.").partition(".")
     dates = table.distributions[system] if system else table.life_cycles[product]
     maintainer = table.distributions[system].maintainer if system else table.products[product].vendor
-    return cite_end(End("", maintainer, dates.source, dates.as_of, product, system=system)).pack
+    return make_end_rule(End("", maintainer, dates.source, dates.as_of, product, system=system)).pack
 
 
 def _find_day(end: End) -> str:
@@ -232,7 +234,7 @@ def describe_ended_package(end: End) -> str:
     return f"{end.maintainer}'s package {_describe_ended(end)}."
 
 
-def list_doubtful_programs(datings: Iterable[Dating], stated: Deployment) -> Iterator[DoubtfulProgram]:
+def list_doubtful_programs(datings: Iterable[ProgramDates], stated: Deployment) -> Iterator[DoubtfulProgram]:
     """Yield the programs whose names do not say which date counts, and the ended ones that are only mentioned."""
     for records in _group_releases(datings):
         programs = [record.program for record in records]

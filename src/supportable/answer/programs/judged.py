@@ -6,9 +6,9 @@ from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
-from supportable.answer.caveats import Machine
+from supportable.answer.caveats import LoneMachine
 from supportable.answer.life_cycle.end_dates import EndDate
-from supportable.answer.locations import nodes_named
+from supportable.answer.locations import name_nodes
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure
 from supportable.answer.stack_row import RowStatus, StackRow
@@ -23,7 +23,7 @@ PROGRAM_DATES = "program-dates"
 """The ids of the rules that stand for the table's dates begin with this."""
 
 
-class Dating(NamedTuple):
+class ProgramDates(NamedTuple):
     """A program, the product in the table of programs that it matches, and its support by that table."""
 
     program: Program
@@ -36,9 +36,9 @@ class SortedPrograms(NamedTuple):
 
     ruled: list[Program]
     """Those whose release a pack knows. Its rules judge them."""
-    dated: list[Dating]
+    dated: list[ProgramDates]
     """Those that have one end date in the table of programs."""
-    doubtful: list[Dating]
+    doubtful: list[ProgramDates]
     """Those whose name does not say which of several dates counts, and the ended ones that are only mentioned."""
     undated: list[Program]
 
@@ -92,7 +92,7 @@ class JudgedProgram(ABC):
         """Whether extended support lifts one of its failures, or moves its end."""
         return any(failure.bought for failure in self.failures) or any(end.bought_ahead for end in self.end_dates)
 
-    def add_to(self, machine: Machine) -> Machine:
+    def add_to(self, machine: LoneMachine) -> LoneMachine:
         """Add the program's end to the life cycles of a single machine."""
         if self.is_undecided:
             return machine
@@ -107,7 +107,7 @@ class JudgedProgram(ABC):
         problem = problem._replace(application=self.name)
         remarks = ["installed"] if self.program.presence is Presence.INSTALLED else []
         without_nodes = _add_remark(problem.without_nodes or problem.text, remarks)
-        if nodes := nodes_named(self.nodes or ()):
+        if nodes := name_nodes(self.nodes or ()):
             remarks.append(f"on {nodes}")
         if not remarks:
             return problem

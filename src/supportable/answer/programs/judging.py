@@ -16,7 +16,7 @@ from functools import cached_property
 from typing import Generic, NamedTuple, Protocol, TypeVar
 
 from supportable.answer.caveats import EndKind
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.locations import location_of
 from supportable.answer.problem import Problem
@@ -32,7 +32,7 @@ from supportable.answer.programs.placing import (
 )
 from supportable.answer.stack_row import Layer, StackRow
 from supportable.answer.steps.evaluate import Evaluated
-from supportable.answer.steps.statuses import Statuses
+from supportable.answer.steps.statuses import ProductStatuses
 from supportable.evidence.names.applications import is_unknown_software
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
@@ -46,11 +46,11 @@ class _Assessed(Protocol):
     @property
     def stated(self) -> Deployment: ...
     @property
-    def context(self) -> Context: ...
+    def context(self) -> RuleContext: ...
     @property
     def evaluated(self) -> Evaluated: ...
     @property
-    def statuses(self) -> Statuses: ...
+    def statuses(self) -> ProductStatuses: ...
     @property
     def end_dates(self) -> tuple[EndDate, ...]: ...
 
@@ -67,7 +67,7 @@ class RuledProgram(JudgedProgram, Generic[_Assessment]):
 
     @cached_property
     def failures(self) -> tuple[Failure, ...]:
-        return tuple(failure for failure in self.assessment.evaluated.counting if is_own_rule(failure.judged, self.field))
+        return tuple(failure for failure in self.assessment.evaluated.decisive if is_own_rule(failure.outcome, self.field))
 
     @cached_property
     def end_dates(self) -> tuple[EndDate, ...]:
@@ -89,7 +89,7 @@ class RuledProgram(JudgedProgram, Generic[_Assessment]):
 
     def claim_problems(self, problems: Sequence[Problem]) -> Iterator[Problem]:
         """Yield the problems of its assessment that are the program's own. Each names its nodes, unless it runs on all."""
-        own_rules = {failure.judged.clause.id for failure in self.failures}
+        own_rules = {failure.outcome.clause.id for failure in self.failures}
         for problem in problems:
             if problem.clause in own_rules:
                 yield self.say_where(problem)

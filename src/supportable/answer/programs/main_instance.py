@@ -6,10 +6,10 @@ The most urgent stands for the system, with all its rules. The others stay progr
 from collections.abc import Sequence
 
 from supportable.answer.evaluation.context import ContextFor
-from supportable.answer.life_cycle.alone import life_cycles_alone
+from supportable.answer.life_cycle.alone import evaluate_life_cycles
 from supportable.answer.life_cycle.end_dates import end_dates_of
-from supportable.answer.problems.fails_for_all import surely_failing
-from supportable.answer.problems.trying import supposing, try_deployment
+from supportable.answer.problems.fails_for_all import find_sure_failures
+from supportable.answer.problems.trying import suppose_values, try_deployment
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import DESIGN_FIELDS, order_application, rate_as_main
 from supportable.evidence.names.main_application import read_program
@@ -68,7 +68,7 @@ def _choose_main(deployment: Deployment, instances: Sequence[Program], context_f
 
     without_instance = deployment.without(OWN_FIELDS)
     deployment_by_program = {
-        program: derive(supposing(without_instance, read_program(program), source=program.source)) for program in candidates
+        program: derive(suppose_values(without_instance, read_program(program), source=program.source)) for program in candidates
     }
     main = min(deployment_by_program, key=lambda program: _rank_by_urgency(deployment_by_program[program], context_for))
     return main, deployment_by_program[main]
@@ -77,11 +77,11 @@ def _choose_main(deployment: Deployment, instances: Sequence[Program], context_f
 def _rank_by_urgency(deployment: Deployment, context_for: ContextFor) -> tuple[Level, bool, str]:
     """Return the level that remains, whether a purchase may raise it, and the end of the application's support."""
     what_if = try_deployment(deployment, context_for)
-    failures = surely_failing(what_if.context, what_if.strict)
+    failures = find_sure_failures(what_if.context, what_if.strict)
     unlifted = [failure for failure in failures if not failure.bought]
     level, may_be_lifted = min(((failure.level, not failure.is_certain) for failure in unlifted), default=(Level.FULL, True))
-    ends = end_dates_of(what_if.context, life_cycles_alone(what_if.context), failures)
-    has_ended = any(failure.judged.gives_end_date and failure.judged.reads_version for failure in unlifted)
+    ends = end_dates_of(what_if.context, evaluate_life_cycles(what_if.context), failures)
+    has_ended = any(failure.outcome.gives_end_date and failure.outcome.reads_version for failure in unlifted)
     if has_ended:
         return level, may_be_lifted, ""  # This sorts before every date.
     last_day = min((end.day for end in ends if end.field == WORKLOAD_RELEASE), default=NO_DATE)

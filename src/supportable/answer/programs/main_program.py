@@ -6,14 +6,14 @@
 
 from __future__ import annotations
 
-from supportable.answer.evaluation.context import Context, ContextFor
+from supportable.answer.evaluation.context import ContextFor, RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.problem import Problem
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.answer.programs.dated import describe_ended_package, describe_lasting
 from supportable.answer.programs.dates_in_use import table_in_use
-from supportable.answer.programs.judged import Dating
+from supportable.answer.programs.judged import ProgramDates
 from supportable.answer.programs.sorting import name_system, with_stated_origin
 from supportable.evidence.names import name_of
 from supportable.evidence.names.written import OTHER
@@ -57,7 +57,7 @@ def _take_application(deployment: Deployment, phrase: ParsedPhrase) -> Deploymen
     deployment = deployment.with_phrases(remaining_phrases).with_programs([*deployment.programs, program])
     if has_main or any(other.field == WORKLOAD_PRODUCT and other.is_unread for other in remaining_phrases):
         return deployment
-    return supposing(deployment.without((WORKLOAD_RELEASE, VERSION)), {WORKLOAD_PRODUCT: OTHER}, source=phrase.source)
+    return suppose_values(deployment.without((WORKLOAD_RELEASE, VERSION)), {WORKLOAD_PRODUCT: OTHER}, source=phrase.source)
 
 
 def _take_listed_product(deployment: Deployment) -> Deployment:
@@ -98,10 +98,10 @@ def _take_appliance(deployment: Deployment, phrase: ParsedPhrase) -> Deployment:
     deployment = deployment.with_phrases(remaining_phrases).with_programs([*deployment.programs, Program(phrase.typed, phrase.source)])
     # An appliance has no operating system, application or cluster software beside its own.
     unstated = [field for field in (WORKLOAD_PRODUCT, SERVICE) if field not in deployment.facts]
-    return supposing(deployment, dict.fromkeys((OS_RELEASE, *unstated), ABSENT), source=phrase.source)
+    return suppose_values(deployment, dict.fromkeys((OS_RELEASE, *unstated), ABSENT), source=phrase.source)
 
 
-def date_main_package(stated: Deployment, as_of: str) -> Dating | None:
+def date_main_package(stated: Deployment, as_of: str) -> ProgramDates | None:
     """Return the distribution's dates for the main application, unless it is the vendor's package or the nodes differ."""
     table, machines = table_in_use(), [node.values for node in stated.nodes]
     product = table.products.get(
@@ -124,10 +124,10 @@ def date_main_package(stated: Deployment, as_of: str) -> Dating | None:
     support = find_distributions_support(table, match, systems.pop(), as_of)
     if support is None or match.origin is Origin.VENDOR:
         return None
-    return Dating(Program(name, next(iter(stated.fact(WORKLOAD_RELEASE).sources), Source(stated.name))), match, support)
+    return ProgramDates(Program(name, next(iter(stated.fact(WORKLOAD_RELEASE).sources), Source(stated.name))), match, support)
 
 
-def find_main_package(stated: Deployment, context_for: ContextFor) -> Dating | None:
+def find_main_package(stated: Deployment, context_for: ContextFor) -> ProgramDates | None:
     """Return the distribution's dates for the main application, if they take the place of the vendor's.
 
     Where both have passed, the vendor's rule stays: it knows the upgrade path to a later release.
@@ -139,7 +139,7 @@ def find_main_package(stated: Deployment, context_for: ContextFor) -> Dating | N
     return None if dating.support.standing is Standing.ENDED and _list_vendors_ends(context) else dating
 
 
-def _list_vendors_ends(context: Context) -> list[ClauseOutcome]:
+def _list_vendors_ends(context: RuleContext) -> list[ClauseOutcome]:
     failed = [rule for rule in context.run(context.known) if rule.code == CODE_FALSE]
     return [rule for rule in failed if rule.gives_end_date and release_field(rule) == WORKLOAD_RELEASE]
 
@@ -147,11 +147,11 @@ def _list_vendors_ends(context: Context) -> list[ClauseOutcome]:
 def without_vendors_end(context_for: ContextFor) -> ContextFor:
     """Return the contexts in which the vendor's end of the main application counts as not reached."""
 
-    def make_context(deployment: Deployment) -> Context:
+    def make_context(deployment: Deployment) -> RuleContext:
         context = context_for(deployment)
         ended_rules = _list_vendors_ends(context)
         # What other systems have cached rests on the real outcomes.
-        return context._replace(ignored=(*context.ignored, *ended_rules), memory=None) if ended_rules else context
+        return context._replace(ignored=(*context.ignored, *ended_rules), cache=None) if ended_rules else context
 
     return make_context
 

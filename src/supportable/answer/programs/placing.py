@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.problems.fails_for_all import ANY_APPLICATION
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import PROGRAM_FIELDS, find_product, order_application, read_application
 from supportable.evidence.names.written import Facts
@@ -61,7 +61,7 @@ def place_applications(programs: Iterable[Program], stated: Deployment) -> Itera
 
     for records in sorted(records_by_release.values(), key=lambda records: order_application(_read_release(records[0]), design={})):
         program, nodes = choose_surest(records), list_nodes(records, stated)
-        deployment = supposing(_without_cluster(stated, nodes), _read_release(program), source=program.source)
+        deployment = suppose_values(_without_cluster(stated, nodes), _read_release(program), source=program.source)
         yield PlacedProgram(program, derive(deployment), nodes=nodes, names=frozenset(record.full_name for record in records))
 
 
@@ -117,7 +117,7 @@ def place_release(release: Facts, stated: Deployment, source: Source) -> Deploym
     if purchases.nodes:
         machine = machine.with_all_nodes([purchases.nodes[0]._replace(name=placeholder_name(1))])
     # An operating system's life-cycle rules need the application, which may have its own rules.
-    return derive(supposing(machine, {WORKLOAD_PRODUCT: ANY_APPLICATION, **release}, source=source))
+    return derive(suppose_values(machine, {WORKLOAD_PRODUCT: ANY_APPLICATION, **release}, source=source))
 
 
 def is_own_rule(rule: ClauseOutcome, field: str) -> bool:

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.programs.dates_in_use import table_in_use
-from supportable.answer.programs.judged import Dating, SortedPrograms
+from supportable.answer.programs.judged import ProgramDates, SortedPrograms
 from supportable.evidence.names.applications import read_application
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, NODES, OS_RELEASE, WORKLOAD_PRODUCT
@@ -49,7 +49,7 @@ def _has_rules(program: Program) -> bool:
     return bool(facts) and not (match and match.product.is_appliance)
 
 
-def _add_dating(dating: Dating, classified: SortedPrograms) -> None:
+def _add_dating(dating: ProgramDates, classified: SortedPrograms) -> None:
     presence, standing = dating.program.presence, dating.support.standing
     if presence is Presence.MENTIONED:
         if standing is Standing.ENDED:
@@ -62,7 +62,7 @@ def _add_dating(dating: Dating, classified: SortedPrograms) -> None:
         classified.doubtful.append(dating)
 
 
-def _look_up(program: Program, match: Match, stated: Deployment, as_of: str) -> Iterator[Dating]:
+def _look_up(program: Program, match: Match, stated: Deployment, as_of: str) -> Iterator[ProgramDates]:
     """Yield the dates of a program: once, or for each node if their operating systems give different ones."""
     by_node = {}
     for name, machine in _list_machines(program, stated).items():
@@ -71,9 +71,9 @@ def _look_up(program: Program, match: Match, stated: Deployment, as_of: str) -> 
         by_node[name] = find_support(table_in_use(), on_machine, name_system(machine), as_of, is_installed=is_installed)
     supports = set(by_node.values())
     if len(supports) == 1:
-        yield Dating(program, match, supports.pop())
+        yield ProgramDates(program, match, supports.pop())
     else:
-        yield from (Dating(program._replace(node=name), match, support) for name, support in by_node.items())
+        yield from (ProgramDates(program._replace(node=name), match, support) for name, support in by_node.items())
 
 
 def _list_machines(program: Program, stated: Deployment) -> dict[str, Values]:

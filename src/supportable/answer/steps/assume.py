@@ -6,14 +6,14 @@ The defaults are the packs' (`vocabulary/defaults.yaml`). One that would break a
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.answer.assuming.assumptions import assumptions
+from supportable.answer.assuming.assumptions import explain_defaults
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults
 from supportable.answer.coverage.completeness import Completeness, check_completeness
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import EvaluatedRules
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import lacking_identity
-from supportable.answer.life_cycle.alone import life_cycles_alone
+from supportable.answer.evaluation.questions import list_missing_identity
+from supportable.answer.life_cycle.alone import evaluate_life_cycles
 from supportable.answer.life_cycle.end_dates import EndDate, add_ends_of_kinds, end_dates_of
 from supportable.answer.life_cycle.minor_fixes import assume_updated
 from supportable.answer.mixed.open_rules import add_open_points, settle_by_kinds
@@ -37,7 +37,7 @@ class OutcomeWithDefaults(NamedTuple):
     @property
     def needs_facts(self) -> bool:
         """Whether a rule or a required question waits for a fact that has no default."""
-        return bool(self.waiting or self.completeness.lacking)
+        return bool(self.waiting or self.completeness.missing_fields)
 
 
 class Assumed(NamedTuple):
@@ -67,7 +67,7 @@ def assume(normalised: Normalised, evaluated: Evaluated) -> Assumed:
     else:
         # What is usual depends on the products. Until they are named, only the known releases' end dates can be given.
         review = None
-        rules = life_cycles_alone(context)
+        rules = evaluate_life_cycles(context)
     end_dates = end_dates_of(context, rules, evaluated.failures)
     if assumed_by_kind:
         ends_by_nodes = {kind.names: of_kind.end_dates for kind, of_kind in zip(normalised.kinds, assumed_by_kind, strict=True)}
@@ -75,7 +75,7 @@ def assume(normalised: Normalised, evaluated: Evaluated) -> Assumed:
     return Assumed(review, rules, end_dates, assumed_by_kind)
 
 
-def _evaluate_with_defaults(context: Context, evaluated: Evaluated, kind_reviews: Sequence[OutcomeWithDefaults]) -> OutcomeWithDefaults:
+def _evaluate_with_defaults(context: RuleContext, evaluated: Evaluated, kind_reviews: Sequence[OutcomeWithDefaults]) -> OutcomeWithDefaults:
     """Apply the defaults, and find what is still open: for the whole cluster, and for each kind of node."""
     with_defaults = apply_defaults(context, strict_outcomes=evaluated.strict)
     if kind_reviews:
@@ -95,37 +95,39 @@ def takes_defaults(normalised: Normalised, evaluated: Evaluated) -> bool:
     if evaluated.first_questions or evaluated.runs_unknown_system:
         return False
     # `cluster: Acme HA` leaves nothing to ask. But no pack knows that product, or what is usual for it.
-    missing_products = lacking_identity(normalised.context.known)
+    missing_products = list_missing_identity(normalised.context.known)
     return not missing_products
 
 
-def _collect_outcomes(context: Context, with_defaults: WithDefaults) -> EvaluatedRules:
+def _collect_outcomes(context: RuleContext, with_defaults: WithDefaults) -> EvaluatedRules:
     """Return the outcome of each rule with the defaults."""
     knows_application = WORKLOAD_PRODUCT in with_defaults.deployment.values
     if knows_application:
-        return EvaluatedRules(with_defaults.evaluator, with_defaults.judged)
+        return EvaluatedRules(with_defaults.evaluator, with_defaults.outcomes)
     # The end of an operating system's support may have other consequences for some applications, so that rule would stay undecided.
     # The life cycles therefore run again for an ordinary application, and their dates still show.
-    life_cycles = life_cycles_alone(context)
-    others = [outcome for outcome in with_defaults.judged if not outcome.clause.life_cycle]
-    return EvaluatedRules(life_cycles.evaluator, [*life_cycles.judged, *others])
+    life_cycles = evaluate_life_cycles(context)
+    others = [outcome for outcome in with_defaults.outcomes if not outcome.clause.life_cycle]
+    return EvaluatedRules(life_cycles.evaluator, [*life_cycles.outcomes, *others])
 
 
 def collect_assumptions(
-    context: Context, evaluated: Evaluated, review: OutcomeWithDefaults | None, doubted_fields: set[str]
+    context: RuleContext, evaluated: Evaluated, review: OutcomeWithDefaults | None, doubted_fields: set[str]
 ) -> tuple[Assumption, ...]:
     """Return the defaults and conditions that could still change the status, the most influential first."""
     if review is None or evaluated.ends_all_support:
         return ()  # Nothing was assumed, or the status cannot get worse.
-    failed_rules = [failure.judged for failure in evaluated.failures]
-    defaults = assumptions(context, review.with_defaults, evaluated.strict, failed=failed_rules, answered=review.completeness.read)
+    failed_rules = [failure.outcome for failure in evaluated.failures]
+    defaults = explain_defaults(
+        context, review.with_defaults, evaluated.strict, failed=failed_rules, answered=review.completeness.read_fields
+    )
 
     # No assumption is listed for a field that the input mentions, even unclearly.
     mentioned_fields = evaluated.unknown_product_fields | doubted_fields
     if doubted_fields:
         # One default may set several fields. If its main field, the `subject`, is in doubt, all are.
         mentioned_fields |= {
-            field for field, default in review.with_defaults.defaulted.entries.items() if default.subject in doubted_fields
+            field for field, default in review.with_defaults.defaulted.defaults_by_field.items() if default.subject in doubted_fields
         }
     shown_assumptions = [assumption for assumption in defaults if mentioned_fields.isdisjoint(assumption.fields)]
 

@@ -18,7 +18,7 @@ from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.general_fixes import with_general_fixes
 from supportable.answer.life_cycle.hosts import mark_ends_of_hosts
 from supportable.answer.life_cycle.machines import no_cluster_found
-from supportable.answer.life_cycle.minor_fixes import assume_included_stream, name_updates
+from supportable.answer.life_cycle.minor_fixes import add_update_fixes, assume_included_stream
 from supportable.answer.notes.hints import open_question
 from supportable.answer.notes.releases import find_data_age, join_data_ages
 from supportable.answer.notes.unknown_edition import name_lifting_edition
@@ -135,7 +135,7 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
 
     # Evidence may only suggest the operating system, as the version of a package does.
     guess = _guess_os(assessment, as_of=as_of)
-    fails_on_every_os = bool(problems) and not assessment.evaluated_with_programs.counting
+    fails_on_every_os = bool(problems) and not assessment.evaluated_with_programs.decisive
     if guess and fails_on_every_os:
         problems = _take_likely_fixes(problems, guess)
 
@@ -143,7 +143,7 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
     caveats = caveats._replace(unfinished_upgrade=_find_half_upgraded(assessment, problems, questions))
 
     may_skip_rows = not needs_rows and status is Status.NOT_SUPPORTED
-    skips_own_rows = may_skip_rows and any(failure.judged.gives_end_date for failure in assessment.evaluated_with_programs.counting)
+    skips_own_rows = may_skip_rows and any(failure.outcome.gives_end_date for failure in assessment.evaluated_with_programs.decisive)
     stack = _list_rows(() if skips_own_rows else assessment.statuses.stack, assessment, problems, mentions)
     gaps = assessment.statuses.gaps if status is Status.NOT_COVERED else ()
     deadlines = () if needs_action(status, problems) else assessment.list_deadlines(as_of)
@@ -265,7 +265,7 @@ def _list_problems(assessment: RuleEvaluation, *, as_of: str) -> tuple[Problem, 
         problems += program.claim_problems(_list_own_problems(program.assessment, as_of=as_of))
     for dated in assessment.dated_programs:
         problems += dated.list_problems()
-    decisive_clauses = {failure.judged.clause.id for failure in assessment.evaluated_with_programs.counting}
+    decisive_clauses = {failure.outcome.clause.id for failure in assessment.evaluated_with_programs.decisive}
     # Keep the order of `problems_in_order`: certain problems by status, those that a purchase may lift, and those that decide nothing.
     problems.sort(
         key=lambda problem: (problem.clause not in decisive_clauses, bool(problem.unless), problem.status != Status.NOT_SUPPORTED)
@@ -278,7 +278,7 @@ def _list_own_problems(assessment: RuleEvaluation, *, as_of: str) -> tuple[Probl
     if as_of in assessment.own_problems:
         return assessment.own_problems[as_of]
     context, failures = assessment.context, assessment.failures
-    problems = problems_in_order(failures, Evaluator(assessment.stated, context.memory))
+    problems = problems_in_order(failures, Evaluator(assessment.stated, context.cache))
     problems = mark_ends_of_hosts(problems, failures, context.known)
     mixed_cluster = assessment.stated if assessment.normalised.kinds else None
     problems = with_general_fixes(
@@ -286,17 +286,17 @@ def _list_own_problems(assessment: RuleEvaluation, *, as_of: str) -> tuple[Probl
     )
     if mixed_cluster is not None and problems:
         # Imported lazily for fast startup: most clusters have nodes that are alike.
-        from supportable.answer.mixed.fixes import with_other_ways_out
+        from supportable.answer.mixed.fixes import with_alternative_fixes
 
-        problems = with_other_ways_out(problems, failures, mixed_cluster)
-    assessment.own_problems[as_of] = name_updates(_add_other_packages(problems, assessment), context, as_of=as_of)
+        problems = with_alternative_fixes(problems, failures, mixed_cluster)
+    assessment.own_problems[as_of] = add_update_fixes(_add_other_packages(problems, assessment), context, as_of=as_of)
     return assessment.own_problems[as_of]
 
 
 def _add_other_packages(problems: tuple[Problem, ...], assessment: RuleEvaluation) -> tuple[Problem, ...]:
     """Add to each problem about the end of the main application what holds for the distribution's package of it."""
     ended_clauses = {
-        failure.judged.clause.id for failure in assessment.evaluated.ended if release_field(failure.judged) == WORKLOAD_RELEASE
+        failure.outcome.clause.id for failure in assessment.evaluated.ended if release_field(failure.outcome) == WORKLOAD_RELEASE
     }
     if not ended_clauses:
         return problems
@@ -343,10 +343,10 @@ def _guess_os(assessment: RuleEvaluation, *, as_of: str) -> Guess | None:
     if not assessment.evaluated.asks_for_os:
         return None
     # Imported lazily for fast startup: most input names its system.
-    from supportable.answer.notes.likely_system import likely_system, system_name
-    from supportable.answer.problems.trying import supposing
+    from supportable.answer.notes.likely_system import guess_os_facts, system_name
+    from supportable.answer.problems.trying import suppose_values
 
-    likely_values = likely_system(assessment.stated)
+    likely_values = guess_os_facts(assessment.stated)
     if likely_values is None:
         return None
     context, name = assessment.context, system_name(likely_values)
@@ -355,6 +355,6 @@ def _guess_os(assessment: RuleEvaluation, *, as_of: str) -> Guess | None:
     other_values = tuple((field, value) for field, value in likely_values.items() if field != OS_RELEASE)
     question = question._replace(suggested=str(likely_values[OS_RELEASE]), suggested_with=other_values)
 
-    with_likely_os = supposing(assessment.stated, likely_values)
+    with_likely_os = suppose_values(assessment.stated, likely_values)
     decision = decide(assess(with_likely_os, assessment.normalised.context_for), as_of=as_of)
     return Guess(question, decision, name)

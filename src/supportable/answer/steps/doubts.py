@@ -10,9 +10,9 @@ from typing import NamedTuple
 from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.machines import no_cluster_found
-from supportable.answer.problems.findings import failing
+from supportable.answer.problems.findings import list_failed_rules
 from supportable.answer.problems.forbidden_elsewhere import find_dangerous_settings, list_safeguards
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.answer.steps.assume import OutcomeWithDefaults
 from supportable.answer.steps.evaluate import Evaluated, evaluate
 from supportable.answer.steps.normalise import Normalised, normalise
@@ -48,7 +48,7 @@ def find_doubts(normalised: Normalised, evaluated: Evaluated, review: OutcomeWit
         return tuple(map(Doubt, (*lost_records, *files)))
     # The fields that a rule, a required question or a warning waits for.
     awaited_fields = {read.field for _, missing in review.waiting for read in missing}
-    needed_fields = {*awaited_fields, *review.completeness.lacking, *list_safeguards(known)}
+    needed_fields = {*awaited_fields, *review.completeness.missing_fields, *list_safeguards(known)}
     needed_records = [record for record in unread_records if not needed_fields.isdisjoint(record.fields)]
     return (*map(Doubt, (*lost_records, *needed_records)), *_try_meanings(normalised, evaluated))
 
@@ -77,8 +77,8 @@ def _try_meanings(normalised: Normalised, evaluated: Evaluated) -> Iterator[Doub
 def _find_failing_rules(normalised: Normalised, evaluated: Evaluated) -> dict[str, ClauseOutcome]:
     """Return the rules that fail, also those that only a default makes apply, unless a purchase lifts them."""
     with_defaults = apply_defaults(normalised.context, fixing=True, strict_outcomes=evaluated.strict)
-    rules = [*failing(with_defaults.judged), *(failure.judged for failure in evaluated.counting)]
-    lifted_clauses = {failure.judged.clause.id for failure in evaluated.failures if failure.bought}
+    rules = [*list_failed_rules(with_defaults.outcomes), *(failure.outcome for failure in evaluated.decisive)]
+    lifted_clauses = {failure.outcome.clause.id for failure in evaluated.failures if failure.bought}
     return {rule.clause.id: rule for rule in rules if rule.clause.id not in lifted_clauses}
 
 
@@ -91,7 +91,7 @@ def _suppose(record: UnclearInput, stated: Deployment) -> Deployment:
         if field in record.fields or field not in known:
             values[field] = value
     if record.item is None or not stated.nodes:
-        return derive_again(supposing(stated, values, source=record.source), newer=values, before=stated)
+        return derive_again(suppose_values(stated, values, source=record.source), newer=values, before=stated)
 
     # The input is about one node. A lone node in an incomplete list gets a twin first, so that the two can differ.
     supposed = stated

@@ -17,7 +17,7 @@ from supportable.policy.engine.compile import CODE_FALSE
 def add_day_of_end(row: StackRow, problems: Sequence[Problem], assessment: RuleEvaluation) -> StackRow:
     """Return the row with the day on which support ended on the row's nodes, even if a waiver lifts that end."""
     # Other dated rules are about another product, or about a minor release, which the row outlasts.
-    life_cycles = {failure.judged.clause.id for failure in assessment.failures if failure.judged.gives_end_date}
+    life_cycles = {failure.outcome.clause.id for failure in assessment.failures if failure.outcome.gives_end_date}
     release_clauses = life_cycles.intersection(row.clauses)
     row_problems = [problem for problem in problems if problem.clause in release_clauses]
     dated_problems = [problem for problem in row_problems if problem.last_day]
@@ -27,7 +27,7 @@ def add_day_of_end(row: StackRow, problems: Sequence[Problem], assessment: RuleE
         evaluator = Evaluator(only_nodes(assessment.stated, row.nodes))
         dated_problems = []
         for failure in assessment.failures:
-            if failure.judged.clause.id in clauses and not failure.bought and failure.may_concern(row.nodes):
+            if failure.outcome.clause.id in clauses and not failure.bought and failure.may_concern(row.nodes):
                 dated_problems += problems_of(failure, evaluator)
     dated_problems += _list_waived_ends(row, assessment)
     # Once all support has ended, the headline gives that day.

@@ -3,14 +3,14 @@
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from supportable.answer.coverage.products import Product, unknown_products
+from supportable.answer.coverage.products import StackProduct, unknown_products
 from supportable.answer.coverage.repeated_failures import without_repeats
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import Identity, lacking_identity, release_first
-from supportable.answer.life_cycle.newer_releases import newer_releases
+from supportable.answer.evaluation.questions import IdentityQuestion, ask_release_first, list_missing_identity
+from supportable.answer.life_cycle.newer_releases import find_newer_releases
 from supportable.answer.life_cycle.streams import find_ended_streams, without_outlasted
 from supportable.answer.mixed.failures import combine_failures
-from supportable.answer.problems.fails_for_all import application_in_doubt, surely_failing
+from supportable.answer.problems.fails_for_all import ask_for_application, find_sure_failures
 from supportable.answer.problems.findings import Failure, FailureBasis
 from supportable.answer.stack_row import Layer
 from supportable.answer.steps.normalise import Normalised
@@ -39,9 +39,9 @@ class Evaluated(NamedTuple):
     """The outcome of each clause that may apply, by the known facts alone."""
     failures: tuple[Failure, ...]
     """Every requirement that fails, however that was found; the worst first."""
-    unknown_products: Sequence[Product]
+    unknown_products: Sequence[StackProduct]
     """The products that were named, and that no pack knows."""
-    first_questions: Sequence[Identity] = ()
+    first_questions: Sequence[IdentityQuestion] = ()
     """What must be asked before anything is assumed, such as the operating system."""
     newer: tuple[NewerRelease, ...] = ()
     """The stated releases that are newer than the packs."""
@@ -58,24 +58,24 @@ class Evaluated(NamedTuple):
         return bool(self.missing_evidence) or any(record.obstacle is UnclearReason.LOST for record in self.unsettled)
 
     @property
-    def counting(self) -> list[Failure]:
+    def decisive(self) -> list[Failure]:
         """The failures that count for the status: all but those found by trying each possible operating system."""
         return [failure for failure in self.failures if failure.basis is not FailureBasis.ON_EVERY_SYSTEM]
 
     @property
     def certain(self) -> list[Failure]:
         """The failures that count, and that no purchase can lift."""
-        return [failure for failure in self.counting if failure.is_certain]
+        return [failure for failure in self.decisive if failure.is_certain]
 
     @property
     def unless_bought(self) -> list[Failure]:
         """The failures that an offer would lift, where nobody said whether it was bought."""
-        return [failure for failure in self.counting if not failure.is_certain and not failure.bought]
+        return [failure for failure in self.decisive if not failure.is_certain and not failure.bought]
 
     @property
     def ended(self) -> list[Failure]:
         """The life cycles that have ended, and that no known purchase extends."""
-        return [failure for failure in self.counting if failure.judged.gives_end_date and not failure.bought]
+        return [failure for failure in self.decisive if failure.outcome.gives_end_date and not failure.bought]
 
     @property
     def ends_all_support(self) -> bool:
@@ -107,10 +107,10 @@ def evaluate(normalised: Normalised) -> Evaluated:
     evaluated_by_kind = [evaluate(normalised.as_if_all(kind)) for kind in normalised.kinds]
 
     evaluated = Evaluated(
-        strict=outcomes + [failure.judged for failure in ended_streams],
+        strict=outcomes + [failure.outcome for failure in ended_streams],
         failures=_list_failures(normalised, outcomes, ended_streams, evaluated_by_kind),
         unknown_products=unknown_products(context.known, stated),
-        newer=newer_releases(context.known),
+        newer=find_newer_releases(context.known),
         missing_evidence=find_losses(stated) if stated.collected else (),
         unsettled=list_unclear_inputs(stated),
         of_kinds=evaluated_by_kind,
@@ -123,10 +123,10 @@ def evaluate(normalised: Normalised) -> Evaluated:
     if not evaluated.asks_for_os:
         return evaluated
     # Imported lazily for fast startup: most input names its system.
-    from supportable.answer.problems.every_system import failing_on_every_system
+    from supportable.answer.problems.every_system import find_failures_on_every_os
 
     # A setting that every possible vendor forbids is worth showing before the operating system is known.
-    on_every_system = failing_on_every_system(stated, normalised.context_for)
+    on_every_system = find_failures_on_every_os(stated, normalised.context_for)
     return evaluated._replace(failures=(*evaluated.failures, *on_every_system))
 
 
@@ -135,8 +135,8 @@ def _list_failures(
 ) -> tuple[Failure, ...]:
     """Return the requirements that fail, the worst first."""
     context = normalised.context
-    failures = list(surely_failing(context, outcomes))
-    failures += [failure for failure in ended_streams if failure.judged.can_lower_status]
+    failures = list(find_sure_failures(context, outcomes))
+    failures += [failure for failure in ended_streams if failure.outcome.can_lower_status]
     # The end of one stream does not matter to nodes that have a longer one.
     failures = without_outlasted(failures, context)
     # A vendor may forbid the same thing twice: as a topic, and as the value of a field.
@@ -144,23 +144,23 @@ def _list_failures(
     if evaluated_by_kind:
         # A cluster of different nodes is never better than its worst kind of node.
         kind_failures = [
-            (kind, failure) for kind, of_kind in zip(normalised.kinds, evaluated_by_kind, strict=True) for failure in of_kind.counting
+            (kind, failure) for kind, of_kind in zip(normalised.kinds, evaluated_by_kind, strict=True) for failure in of_kind.decisive
         ]
         failures = list(combine_failures(failures, kind_failures, normalised.stated))
     return tuple(sorted(failures, key=lambda failure: failure.level))
 
 
-def _list_first_questions(normalised: Normalised, unknown_product_fields: Collection[str]) -> list[Identity]:
+def _list_first_questions(normalised: Normalised, unknown_product_fields: Collection[str]) -> list[IdentityQuestion]:
     """Return the questions that identify the system, in the order in which they are asked."""
     context = normalised.context
-    identity_questions = [identity for identity in lacking_identity(context.known) if identity.field not in unknown_product_fields]
-    release_questions = release_first(context.known, identity_questions, unknown_product_fields)
-    application_questions = application_in_doubt(context, is_named=WORKLOAD_PRODUCT in unknown_product_fields)
+    identity_questions = [identity for identity in list_missing_identity(context.known) if identity.field not in unknown_product_fields]
+    release_questions = ask_release_first(context.known, identity_questions, unknown_product_fields)
+    application_questions = ask_for_application(context, is_named=WORKLOAD_PRODUCT in unknown_product_fields)
     questions = [*release_questions, *identity_questions, *application_questions]
 
     # "2016 or later" is precise enough, unless one of those releases has ended.
     for release_set in normalised.release_sets:
         is_asked = any(question.field == release_set.field for question in questions)
         if release_set.ended and not is_asked:
-            questions.append(Identity(release_set.field, f"Which release of {release_set.words} is installed?"))
+            questions.append(IdentityQuestion(release_set.field, f"Which release of {release_set.words} is installed?"))
     return questions

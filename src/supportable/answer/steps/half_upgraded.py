@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.answer.assessment import RuleEvaluation, assess
-from supportable.answer.caveats import HalfUpgraded, Lag
+from supportable.answer.caveats import HalfUpgraded, UpgradeLag
 from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.evaluation.required_questions import passage_of
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLUSTER_FIELD_OF, IN_PROGRESS, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_differing_layers, value_for_layers
@@ -28,14 +28,14 @@ def suppose_upgrade(assessment: RuleEvaluation) -> RuleEvaluation:
     """Return the assessment with an upgrade in progress of whatever differs between the nodes."""
     stated = assessment.stated
     layers = list_differing_layers(stated.values, [node.values for node in stated.nodes])
-    return assess(supposing(stated, {ROLLING_UPGRADE: value_for_layers(layers)}), assessment.normalised.context_for)
+    return assess(suppose_values(stated, {ROLLING_UPGRADE: value_for_layers(layers)}), assessment.normalised.context_for)
 
 
 def find_half_upgraded(during_upgrade: RuleEvaluation) -> HalfUpgraded | None:
     """Return what is left of the upgrade that an assessment takes to be in progress; `None` if the nodes do not differ in it."""
     if not find_unfinished_upgrade(during_upgrade.stated):
         return HalfUpgraded(lags=(), allowed_by=(), limits=(), is_level=True) if _have_nodes_same_releases(during_upgrade.stated) else None
-    passed_rules = [rule for rule in during_upgrade.assumed.rules.judged if rule.code == CODE_TRUE]
+    passed_rules = [rule for rule in during_upgrade.assumed.rules.outcomes if rule.code == CODE_TRUE]
     differing_fields: set[str] = set()
     for fields in FIELDS_OF_LAYER.values():
         differing_fields.update(field for field in fields if differ_in(during_upgrade.stated, field))
@@ -74,7 +74,7 @@ def _is_given_for_each_node(field: str, stated: Deployment) -> bool:
     return max(len(node_sources), len(cluster_sources)) >= len(stated.nodes)
 
 
-def _find_lags(stated: Deployment) -> Iterator[Lag]:
+def _find_lags(stated: Deployment) -> Iterator[UpgradeLag]:
     """Yield a lag for the application and for the operating system, if some nodes can catch up with it in place."""
     deployment = with_derived(stated)
     members = list_members(deployment)
@@ -92,7 +92,7 @@ def _find_lags(stated: Deployment) -> Iterator[Lag]:
         # The nodes of a question have no names of their own.
         shown_nodes = {release: () if stated.from_question else tuple(names) for release, names in nodes_by_release.items()}
         behind = () if stated.from_question else catch_up.behind
-        yield Lag(
+        yield UpgradeLag(
             field=field,
             releases=tuple(shown_nodes.items()),
             behind=behind,

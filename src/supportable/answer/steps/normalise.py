@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, NamedTuple
 from supportable.answer.assuming.missing_nodes import FilledNodes, fill_missing_nodes
 from supportable.answer.assuming.oldest_node import with_oldest_version
 from supportable.answer.coverage.foreign_roles import doubt_foreign_roles
-from supportable.answer.evaluation.context import Context, ContextFor
+from supportable.answer.evaluation.context import ContextFor, RuleContext
 from supportable.answer.life_cycle.release_sets import ReleaseSet, with_release_sets
-from supportable.answer.mixed.kinds import Kind, list_kinds
+from supportable.answer.mixed.kinds import NodeKind, list_node_kinds
 from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, ParsedPhrase
@@ -17,7 +17,7 @@ from supportable.facts.programs import Program
 from supportable.facts.restating import with_product_of_nodes
 
 if TYPE_CHECKING:
-    from supportable.answer.programs.judged import Dating
+    from supportable.answer.programs.judged import ProgramDates
 
 
 class Normalised(NamedTuple):
@@ -25,7 +25,7 @@ class Normalised(NamedTuple):
 
     filled: FilledNodes
     """The deployment in which each node without evidence is assumed to be like the others, and those assumptions."""
-    context: Context
+    context: RuleContext
     """The vendors involved and their packs. Its deployment, `known`, also has the derived facts, and one node of each kind."""
     context_for: ContextFor
     """Gives the context for other facts, which may involve other vendors."""
@@ -33,13 +33,13 @@ class Normalised(NamedTuple):
     """The typed values that stand for several releases, of which some are in support."""
     accepted: tuple[str, ...] = ()
     """The unread statements that the user accepted. The deployment no longer has them."""
-    kinds: tuple[Kind, ...] = ()
+    kinds: tuple[NodeKind, ...] = ()
     """The kinds of node, if the nodes differ."""
     programs: tuple[Program, ...] = ()
     """The software beside the main application. The deployment no longer has it."""
     accepted_words: tuple[ParsedPhrase, ...] = ()
     """The records of the `accepted` statements."""
-    main_package: "Dating | None" = None
+    main_package: "ProgramDates | None" = None
     """The distribution's dates for the main application, if they count in place of the vendor's."""
 
     @property
@@ -47,7 +47,7 @@ class Normalised(NamedTuple):
         """The deployment with every node by name, and without defaults."""
         return self.filled.deployment
 
-    def as_if_all(self, kind: Kind) -> "Normalised":
+    def as_if_all(self, kind: NodeKind) -> "Normalised":
         """Return the same cluster as if all its nodes were of this kind."""
         return Normalised(FilledNodes(kind.stated), kind.context, self.context_for)
 
@@ -101,7 +101,7 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     stated = with_oldest_version(stated)
     own_context_for, main_package = _choose_life_cycles(stated, programs, context_for)
     context = own_context_for(stated)
-    kinds = list_kinds(stated, context.known, own_context_for)
+    kinds = list_node_kinds(stated, context.known, own_context_for)
     filled = filled._replace(deployment=stated)
     return Normalised(filled, context, context_for, release_sets, accepted, kinds, programs, tuple(accepted_phrases), main_package)
 
@@ -110,7 +110,9 @@ def _may_name_program(phrase: ParsedPhrase) -> bool:
     return phrase.values == ((WORKLOAD_PRODUCT, "other"),) or (phrase.is_unread and phrase.field in (WORKLOAD_PRODUCT, OS_RELEASE))
 
 
-def _choose_life_cycles(stated: Deployment, programs: Sequence[Program], context_for: ContextFor) -> "tuple[ContextFor, Dating | None]":
+def _choose_life_cycles(
+    stated: Deployment, programs: Sequence[Program], context_for: ContextFor
+) -> "tuple[ContextFor, ProgramDates | None]":
     """Return the contexts to use, and the distribution's dates for the main application if it is a package.
 
     The table of programs dates packages and appliances. Their contexts therefore lack the life cycles that would otherwise apply.
@@ -125,6 +127,6 @@ def _choose_life_cycles(stated: Deployment, programs: Sequence[Program], context
 
     if may_be_appliance and any(is_appliance(program.full_name) for program in programs):
         # No pack needs to give the date of an appliance.
-        return (lambda deployment: context_for(deployment)._replace(os_elsewhere=True)), None
+        return (lambda deployment: context_for(deployment)._replace(skips_os=True)), None
     main_package = find_main_package(stated, context_for)
     return without_vendors_end(context_for) if main_package else context_for, main_package

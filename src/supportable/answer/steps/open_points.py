@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.caveats import PossibleEdition
-from supportable.answer.coverage.products import Product
+from supportable.answer.coverage.products import StackProduct
 from supportable.answer.decision import Guess
 from supportable.answer.life_cycle.machines import no_cluster_found
 from supportable.answer.notes.hints import open_question
@@ -141,7 +141,7 @@ def _ask_for_facts(assessment: RuleEvaluation) -> list[OpenQuestion]:
     questions = ranked_questions(
         assessment.context,
         review.with_defaults,
-        lacking=review.completeness.lacking,
+        lacking=review.completeness.missing_fields,
         waiting=review.waiting,
         assumed=assessment.assumptions,
         unless_bought=evaluated.unless_bought,
@@ -155,7 +155,7 @@ def list_unchecked_products(assessment: RuleEvaluation) -> tuple[StackRow, ...]:
     return tuple(StackRow(product.layer, product.name, product.vendor) for product in products)
 
 
-def _needs_its_own_question(product: Product, assessment: RuleEvaluation) -> bool:
+def _needs_its_own_question(product: StackProduct, assessment: RuleEvaluation) -> bool:
     if not product.values:
         # No pack knows its name, so no other question is about it.
         return True
@@ -163,7 +163,7 @@ def _needs_its_own_question(product: Product, assessment: RuleEvaluation) -> boo
         # No rule can affirm what runs on such a system, so the system is the point.
         return False
     review = assessment.assumed.outcome_with_defaults
-    return review is None or review.completeness.about.isdisjoint(product.fields)
+    return review is None or review.completeness.gap_fields.isdisjoint(product.fields)
 
 
 def assume_lines_are_right(deployment: Deployment) -> tuple[Assumption, ...]:
@@ -177,7 +177,7 @@ def assume_lines_are_right(deployment: Deployment) -> tuple[Assumption, ...]:
         return ()
     text = f"it is {' on '.join(names.values())}"
     why = "A line in words says so, and no output shows it."
-    return (Assumption(text=text, fields=tuple(names), value=None, ask=True, why=why, if_so=text, is_from_line=True),)
+    return (Assumption(text=text, fields=tuple(names), value=None, ask=True, why=why, condition=text, is_from_line=True),)
 
 
 def assume_later_validation(known: Deployment) -> list[Assumption]:
@@ -192,5 +192,5 @@ def assume_later_validation(known: Deployment) -> list[Assumption]:
         if first_days and day < min(first_days):
             name = names_of(OS_RELEASE, [os_release])[0]
             text = f"the cluster has passed a validation on {name} (the last known one is of {day_in_words(day)})"
-            return [Assumption(text, (_VALIDATED_ON,), None, ask=True, why=f"{name} was released later.", if_so=text)]
+            return [Assumption(text, (_VALIDATED_ON,), None, ask=True, why=f"{name} was released later.", condition=text)]
     return []

@@ -8,7 +8,7 @@ from supportable.answer.decision import Decision
 from supportable.answer.output import notes
 from supportable.answer.output.fault_words import describe_faults, warn_of_faults
 from supportable.answer.output.headline import UNSIGNED, Headline, word_questions, write_headline
-from supportable.answer.output.next_step_words import name_targets
+from supportable.answer.output.next_step_words import add_route_to_fix
 from supportable.answer.output.partial_words import UNDECIDED, describe_apart_from_end
 from supportable.answer.output.problem_order import order_problems
 from supportable.answer.output.unchecked_words import name_unchecked
@@ -17,7 +17,7 @@ from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import PROCESS, VERDICT, ReplyKind
 
 
-class Frame(NamedTuple):
+class ReplyFrame(NamedTuple):
     """What the reply to a question shows around its decision. The fields without a description are copied to the `Answer`."""
 
     headline: str = ""
@@ -31,7 +31,7 @@ class Frame(NamedTuple):
     asked_about: str | None = None
     only_rule: str | None = None
     demand: AskedDemand | None = None
-    runs_on: bool = False
+    continues_opening: bool = False
     """Whether the headline continues the sentence of the `opening`."""
     searched_words: tuple[str, ...] = ()
     """The unread clauses that only the long answer quotes."""
@@ -45,16 +45,16 @@ class Frame(NamedTuple):
     """Whether no sentence even begins like a question. "can i upgrade in place" has no question mark."""
 
 
-NO_FRAME = Frame()
+NO_FRAME = ReplyFrame()
 
 
-def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
+def put_into_words(decision: Decision, frame: ReplyFrame = NO_FRAME) -> Answer:
     """Return the answer for a decision."""
     decision = order_problems(decision)
     headline = _choose_headline(decision, frame)
-    text = headline.text[0].lower() + headline.text[1:] if frame.runs_on else headline.text
+    text = headline.text[0].lower() + headline.text[1:] if frame.continues_opening else headline.text
     details = decision.details
-    findings = [name_targets(problem, decision.next_steps) for problem in decision.problems]
+    findings = [add_route_to_fix(problem, decision.next_steps) for problem in decision.problems]
     apart = decision.apart_from_end
     traps = details.pitfalls if decision.shows_pitfalls else {}
     # An interview also looks for faults where something unrelated withholds the yes.
@@ -75,7 +75,7 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         stack=decision.stack,
         # The headline, and the lines below it.
         headline=frame.opening + text,
-        in_headline=headline.says,
+        in_headline=headline.covered,
         notes=(*notes.list_notes(decision, headline.notes), *frame.notes),
         remarks=_collect_remarks(decision, headline, frame),
         list_remarks=ListRemarks(
@@ -107,7 +107,7 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         uncovered_products=tuple(row.product for row in decision.unchecked),
         traps=tuple(traps),
         pitfall_faults=tuple(filter(None, asked_traps.values())),
-        unchecked_items=_list_unchecked(decision, headline.says, frame),
+        unchecked_items=_list_unchecked(decision, headline.covered, frame),
         not_judged=details.not_judged,
         installed=details.installed,
         silent=details.inconclusive_clauses,
@@ -129,7 +129,7 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
     )
 
 
-def _collect_remarks(decision: Decision, headline: Headline, frame: Frame) -> Remarks:
+def _collect_remarks(decision: Decision, headline: Headline, frame: ReplyFrame) -> Remarks:
     apart = decision.apart_from_end
     is_no_news = apart and not apart.is_news(is_asked=frame.is_question, has_advice=bool(decision.details.advice))
     return Remarks(
@@ -157,7 +157,7 @@ def _summarise_outlook(decision: Decision) -> Outlook:
     )
 
 
-def _list_unchecked(decision: Decision, in_headline: InHeadline, frame: Frame) -> tuple[str, ...]:
+def _list_unchecked(decision: Decision, in_headline: InHeadline, frame: ReplyFrame) -> tuple[str, ...]:
     if frame.kind == VERDICT:
         return name_unchecked(decision, (*in_headline.clauses, *in_headline.words), () if in_headline.asked_date else frame.skipped_words)
     if frame.kind == PROCESS and not decision.stack:
@@ -186,7 +186,7 @@ def _list_end_pages(decision: Decision) -> tuple[EndPage, ...]:
     return tuple(pages.values())
 
 
-def _choose_headline(decision: Decision, frame: Frame) -> Headline:
+def _choose_headline(decision: Decision, frame: ReplyFrame) -> Headline:
     if frame.headline:
         return Headline(f"{frame.headline} ({UNSIGNED})" if decision.policy_data.has_unsigned_rules else frame.headline)
     if decision.headline_subject is None:

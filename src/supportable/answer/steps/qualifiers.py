@@ -9,19 +9,19 @@ from collections.abc import Sequence
 
 from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.unreleased import is_only_announced
-from supportable.answer.caveats import Caveats, End, Machine, OpenRelease, SupersededUpdate
+from supportable.answer.caveats import Caveats, End, LoneMachine, OpenRelease, SupersededUpdate
 from supportable.answer.coverage.other_systems import find_system_without_release
-from supportable.answer.evaluation.context import Context, are_hosts
+from supportable.answer.evaluation.context import RuleContext, are_hosts
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import is_known
 from supportable.answer.life_cycle.machines import find_machine, leads_with_life_cycle
 from supportable.answer.life_cycle.minor_fixes import find_ended_fixes
 from supportable.answer.life_cycle.release_sets import list_possible_releases
-from supportable.answer.notes.not_judged import list_read_fields, reads_of
+from supportable.answer.notes.not_judged import list_fields_by_rule, list_read_fields
 from supportable.answer.notes.unknown_edition import find_possible_editions
 from supportable.answer.notes.update_level import find_superseded_update
 from supportable.answer.problem import Problem, depends_on_purchase, needs_action
-from supportable.answer.problems.forbidden_elsewhere import forbidden_elsewhere
+from supportable.answer.problems.forbidden_elsewhere import try_settings_elsewhere
 from supportable.answer.problems.last_guide import warn_by_last_guide
 from supportable.answer.problems.lifted import offer_scope
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, SUPPORTED, Status
@@ -35,7 +35,7 @@ from supportable.policy.tables.defaults import defaults_of
 from supportable.policy.tables.release_dates import dated_releases
 
 
-def find_lone_machine(assessment: RuleEvaluation, status: Status, problems: Sequence[Problem]) -> Machine | None:
+def find_lone_machine(assessment: RuleEvaluation, status: Status, problems: Sequence[Problem]) -> LoneMachine | None:
     """Return the life cycles of a machine in support that is not known to be in a cluster. Its headline gives them first."""
     # Such a headline reassures the user, so all evidence must have been read.
     if problems or assessment.evaluated.missing_evidence or assessment.doubts:
@@ -54,7 +54,7 @@ def _is_too_new(assessment: RuleEvaluation, status: Status) -> bool:
 
 
 def choose_expiry(
-    assessment: RuleEvaluation, status: Status, problems: Sequence[Problem], machine: Machine | None, *, as_of: str
+    assessment: RuleEvaluation, status: Status, problems: Sequence[Problem], machine: LoneMachine | None, *, as_of: str
 ) -> End | None:
     """Return the end after which the status gets worse. Support that may have ended already has none ahead."""
     if status == NOT_SUPPORTED or depends_on_purchase(status, problems) or _is_too_new(assessment, status):
@@ -68,16 +68,16 @@ def choose_expiry(
 
 
 def find_caveats(
-    assessment: RuleEvaluation, status: Status, problems: Sequence[Problem], machine: Machine | None, *, as_of: str
+    assessment: RuleEvaluation, status: Status, problems: Sequence[Problem], machine: LoneMachine | None, *, as_of: str
 ) -> Caveats:
     """Return the conditions and notes that belong beside the status."""
     context, strict_outcomes = assessment.context, assessment.evaluated.strict
     is_identified = assessment.takes_defaults
     review = assessment.assumed.outcome_with_defaults if status != NOT_SUPPORTED else None
-    is_witness_unchecked = review is not None and is_missing_witness_unchecked(context, review.with_defaults.judged)
+    is_witness_unchecked = review is not None and is_missing_witness_unchecked(context, review.with_defaults.outcomes)
 
     # The extensions that were bought: those in effect, and those that begin later.
-    offers = [failure.offered for failure in assessment.evaluated_with_programs.failures if failure.bought]
+    offers = [failure.offer_name for failure in assessment.evaluated_with_programs.failures if failure.bought]
     bought = tuple(dict.fromkeys(offers)) if is_identified else ()
     coming_ends = () if needs_action(status, problems) else assessment.end_dates_with_programs
     bought_ahead = [end.bought_ahead for end in coming_ends if end.bought_ahead]
@@ -154,14 +154,14 @@ def find_forbidden_elsewhere(assessment: RuleEvaluation) -> tuple[tuple[Problem,
     """Return the warnings on settings that only other vendors, or the guide for an earlier release, have a rule against."""
     context, evaluated = assessment.context, assessment.evaluated
     if evaluated.certain or evaluated.runs_unknown_system or is_known(OS_RELEASE, context.known):
-        by_other_vendors = forbidden_elsewhere(assessment.stated, context, evaluated.strict)
+        by_other_vendors = try_settings_elsewhere(assessment.stated, context, evaluated.strict)
         by_last_guide = [(problem,) for problem in warn_by_last_guide(assessment.stated, context, evaluated.strict)]
         return (*by_other_vendors, *by_last_guide)
     # While the answer asks for the operating system, such a setting is listed among its problems.
     return ()
 
 
-def is_missing_witness_unchecked(context: Context, outcomes: Sequence[ClauseOutcome]) -> bool:
+def is_missing_witness_unchecked(context: RuleContext, outcomes: Sequence[ClauseOutcome]) -> bool:
     """Return whether two nodes are stated to have no witness, where that is unusual and no rule reads it.
 
     A witness, or quorum device, is a third vote that decides which of two nodes goes on when they lose contact.
@@ -178,4 +178,4 @@ def is_missing_witness_unchecked(context: Context, outcomes: Sequence[ClauseOutc
     is_usual = any(fits(default.when, node) and 0 in default.usual(QUORUM_DEVICES) for default in defaults_of({QUORUM_DEVICES}))
     if is_usual and known.values.get("cluster.fencing_enabled") is not False:
         return False
-    return WITNESS not in list_read_fields(reads_of(context, outcomes))
+    return WITNESS not in list_read_fields(list_fields_by_rule(context, outcomes))

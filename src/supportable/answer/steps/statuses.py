@@ -17,12 +17,12 @@ from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.answer.assuming.unreleased import find_early_fields
-from supportable.answer.coverage.completeness import Gap
-from supportable.answer.coverage.products import Product, component_products, products_of
-from supportable.answer.coverage.stack import Stack
-from supportable.answer.evaluation.context import Context
+from supportable.answer.coverage.completeness import CoverageGap
+from supportable.answer.coverage.products import StackProduct, component_products, products_of
+from supportable.answer.coverage.stack import StackBuilder
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import is_known, lacking_identity
+from supportable.answer.evaluation.questions import is_known, list_missing_identity
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.life_cycle.machines import no_cluster_found
 from supportable.answer.problems.sentences import vendor_question
@@ -36,17 +36,17 @@ if TYPE_CHECKING:
     from supportable.answer.steps.doubts import Doubt
 
 
-class Statuses(NamedTuple):
+class ProductStatuses(NamedTuple):
     """The status of each product, and what no rule covers."""
 
     stack: tuple[StackRow, ...]
-    gaps: tuple[Gap, ...]
+    gaps: tuple[CoverageGap, ...]
     """The questions that no rule answers."""
-    unchecked: Sequence[Product]
+    unchecked: Sequence[StackProduct]
     """The application, cluster software or operating systems that no rule affirms."""
 
 
-def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assumed, doubts: "Sequence[Doubt]") -> Statuses:
+def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assumed, doubts: "Sequence[Doubt]") -> ProductStatuses:
     """Return a row for each product, and the questions and products that no rule covers."""
     context = normalised.context
     products = products_of(context.known, normalised.stated, context.involved, evaluated.unknown_products)
@@ -64,11 +64,11 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
     newer_fields = {release.field for release in evaluated.newer}  # Such as that of RHEL 99.
     undated_fields = find_early_fields(evaluated.strict)  # The release is not out yet.
     if assumed.outcome_with_defaults is not None:
-        undated_fields |= assumed.outcome_with_defaults.completeness.undated
+        undated_fields |= assumed.outcome_with_defaults.completeness.undated_fields
     stack = []
     for product, row in zip(products, rows, strict=True):
         # What ships with the operating system follows its release.
-        fields, stated_fields = ([OS_RELEASE], [OS_RELEASE]) if product.with_system else (product.fields, product.values)
+        fields, stated_fields = ([OS_RELEASE], [OS_RELEASE]) if product.ships_with_os else (product.fields, product.values)
         is_dated = newer_fields.isdisjoint(fields) and undated_fields.isdisjoint(stated_fields)
         stack.append(row if is_dated else _withdraw_support(row))
 
@@ -78,20 +78,20 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
     if normalised.main_package:
         # A distribution's own package runs on that distribution.
         gaps = tuple(gap for gap in gaps if not gap.fields >= {WORKLOAD_RELEASE, OS_RELEASE} or SERVICE in gap.fields)
-    return Statuses(tuple(stack), gaps, unchecked)
+    return ProductStatuses(tuple(stack), gaps, unchecked)
 
 
 def _make_rows(
-    products: Sequence[Product], normalised: Normalised, evaluated: Evaluated, assumed: Assumed, doubts: "Sequence[Doubt]"
+    products: Sequence[StackProduct], normalised: Normalised, evaluated: Evaluated, assumed: Assumed, doubts: "Sequence[Doubt]"
 ) -> tuple[StackRow, ...]:
     """Return each product's row, by the rules about it that passed, failed or wait for a fact."""
     context = normalised.context
     make_stack = partial(
-        Stack,
+        StackBuilder,
         products,
         context,
         assumed.rules,
-        failed=evaluated.counting,
+        failed=evaluated.decisive,
         end_dates=assumed.end_dates,
         is_identified=not _lacks_product_name(context, evaluated),
         of_kinds={kind.names: of_kind.rules for kind, of_kind in zip(normalised.kinds, assumed.of_kinds, strict=True)},
@@ -123,7 +123,7 @@ def _list_doubted_rules(doubts: "Sequence[Doubt]", normalised: Normalised) -> li
     return rules
 
 
-def _lacks_product_name(context: Context, evaluated: Evaluated) -> bool:
+def _lacks_product_name(context: RuleContext, evaluated: Evaluated) -> bool:
     """Return whether the user has yet to name a main product. A row without a rule is then open instead of not checked."""
     if evaluated.runs_unknown_system:
         return False  # No further name would bring a rule.
@@ -132,11 +132,11 @@ def _lacks_product_name(context: Context, evaluated: Evaluated) -> bool:
     if evaluated.first_questions:
         return True
     # After a certain failure nothing is asked, but a name may still be missing. One that no pack knows was given.
-    empty_fields = {identity.field for identity in lacking_identity(context.known)}
+    empty_fields = {identity.field for identity in list_missing_identity(context.known)}
     return bool(empty_fields - evaluated.unknown_product_fields)
 
 
-def _find_gaps(context: Context, assumed: Assumed, *, says_nothing: bool) -> tuple[Gap, ...]:
+def _find_gaps(context: RuleContext, assumed: Assumed, *, says_nothing: bool) -> tuple[CoverageGap, ...]:
     """Return the questions that no rule answers."""
     if assumed.outcome_with_defaults is None:
         return ()  # The system is not identified, so it has no required questions yet.
@@ -150,22 +150,22 @@ def _find_gaps(context: Context, assumed: Assumed, *, says_nothing: bool) -> tup
     else:
         return gaps
     question = vendor_question(silent_vendors, context.known)
-    return (Gap(question, frozenset(IDENTIFYING_FIELDS)),)
+    return (CoverageGap(question, frozenset(IDENTIFYING_FIELDS)),)
 
 
-def _needs_a_rule(product: Product, context: Context) -> bool:
+def _needs_a_rule(product: StackProduct, context: RuleContext) -> bool:
     """Return whether "supported" needs a rule for a product."""
     if not product.layer.is_essential:
         return False  # A platform or a backup agent may stay unchecked.
-    if product.issuer in context.left_out:
+    if product.issuer in context.unselected_vendors:
         return False  # The user did not ask about its vendor.
     if any(not rule.required.isdisjoint(product.values) for rule in context.ignored):
         return False  # Limited support for third-party cluster software is the vendor's word on it.
     if not product.issuer:
         return True  # Its vendor has no pack, so the user cannot have left it out.
     # Where the operating system is not being checked, neither is what ships with it, such as Pacemaker.
-    is_part_of_os = product.with_system or product.layer is Layer.OPERATING_SYSTEM
-    return not (is_part_of_os and context.os_elsewhere)
+    is_part_of_os = product.ships_with_os or product.layer is Layer.OPERATING_SYSTEM
+    return not (is_part_of_os and context.skips_os)
 
 
 def _withdraw_support(row: StackRow) -> StackRow:

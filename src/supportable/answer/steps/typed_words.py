@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from supportable.answer.answer import TypedWords
 from supportable.answer.assessment import RuleEvaluation
-from supportable.answer.parts import Understood
+from supportable.answer.parts import UnderstoodPhrase
 from supportable.answer.status import NOT_COVERED, Status
 from supportable.answer.steps.normalise import Normalised
 from supportable.facts.deployment import Deployment
@@ -94,7 +94,7 @@ def sort_typed_words(deployment: Deployment) -> TypedWords:
             warnings.append(phrase.warning)
         if phrase.values:
             if not needs_warning and adds_information(phrase):
-                understood.append(Understood(phrase.typed, phrase.meaning, dict(phrase.values), phrase.implied))
+                understood.append(UnderstoodPhrase(phrase.typed, phrase.meaning, dict(phrase.values), phrase.implied))
         elif not phrase.disputed:
             shown = phrase.shown if phrase.meaning else complete_word(phrase, deployment)
             unrecognised[shown] = phrase

@@ -16,7 +16,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from supportable.answer.parts import Understood
+from supportable.answer.parts import UnderstoodPhrase
 from supportable.ask.context.added_programs import separate_programs
 from supportable.ask.context.asked_programs import separate_subject
 from supportable.ask.context.conflicts import Resolved, Resolver
@@ -65,7 +65,7 @@ class Parsed(NamedTuple):
     cues: frozenset[str]
     passed_over: tuple[str, ...] = ()
     left_out: tuple[str, ...] = ()
-    remarks: tuple[Understood, ...] = ()
+    remarks: tuple[UnderstoodPhrase, ...] = ()
     day: str = ""
     form: Form = Form.QUESTION
     mixed: tuple[str, ...] = ()
@@ -148,15 +148,17 @@ def reads_as_well(longer: Parsed, shorter: Parsed) -> bool:
 
 def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: Collection[str], known_facts: Fields | None) -> Parsed:
     typed = clean_post(words[:TEXT_MAX])
-    explanations = [Understood(word, f"read as `{meant}`", {}) for word, meant in typos_in(typed).items()]
+    explanations = [UnderstoodPhrase(word, f"read as `{meant}`", {}) for word, meant in typos_in(typed).items()]
     explanations += [
-        Understood(condition.words, "an assumption that these words do not settle", {}) for condition in repeated if not condition.facts
+        UnderstoodPhrase(condition.words, "an assumption that these words do not settle", {})
+        for condition in repeated
+        if not condition.facts
     ]
     text = correct_typos(typed)
     time = time_asked(text, today) if today else None
     if time:
         text = " ".join("".join(text.rsplit(time.words, 1)).split())
-        explanations.append(Understood(time.words, f"the date to check for, {day_in_words(time.day)}", {}))
+        explanations.append(UnderstoodPhrase(time.words, f"the date to check for, {day_in_words(time.day)}", {}))
     if today:
         text = _remove_present_dates(text, this_year=today[:4])
 
@@ -235,16 +237,16 @@ def _make_resolver(reading: Statements) -> Resolver:
     return Resolver(reading, implied.context, phrases_for("pairs", reading.text.stems), is_asked)
 
 
-def _explain_reading(reading: Statements, system: Resolved, left_out: Sequence[str]) -> Iterator[Understood]:
+def _explain_reading(reading: Statements, system: Resolved, left_out: Sequence[str]) -> Iterator[UnderstoodPhrase]:
     """Yield how the nodes were counted, and which words are about another system."""
     count = count_nodes(reading, system.found)
     if count.number and count.statement:
         count_text = reading.written(*count.statement.span)
         meant = counted(count.number, "node")
         if count_text != meant:
-            yield Understood(count_text, meant, {})
+            yield UnderstoodPhrase(count_text, meant, {})
     for part in left_out:
-        yield Understood(part, "about another system and was not checked", {})
+        yield UnderstoodPhrase(part, "about another system and was not checked", {})
 
 
 def _read_without_asides(text: str, known_facts: Fields | None) -> tuple[Statements, list[str]]:

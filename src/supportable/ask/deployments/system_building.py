@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Sequence
 from itertools import chain, cycle
 from typing import NamedTuple
 
-from supportable.answer.coverage.topics import condition
+from supportable.answer.coverage.topics import make_condition
 from supportable.answer.parts import Assumption
 from supportable.ask.context.conflicts import Resolved
 from supportable.ask.context.half_read import find_half_read
@@ -303,4 +303,4 @@ def _assume_provisos(implied: Implications) -> Iterator[Assumption]:
     """Yield a condition for each inference that the vocabulary makes only `provided` that something is true."""
     for entry, facts in implied.entries:
         if entry.provided:
-            yield condition(entry.provided, why="The question does not say so.", fields=tuple(facts))
+            yield make_condition(entry.provided, why="The question does not say so.", fields=tuple(facts))

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.coverage.topics import condition
+from supportable.answer.coverage.topics import make_condition
 from supportable.answer.parts import Assumption
 from supportable.ask.text.bare_releases import family_name
 from supportable.evidence.names import name_of
@@ -25,7 +25,7 @@ from supportable.upgrades.successors import is_in_support, successors_of
 
 def choose_release(field: str, text: str) -> Assumption:
     """Return a condition on the release. It comes first in the headline, and the system does not count as "fine" while it is open."""
-    return condition(text, why="The question does not say so.", fields=(field,))._replace(is_release_choice=True)
+    return make_condition(text, why="The question does not say so.", fields=(field,))._replace(is_release_choice=True)
 
 
 def join_releases(names: Sequence[str]) -> str:

@@ -12,7 +12,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.errors import UsageError
 from supportable.evidence.plain_values import Answers
 from supportable.facts.deployment import derive
@@ -31,7 +31,7 @@ def list_faults(answer: Answer, judgement: Judgement, answers: Answers) -> list[
     for fault in answer.pitfall_faults:
         if find_subject(fault) in answers:
             continue
-        supposed = derive(supposing(judgement.deployment, fault.as_values()))
+        supposed = derive(suppose_values(judgement.deployment, fault.as_values()))
         if assessment_of(judgement._replace(deployment=supposed), cache).failures:
             faults.append(fault)
     return faults

@@ -55,9 +55,9 @@ def _advice_about(point: set[str], decision: Decision, deployment: Deployment, p
 
 def _is_condition_on(point: set[str], assumption: Assumption) -> bool:
     """Return whether an assumption is a condition of the headline (it has `if_so`), and is there only because of the point."""
-    if not assumption.if_so:
+    if not assumption.condition:
         return False
     if not assumption.fields:
         return True  # The rule for a topic, such as BitLocker, states this condition itself.
-    entries = (entry for entry in defaults() if entry.if_so == assumption.if_so)
+    entries = (entry for entry in defaults() if entry.if_so == assumption.condition)
     return any(atom.field in point for entry in entries for atom in atoms_of(entry.when))

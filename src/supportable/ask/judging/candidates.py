@@ -11,8 +11,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
-from supportable.answer.combining import REFUSED, keep_shared, one_of
-from supportable.answer.coverage.topics import condition
+from supportable.answer.combining import REFUSED, combine_candidates, keep_shared
+from supportable.answer.coverage.topics import make_condition
 from supportable.answer.decision import Comparison, Decision
 from supportable.answer.notes.ranking import QUESTIONS_MAX
 from supportable.answer.parts import Assumption, OpenQuestion
@@ -43,7 +43,7 @@ def combine_values(field: str, by_name: Mapping[str, Decision], initial: Decisio
     """
     if any(decision.status in REFUSED for decision in by_name.values()):
         # "Is a cluster without fencing supported?" fails with Red Hat and with SUSE.
-        combined = one_of(by_name)
+        combined = combine_candidates(by_name)
         if combined.status == OPEN:
             return combined._replace(questions=initial.questions)
         # Nobody named these values, so the first problem says more than a comparison of them.
@@ -52,7 +52,7 @@ def combine_values(field: str, by_name: Mapping[str, Decision], initial: Decisio
     if not supported:
         doubts = [doubt for decision in by_name.values() for doubt in decision.doubts]
         return initial._replace(doubts=tuple(dict.fromkeys(doubts)))
-    combined = one_of(supported)
+    combined = combine_candidates(supported)
     # If the only supported family already has a condition on its releases, add no second one.
     has_condition = any(assumed.ask and field in assumed.fields for assumed in combined.assumed)
     if len(supported) == 1 and has_condition:
@@ -147,7 +147,7 @@ def _with_article(name: str) -> str:
 
 def _release_assumption(field: str, names: str, example: Value | None) -> Assumption:
     text = f"it {'runs on' if field.startswith('nodes.') else 'is'} {names}"
-    return condition(text, why="The question does not say so.", fields=(field,))._replace(example=example)
+    return make_condition(text, why="The question does not say so.", fields=(field,))._replace(example=example)
 
 
 def _example_in(decision: Decision, field: str) -> Value | None:

@@ -12,13 +12,13 @@ from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_
 from supportable.answer.assuming.unreleased import find_early_fields
 from supportable.answer.coverage.completeness import predates_a_release
 from supportable.answer.decision import Decision
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.required_questions import product_on_system, would_answer
 from supportable.answer.parts import PassedCheck
 from supportable.answer.points import ListedRelease, Pairings
 from supportable.answer.problems.listed_pairs import describe_pairs, pairs_of
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.answer.status import NOT_COVERED, POINT, SUPPORTED
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, item_of
@@ -122,7 +122,7 @@ def _find_deciding_rule(deployment: Deployment, packs: Iterable[Compiled]) -> Cl
         if outcome.code == CODE_FALSE and _is_about_pairs(outcome):
             return outcome
     with_defaults = apply_defaults(context)
-    about_pairs = list(filter(_is_about_pairs, with_defaults.judged))
+    about_pairs = list(filter(_is_about_pairs, with_defaults.outcomes))
     if any(predates_a_release(outcome, with_defaults.deployment) for outcome in about_pairs if outcome.code != CODE_TRUE):
         return None
     # A rule that merely reads both releases does not outweigh a table that may rule them out.
@@ -142,7 +142,11 @@ def _waits_for_update(pair_outcome: ClauseOutcome, with_defaults: WithDefaults) 
     """Return whether a rule is undecided for lack of a fact, and not because its table is silent."""
     if pair_outcome.code != UNKNOWN_BUT_HARMLESS:
         return False
-    return any(isinstance(fact_used.fact, Unknown) for result in with_defaults.evaluator.at(pair_outcome) for fact_used in result.reads)
+    return any(
+        isinstance(fact_used.fact, Unknown)
+        for result in with_defaults.evaluator.evaluate_clause(pair_outcome)
+        for fact_used in result.reads
+    )
 
 
 def _judge_editions(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, ClauseOutcome]:
@@ -153,14 +157,14 @@ def _judge_editions(deployment: Deployment, packs: Sequence[Compiled]) -> dict[s
         return {}
     by_edition = {}
     for edition in FIELDS[OS_EDITION].values:
-        outcome = _find_deciding_rule(supposing(deployment, {OS_EDITION: edition}, source=_QUESTION_SOURCE), packs)
+        outcome = _find_deciding_rule(suppose_values(deployment, {OS_EDITION: edition}, source=_QUESTION_SOURCE), packs)
         if outcome and outcome.code == CODE_TRUE:
             by_edition[edition] = outcome
     return by_edition
 
 
-def _context_for(deployment: Deployment, packs: Iterable[Compiled]) -> Context:
-    return Context(known=deployment, involved=(), packs=tuple(compiled for compiled in packs if compiled.skipped is None), waived={})
+def _context_for(deployment: Deployment, packs: Iterable[Compiled]) -> RuleContext:
+    return RuleContext(known=deployment, involved=(), packs=tuple(compiled for compiled in packs if compiled.skipped is None), waived={})
 
 
 def _has_ended(field: str, deployment: Deployment, packs: Iterable[Compiled]) -> bool:

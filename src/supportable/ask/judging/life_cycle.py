@@ -17,11 +17,11 @@ from supportable.answer.decision import Decision
 from supportable.answer.details import add_details
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle import dated_tables
-from supportable.answer.life_cycle.end_dates import EndDate, first_end
+from supportable.answer.life_cycle.end_dates import EndDate, find_first_rule_end
 from supportable.answer.life_cycle.minor_fixes import choose_update
-from supportable.answer.life_cycle.phases import find_entries, list_phases, list_streams
+from supportable.answer.life_cycle.phases import find_dated_releases, list_phases, list_streams
 from supportable.answer.life_cycle.stream_ends import make_stream_end
-from supportable.answer.life_cycle.streams import Streams, find_streams
+from supportable.answer.life_cycle.streams import UpdateStreams, find_streams
 from supportable.answer.output.point_words import describe_end
 from supportable.answer.parts import PassedCheck
 from supportable.answer.points import LifeCycle, Phase
@@ -178,8 +178,8 @@ def _list_releases(fields: Iterable[str]) -> set[str]:
 
 def _find_life_cycles(assessment: RuleEvaluation) -> list[ClauseOutcome]:
     """Return the life-cycle rules that decide on a known release, the failed ones first."""
-    failed = [failure.judged for failure in assessment.failures]
-    passed = [rule for rule in assessment.assumed.rules.judged if rule.code == CODE_TRUE]
+    failed = [failure.outcome for failure in assessment.failures]
+    passed = [rule for rule in assessment.assumed.rules.outcomes if rule.code == CODE_TRUE]
     deciding = failed + [rule for rule in passed if rule.can_lower_status]
     life_cycles = [rule for rule in deciding if rule.clause.life_cycle]
     node = assessment.context.known.node_views()[0]
@@ -188,7 +188,7 @@ def _find_life_cycles(assessment: RuleEvaluation) -> list[ClauseOutcome]:
 
 def _find_end(rules: Sequence[ClauseOutcome], assessment: RuleEvaluation) -> EndDate | None:
     """Return the coming end of regular support, or of the extension that was bought."""
-    return first_end([end for end in assessment.end_dates if end.ends_support], rules, None)
+    return find_first_rule_end([end for end in assessment.end_dates if end.ends_support], rules, None)
 
 
 def _narrow_to_life_cycles(full_decision: Decision, rules: Sequence[ClauseOutcome], assessment: RuleEvaluation) -> Decision:
@@ -236,7 +236,7 @@ def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: RuleEval
         rule = rules[0]
     field = dated_tables.release_field(rule) or ""
     node = deployment.node_views()[0]
-    table_rows = find_entries(field, node)
+    table_rows = find_dated_releases(field, node)
 
     # The coming end may be that of a later phase, whose rule no offer lifts.
     rule_with_offers = rule if past_end or _is_bought(coming_end) else rules[0]
@@ -256,7 +256,7 @@ def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: RuleEval
     elif table_rows and not past_end:
         condition = _describe_needed_update(table_rows[-1].cells.get(service_pack_field), node)
 
-    name = dated_tables.release_name(rule, deployment)
+    name = dated_tables.name_dated_release(rule, deployment)
     if node.get(service_pack_field) == 0 and any(row.narrowed_by for row in table_rows):
         # "SQL Server 2016 RTM" ended years before SQL Server 2016 did, so the name must tell them apart.
         name = point_release_name(node) or f"{name} (no service pack)"
@@ -302,7 +302,9 @@ def _describe_needed_update(cell: object, node: Values) -> str:
     return ""
 
 
-def _narrow_to_minor(decision: Decision, major: LifeCycle, streams: Streams, assessment: RuleEvaluation) -> tuple[Decision, LifeCycle]:
+def _narrow_to_minor(
+    decision: Decision, major: LifeCycle, streams: UpdateStreams, assessment: RuleEvaluation
+) -> tuple[Decision, LifeCycle]:
     """Put the update streams of a minor release before the life cycle of its major release."""
     updated = [phase._replace(name=f"{major.release}, kept up to date") for phase in major.phases[:1] if phase.until]
     target = choose_update(assessment.context, as_of=decision.as_of)

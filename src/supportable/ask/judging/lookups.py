@@ -14,7 +14,7 @@ from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.combining import REFUSED
 from supportable.answer.coverage.topics import conditions_of, passed_check_of
 from supportable.answer.decision import Decision
-from supportable.answer.evaluation.context import Context, context_of
+from supportable.answer.evaluation.context import RuleContext, context_of
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.parts import Assumption, PassedCheck
@@ -95,7 +95,7 @@ def product_alone(system: System, initial: Decision, engine: Engine) -> Decision
     context = context_of(judgement)
     with_defaults = apply_defaults(context)
     packs = tuple(pack for pack in judgement.packs if pack.skipped is None)
-    outcomes = Context(known=with_defaults.deployment, involved=(), packs=packs, waived={}).run(with_defaults.deployment)
+    outcomes = RuleContext(known=with_defaults.deployment, involved=(), packs=packs, waived={}).run(with_defaults.deployment)
     # A clause that is `part_of` another is the rule for one topic, such as BitLocker. These come first.
     product_clauses = system.alone or ()
     applicable = [outcome for outcome in outcomes if outcome.clause.part_of or outcome.clause.id in product_clauses]
@@ -106,14 +106,14 @@ def product_alone(system: System, initial: Decision, engine: Engine) -> Decision
     if product_clauses and not any(outcome.clause.id in product_clauses for outcome in met_rules):
         return None
 
-    passed = met_rules + [outcome for outcome in with_defaults.judged if outcome.code == CODE_TRUE]
+    passed = met_rules + [outcome for outcome in with_defaults.outcomes if outcome.code == CODE_TRUE]
     checked = {field for outcome in passed for field in outcome.fields}
     present = [field for field, value in stated_facts(system.deployment).items() if value is not ABSENT]
     stated = {field for field in present if not field.startswith(TOPIC_PREFIX)}
     stated |= topics_of(system.deployment)
     if not stated <= {*checked, *IDENTIFYING_FIELDS, *_VERSION_FIELDS}:
         return None
-    if any(_rules_out(outcome, stated) for outcome in (*applicable, *with_defaults.judged)):
+    if any(_rules_out(outcome, stated) for outcome in (*applicable, *with_defaults.outcomes)):
         return None
 
     issuers = tuple(sorted({outcome.pack.issuer for outcome in passed}))

@@ -32,7 +32,7 @@ from supportable.answer.make import with_extras
 from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.problems.fails_for_all import ANY_APPLICATION
 from supportable.answer.problems.sentences import question_of
-from supportable.answer.problems.trying import supposing, try_value
+from supportable.answer.problems.trying import suppose_values, try_value
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.ask.judging.candidates import combine_releases, combine_values
@@ -136,7 +136,7 @@ class Engine:
         return initial
 
     def _try_value(self, deployment: Deployment, field: str, value: str, candidates: Candidates) -> Decision:
-        return self.decide_as_meant(supposing(deployment, {field: value}, source=TRIED), candidates)
+        return self.decide_as_meant(suppose_values(deployment, {field: value}, source=TRIED), candidates)
 
     def _try_usual_values(self, deployment: Deployment, field: str, candidates: Candidates, initial: Decision) -> Decision:
         """Return one decision for the candidates of a field, each of which is one value or a family of releases."""
@@ -195,7 +195,7 @@ class Engine:
         Windows Server 2019", but not for "SQL Server on RHEL 9".
         """
         for release in reversed(releases):
-            supposed = supposing(deployment, {field: release}, source=TRIED)
+            supposed = suppose_values(deployment, {field: release}, source=TRIED)
             # An operating system's release counts only if the application ships with it, and so has the same release.
             if field != WORKLOAD_RELEASE and WORKLOAD_PRODUCT not in shipped_with_system(derive(supposed, for_answer=True)):
                 return False
@@ -280,7 +280,7 @@ def _with_size(deployment: Deployment, size: int) -> Deployment:
 def without_special_application(deployment: Deployment) -> Deployment:
     """Return the deployment with what `NO_APPLICATION` assumes, so that a check of its file finds the same."""
     implied = ParsedPhrase("no application named", NO_APPLICATION.text, ((WORKLOAD_PRODUCT, ANY_APPLICATION),), TRIED, implied=True)
-    return supposing(deployment, {WORKLOAD_PRODUCT: ANY_APPLICATION}, source=TRIED)._replace(
+    return suppose_values(deployment, {WORKLOAD_PRODUCT: ANY_APPLICATION}, source=TRIED)._replace(
         parsed_phrases=(*deployment.parsed_phrases, implied)
     )
 

@@ -22,7 +22,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from supportable.answer.assuming.consistent_defaults import apply_defaults
-from supportable.answer.coverage.other_systems import find_system_without_release, other_systems
+from supportable.answer.coverage.other_systems import find_system_without_release, list_uncovered_systems
 from supportable.answer.decision import Decision
 from supportable.answer.evaluation.context import context_of
 from supportable.answer.evaluation.questions import asks_for_identity
@@ -274,7 +274,7 @@ def _names_an_uncovered_system(decision: Decision, parsed: Parsed) -> bool:
     names = [phrase for phrase in without_fact if not phrase.typed[:1].isdigit()]
     if not names:
         return False
-    return all(other_systems(Deployment("", parsed_phrases=(name,))) for name in names)
+    return all(list_uncovered_systems(Deployment("", parsed_phrases=(name,))) for name in names)
 
 
 def _ignores_part_of_question(decision: Decision, judgement: Judgement) -> bool:
@@ -308,7 +308,7 @@ def _checked_fields(decision: Decision, judgement: Judgement) -> set[str]:
     """Return the fields that the passed clauses read, apart from those that only say what the system is."""
     # Where releases were tried, a clause that may apply is enough.
     codes = (CODE_TRUE,) if decision.about == ONE_SYSTEM else (CODE_TRUE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS)
-    passed = [rule for rule in apply_defaults(context_of(judgement)).judged if rule.code in codes]
+    passed = [rule for rule in apply_defaults(context_of(judgement)).outcomes if rule.code in codes]
     return {field for rule in passed for field in rule.fields}.difference(IDENTIFYING_FIELDS)
 
 

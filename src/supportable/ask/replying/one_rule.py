@@ -12,20 +12,20 @@ from collections.abc import Sequence
 
 from supportable.answer.answer import PolicyDataAge, TypedWords
 from supportable.answer.decision import Decision
-from supportable.answer.evaluation.context import Context, context_of
+from supportable.answer.evaluation.context import RuleContext, context_of
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import IDENTITY
+from supportable.answer.evaluation.questions import IDENTITY_QUESTIONS
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.judgement import make_judgement
 from supportable.answer.notes.hints import open_question
 from supportable.answer.notes.ranking import QUESTIONS_MAX
 from supportable.answer.parts import Assumption, OpenQuestion, PassedCheck, Rule
 from supportable.answer.points import LifeCycle
-from supportable.answer.problems.findings import describe_failure, failures, matrices_of, problem_of
+from supportable.answer.problems.findings import describe_failure, make_failures, matrices_of, problem_of
 from supportable.answer.problems.sentences import question_of
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED, VERDICT, ReplyKind
-from supportable.answer.steps.put_into_words import Frame
+from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.deployments.reading import Parsed
 from supportable.ask.replying.certainty import Asked
 from supportable.ask.replying.replies import Reply
@@ -45,7 +45,7 @@ from supportable.search.query import Query
 
 _OTHER_RULES_ARE_MET = Assumption("the other rules are met; they were not checked", (), None, ask=False, why="Only one rule was selected.")
 _IDENTICAL_NODES = Assumption("all nodes are configured alike", ("nodes",), None, ask=False, why="Nodes are not asked about one by one.")
-_QUESTIONS = {question.field: question.question for question in IDENTITY if not written_question(question.field)}
+_QUESTIONS = {question.field: question.question for question in IDENTITY_QUESTIONS if not written_question(question.field)}
 
 
 def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple[Rule, ...], given: Answers) -> Reply:
@@ -59,7 +59,7 @@ def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple
     stated = with_answers(_keep_stated_facts(asked.parsed, query), given)
     counts_nodes = any(isinstance(part, Count) and part.listing == NODES for part in conditions_read(clause, pack.pack.matrices))
     deployment = stated if counts_nodes else _with_all_nodes(stated)
-    outcomes_of_pack = Context(known=deployment, involved=(), packs=(pack,), waived={}).run(deployment)
+    outcomes_of_pack = RuleContext(known=deployment, involved=(), packs=(pack,), waived={}).run(deployment)
     outcome = next((outcome for outcome in outcomes_of_pack if outcome.clause is clause), None)
     decision, headline = _decide_rule(outcome, deployment, outcomes_of_pack, as_of=question.as_of)
 
@@ -74,7 +74,7 @@ def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple
         policy_data=PolicyDataAge(read_on=pack.pack.document(clause.citation.document).retrieved),
     )
     judgement = make_judgement(stated, asked.compiled, as_of=question.as_of, known=question.known)
-    return Reply(judgement, decision, Frame(headline, passages=passages, only_rule=clause.id))
+    return Reply(judgement, decision, ReplyFrame(headline, passages=passages, only_rule=clause.id))
 
 
 def with_asked_rule(verdict: Reply) -> Reply:
@@ -177,7 +177,7 @@ def _decide_rule(
     if not outcome.can_lower_status:
         remark = describe_failure(clause, pack, deployment).removesuffix(".")
         return Decision(SUPPORTED, as_of), f"This rule does not lower the support of your system: {remark}"
-    (failure,) = failures(deployment, [outcome], outcomes_of_pack)
+    (failure,) = make_failures(deployment, [outcome], outcomes_of_pack)
     if failure.bought and failure.offer is not None:
         return Decision(SUPPORTED, as_of), f"Your system meets this rule through {failure.offer.name}; other rules were not checked"
     problem = problem_of(failure, Evaluator(deployment))

@@ -14,7 +14,7 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.output.notes import describe_newer_releases, describe_unknown_cluster
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN
-from supportable.answer.steps.put_into_words import Frame, put_into_words
+from supportable.answer.steps.put_into_words import ReplyFrame, put_into_words
 from supportable.ask.deployments.reading import Parsed
 from supportable.ask.replying.certainty import Doubt
 from supportable.ask.replying.shorter_question import must_stay
@@ -39,7 +39,7 @@ class Reply(NamedTuple):
 
     judgement: Judgement
     decision: Decision
-    frame: Frame
+    frame: ReplyFrame
 
     def finish(self) -> Judgement:
         """Return the judgement with its answer."""

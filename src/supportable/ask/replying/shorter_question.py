@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 
-from supportable.answer.coverage.other_systems import other_systems
+from supportable.answer.coverage.other_systems import list_uncovered_systems
 from supportable.ask.context.relevance import may_tell_of_fault
 from supportable.ask.context.unread_clauses import Quotation
 from supportable.ask.deployments.reading import Parsed, parse, stated_facts
@@ -44,7 +44,7 @@ def leave_out_unread(parsed: Parsed, today: str) -> str:
     if any(must_stay(quotation.words) for quotation in withholding):
         return ""
     text = parsed.typed
-    if other_systems(parsed.deployment) or any(_is_needed(quotation, text) for quotation in withholding):
+    if list_uncovered_systems(parsed.deployment) or any(_is_needed(quotation, text) for quotation in withholding):
         return ""
     for quotation in reversed(withholding):
         text = _cut(text, quotation)

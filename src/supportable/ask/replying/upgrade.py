@@ -10,7 +10,7 @@ from supportable.answer.output.point_words import say_yes_or_no
 from supportable.answer.output.upgrade_words import list_upgrade_notes, summarise_upgrade
 from supportable.answer.points import Route, Upgrade
 from supportable.answer.status import NOT_COVERED, OPEN, POINT, SUPPORTED
-from supportable.answer.steps.put_into_words import Frame
+from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.deployments.reading import parse
 from supportable.ask.deployments.upgrade_reading import AskedUpgrade, view_of
 from supportable.ask.judging.life_cycle import confirm_release
@@ -50,11 +50,11 @@ def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
     first_word = say_yes_or_no(is_yes if find_what_is_asked(text) is Asks.ALLOWED else None)
     summary, notes = summarise_upgrade(upgrade), tuple(list_upgrade_notes(upgrade))
     if is_yes or decision.problems or decision.status == NOT_COVERED:
-        frame = Frame(opening=f"{first_word}{summary}. Afterwards: ", notes=notes)
+        frame = ReplyFrame(opening=f"{first_word}{summary}. Afterwards: ", notes=notes)
     else:
         # "ubuntu 20.04 to 24.04" cannot be done directly. That 24.04 is supported must not become the status.
         decision = decision._replace(status=OPEN, supporting=(), expiry=None, questions=(), assumed=())
-        frame = Frame(headline=summary, opening=first_word, notes=notes)
+        frame = ReplyFrame(headline=summary, opening=first_word, notes=notes)
     return Reply(verdict.judgement, decision._replace(about=POINT), frame)
 
 

@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from textwrap import shorten
 
-from supportable.answer.combining import REFUSED, all_of, one_of
+from supportable.answer.combining import REFUSED, combine_candidates, combine_systems
 from supportable.answer.decision import Decision
 from supportable.answer.due_releases import find_next_steps, may_have_next_steps
 from supportable.answer.evaluation.questions import IDENTITY_FIELDS, asks_for_identity
@@ -24,10 +24,10 @@ from supportable.answer.make import add_outlook
 from supportable.answer.next_step import NextStep
 from supportable.answer.output.notes import describe_gaps
 from supportable.answer.points import LifeCycle
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import NOT_COVERED, ONE_SYSTEM, OPEN, POINT, SEVERAL, SUPPORTED
-from supportable.answer.steps.put_into_words import Frame
+from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.answer.steps.unchecked import add_clauses
 from supportable.ask.deployments.reading import Parsed
 from supportable.ask.deployments.system_building import System
@@ -79,7 +79,7 @@ def judge_question(parsed: Parsed, engine: Engine, given: Answers) -> Reply:
     # A decision on a single point has no record of the unread parts of sentences, so they are taken from the deployment.
     words = add_clauses(decision.typed_words, deployment)._replace(understood=understood, ambiguous=ambiguous)
     opening = f"As of {day_in_words(parsed.day)}: " if parsed.day else ""
-    return Reply(engine.judged(deployment), decision._replace(typed_words=words), Frame(opening=opening, notes=tuple(notes)))
+    return Reply(engine.judged(deployment), decision._replace(typed_words=words), ReplyFrame(opening=opening, notes=tuple(notes)))
 
 
 def _describe_unread(parsed: Parsed) -> Iterator[str]:
@@ -168,7 +168,7 @@ def _decide_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -
     statuses = {decision.status for decision in by_label.values()}
     # A verdict that all listed systems get is one on all of them. Otherwise it depends on which one is meant.
     has_one_verdict = len(statuses) == 1 and statuses.isdisjoint((OPEN, NOT_COVERED))
-    combined = all_of(by_label) if has_one_verdict else one_of(by_label)
+    combined = combine_systems(by_label) if has_one_verdict else combine_candidates(by_label)
     # In "on RHEL or SLES", each system has one family of operating systems to try. Its newest release stands for it.
     families_by_system = [system.candidates.get(OS_RELEASE, ()) for system in systems]
     newest = [families[0][-1] for families in families_by_system if len(families) == 1]
@@ -241,7 +241,7 @@ def _add_reason(decision: Decision, system: System, engine: Engine) -> Decision:
     # of its operating system. The newest comes last: products often do not run on it yet.
     families = system.candidates.get(OS_RELEASE, ())
     releases = families[0][-2:] if families else ()
-    on_releases = (supposing(system.deployment, {OS_RELEASE: release}, source=TRIED) for release in releases)
+    on_releases = (suppose_values(system.deployment, {OS_RELEASE: release}, source=TRIED) for release in releases)
     assumes_application = any(WORKLOAD_PRODUCT in assumption.fields for assumption in decision.assumed)
     without_application = [without_special_application(system.deployment)] if assumes_application else []
     for deployment in chain([system.deployment], on_releases, without_application):

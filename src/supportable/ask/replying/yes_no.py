@@ -18,7 +18,7 @@ from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.combining import REFUSED
 from supportable.answer.decision import Comparison, Decision
 from supportable.answer.evaluation.context import context_of
-from supportable.answer.notes.not_judged import reads_of
+from supportable.answer.notes.not_judged import list_fields_by_rule
 from supportable.answer.output.point_words import PLAIN_NO, describe_checked_system, describe_requirement, write_opening
 from supportable.answer.points import DirectAnswer, LifeCycle, Opposite
 from supportable.answer.problem import Problem
@@ -122,7 +122,7 @@ def add_yes_or_no(verdict: Reply, asked: Asked) -> Reply:
     is_plain_no = direct_answer == DirectAnswer(is_yes=False)
     begins_with_status = decision.headline_subject is None and not frame.opening and not frame.headline
     if is_plain_no and decision.status == NOT_SUPPORTED and begins_with_status:
-        return Reply(judgement, decision, frame._replace(opening=PLAIN_NO, runs_on=True))
+        return Reply(judgement, decision, frame._replace(opening=PLAIN_NO, continues_opening=True))
 
     frame = frame._replace(opening=write_opening(direct_answer, frame.opening))
     if direct_answer.problems:
@@ -240,7 +240,7 @@ def _is_confirmed(verdict: Reply) -> bool:
 def _is_judged(need: Need, verdict: Reply) -> bool:
     """Return whether a rule that may apply reads the thing. If no document mentions it, that does not make it optional."""
     context = context_of(verdict.judgement)
-    for rule, fields in reads_of(context, apply_defaults(context).judged):
+    for rule, fields in list_fields_by_rule(context, apply_defaults(context).outcomes):
         may_apply = rule.code in (CODE_TRUE, CODE_UNKNOWN)
         if may_apply and not need.fields.isdisjoint(fields):
             return True

@@ -17,7 +17,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from supportable.answer.assuming.missing_nodes import FilledNodes, fill_missing_nodes
-from supportable.answer.evaluation.questions import lacking_identity
+from supportable.answer.evaluation.questions import list_missing_identity
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.unchecked_words import find_clauses
 from supportable.answer.parts import Assumption, OpenQuestion
@@ -264,7 +264,7 @@ def _assign_facts_to_nodes(deployment: Deployment) -> FilledNodes:
 
 def _find_assumed_facts(deployment: Deployment, conditions: Sequence[Assumption]) -> dict[str, Value | Absence]:
     """Return the inferred facts that are conditions of the answer, or were read from `assumed`, and that nothing has replaced."""
-    in_headline = [condition for condition in conditions if condition.if_so]
+    in_headline = [condition for condition in conditions if condition.condition]
     conditional = {field for condition in in_headline for field in condition.fields}
     values = deployment.node_views()[0]
     assumed = {}
@@ -338,7 +338,7 @@ def questions_for_file(judgement: Judgement) -> list[OpenQuestion]:
     """Return the questions for the file, one per field, starting with those that identify the system."""
     assert judgement.answer is not None, "the judgement must have an answer"
     deployment = _assign_facts_to_nodes(judgement.deployment).deployment
-    first = [OpenQuestion(identity.question, (identity.field,), "") for identity in lacking_identity(deployment)]
+    first = [OpenQuestion(identity.question, (identity.field,), "") for identity in list_missing_identity(deployment)]
     return [*first, *fields_left(judgement.answer, judgement)]
 
 

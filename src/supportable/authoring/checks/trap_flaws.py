@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from supportable.answer.problems.trying import supposing
+from supportable.answer.problems.trying import suppose_values
 from supportable.authoring.checks.flaws import ERROR, Flaw
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.truth import FALSE, TRUE
@@ -33,7 +33,7 @@ def trap_flaws(traps: Sequence[Trap], packs: Iterable[Pack]) -> Iterator[Flaw]:
 
 def _can_fail(fault: Choice, pack: Pack) -> bool:
     """Whether a rule that lowers support reads one of the fault's facts, and may fail if nothing else is known."""
-    deployment = supposing(Deployment("trap"), fault.as_values())
+    deployment = suppose_values(Deployment("trap"), fault.as_values())
     if deployment.nodes:
         deployment = deployment.with_all_nodes(deployment.nodes)
     explainer = Explainer(derive(deployment), pack.matrices)

@@ -17,7 +17,7 @@ from itertools import chain
 from supportable.answer.output.headline import as_sentence
 from supportable.answer.parts import AskedDemand, Rule
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, PROCESS, VERDICT
-from supportable.answer.steps.put_into_words import Frame
+from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.demands.kinds import DEMAND_WORDS, SUGGESTION, Demand
 from supportable.ask.demands.named_products import components_named, system_named
 from supportable.ask.demands.procedure_points import Point
@@ -83,7 +83,9 @@ def point_to_table(reply: Reply, typed_text: str, question: PolicyQuery, packs: 
     system = description.rstrip(".") if is_all_described else system_named(names)
     note = f"Find support's demand among what it may and may not do: `{case_command('advise', system or 'SYSTEM')}`"
     # A "Yes" or "No" about the system would pass for a ruling.
-    return reply._replace(frame=reply.frame._replace(opening="", runs_on=False, notes=(note, *reply.frame.notes), command_notes=(note,)))
+    return reply._replace(
+        frame=reply.frame._replace(opening="", continues_opening=False, notes=(note, *reply.frame.notes), command_notes=(note,))
+    )
 
 
 def with_point_answer(reply: Reply, typed_text: str, point: Point, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
@@ -149,14 +151,14 @@ def _cite_first_source(advice: DemandAdvice, passages: Sequence[Rule]) -> list[s
     return [f"{label}{sentence}", f"Source: {quotation}({rule.document}, {rule.address})"]
 
 
-def _lead_with(advice: DemandAdvice, frame: Frame, asked_demand: AskedDemand) -> Frame:
+def _lead_with(advice: DemandAdvice, frame: ReplyFrame, asked_demand: AskedDemand) -> ReplyFrame:
     """Return the advice as the frame of a reply, with the same closest rules."""
     failures = [f"The system: {as_sentence(advice.system)}"] if advice.status in (NOT_SUPPORTED, LIMITED) else []
     demand_note = f"The demand was read as: {DEMAND_WORDS[asked_demand.demand]}."
     findings = [] if advice.choices else _write_notes(advice, frame.passages)
     commands = [f"For {choice.name}, add `{choice.flags}` to the command below." for choice in advice.choices]
     commands.append(f"For the whole reply: `{_write_command(asked_demand)}`")
-    return Frame(
+    return ReplyFrame(
         headline=advice.headline,
         kind=PROCESS,
         demand=asked_demand,

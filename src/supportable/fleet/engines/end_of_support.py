@@ -17,7 +17,7 @@ from typing import Any
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
 from supportable.answer.assuming.oldest_node import find_own_facts, only_nodes
-from supportable.answer.endings import Ending, coming_ends, list_system_ends, past_ends
+from supportable.answer.endings import Ending, list_coming_ends, list_past_ends, list_system_ends
 from supportable.answer.judgement import make_judgement
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED
@@ -220,7 +220,7 @@ class EndOfSupportCounter:
 
     def _ends_of(self, deployment: Deployment) -> list[End]:
         assessment = assessment_of(make_judgement(deployment, self._packs, as_of=self._as_of, known=self._known))
-        return [*coming_ends(assessment), *past_ends(assessment)]
+        return [*list_coming_ends(assessment), *list_past_ends(assessment)]
 
 
 def _row_with_only_node(facts: dict[str, Any]) -> dict[str, Any]:

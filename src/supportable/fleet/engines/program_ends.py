@@ -9,7 +9,7 @@ from typing import Any
 from supportable.answer.endings import Ending
 from supportable.answer.problem import Problem
 from supportable.answer.programs.dated import judge_dated_programs
-from supportable.answer.programs.judged import Dating
+from supportable.answer.programs.judged import ProgramDates
 from supportable.answer.programs.main_program import date_main_package, is_appliance
 from supportable.answer.programs.sorting import sort_programs
 from supportable.evidence.names.main_application import read_program
@@ -117,7 +117,7 @@ def _make_deployment(application: Mapping[str, Any], machine: _Facts) -> Deploym
     return deployment_of_row({KEY: "", **application, NODES: [{"name": "", **dict(machine)}]})
 
 
-def _list_dated_ends(datings: list[Dating], deployment: Deployment) -> list[End]:
+def _list_dated_ends(datings: list[ProgramDates], deployment: Deployment) -> list[End]:
     ends: list[End] = []
     # A package that lasts as long as its operating system needs no entry beside that system's.
     for program in judge_dated_programs(datings, deployment, find_system_end=lambda: ""):

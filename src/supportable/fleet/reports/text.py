@@ -15,7 +15,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from supportable.answer.age import life_cycles_note
+from supportable.answer.age import describe_dates_age
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.single_values import explain_ambiguous_number
 from supportable.fleet.answered import EndOfSupport, FleetAnswers
@@ -84,7 +84,7 @@ def _render_closing(fleet: FleetCheck, answers: FleetAnswers, plan: str, width: 
 
 def closing_lines(report: InventoryReport, answers: FleetAnswers | None, more: str, width: int) -> list[str]:
     """Return the end of a check, plan or forecast: how the inventory was read, the age of the dates, and where to find `more`."""
-    age = life_cycles_note(answers.dates_as_of) if answers else ""
+    age = describe_dates_age(answers.dates_as_of) if answers else ""
     return wrap_paragraphs([*_describe_reading(report), f"{age} {more}".lstrip()], width)
 
 

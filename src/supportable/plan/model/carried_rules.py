@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from supportable.answer.evaluation.context import Context
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.problems.findings import Failure, FailureBasis
 from supportable.answer.problems.last_guide import find_last_guide
 from supportable.facts.conditions import Condition, Order, Present, holds, rewrite_condition
@@ -30,7 +30,7 @@ class CarriedRules(NamedTuple):
         return [compiled.derived(_carry_over, self) or compiled for compiled in packs] if self.clauses else list(packs)
 
 
-def find_carried_rules(context: Context, failures: Iterable[Failure]) -> CarriedRules:
+def find_carried_rules(context: RuleContext, failures: Iterable[Failure]) -> CarriedRules:
     """Return the rules that a system could escape by an upgrade of its hosts."""
     guide = find_last_guide(context)
     if guide is None or guide.is_outgrown:
@@ -40,8 +40,8 @@ def find_carried_rules(context: Context, failures: Iterable[Failure]) -> Carried
         # This failure appears only once a missing fact has a value, so the guide is run on the deployment that has one.
         if failure.basis is FailureBasis.FOR_EVERY_VALUE and failure.fails_in is not None:
             tried = guide.list_failures(context._replace(known=failure.fails_in))
-            carried += [other for other in tried if other.judged.required == failure.judged.required]
-    return CarriedRules(frozenset(failure.judged.clause.id for failure in carried), guide.version)
+            carried += [other for other in tried if other.outcome.required == failure.outcome.required]
+    return CarriedRules(frozenset(failure.outcome.clause.id for failure in carried), guide.version)
 
 
 def _carry_over(pack: Pack, rules: CarriedRules) -> Compiled | None:

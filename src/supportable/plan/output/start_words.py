@@ -38,7 +38,7 @@ def list_warnings(planned: Planned, advice: Advice) -> Iterator[str]:
     initial_answer = advice.before
     # The headline only counts the `more_conditions`. They are listed here unless the result of a step, or a question, shows them.
     asked = {field for question in initial_answer.questions for field in question.fields}
-    unasked = {assumption.if_so for assumption in initial_answer.assumed if asked.isdisjoint(assumption.fields)}
+    unasked = {assumption.condition for assumption in initial_answer.assumed if asked.isdisjoint(assumption.fields)}
     for condition in () if advice.phases else initial_answer.requirements:
         if condition in initial_answer.remarks.more_conditions and condition in unasked:
             yield printable(f"Confirm that {condition}.")

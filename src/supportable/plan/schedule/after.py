@@ -10,7 +10,7 @@ from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.answer.caveats import EndKind
 from supportable.answer.details import add_details
-from supportable.answer.evaluation.context import Context, context_among_many, context_of
+from supportable.answer.evaluation.context import RuleContext, context_among_many, context_of
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.life_cycle.end_dates import EndDate
@@ -20,7 +20,7 @@ from supportable.answer.problems.findings import Failure
 from supportable.answer.programs.judged import JudgedProgram
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide
-from supportable.answer.steps.put_into_words import Frame, put_into_words
+from supportable.answer.steps.put_into_words import ReplyFrame, put_into_words
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_MINOR_RELEASE
@@ -49,7 +49,7 @@ class SharedAnswers:
 
     def make_room(self) -> None:
         """Clear caches that have grown too large."""
-        if self.memory.full:
+        if self.memory.is_full:
             self.memory = SharedCache()
         if len(self.answers) > ANSWERS_MAX:
             self.answers.clear()
@@ -148,13 +148,13 @@ class ResultEvaluator:
             self._assessments[key] = assess(in_effect, partial(self._context_for, judgement=judgement), sharing)
         return self._assessments[key]
 
-    def _context_for(self, deployment: Deployment, judgement: Judgement | None) -> Context:
+    def _context_for(self, deployment: Deployment, judgement: Judgement | None) -> RuleContext:
         memory = self._cache.memory
         if judgement is None:
             context = context_among_many(deployment, self.packs, memory)
         else:
             context = context_of(judgement._replace(deployment=deployment))
-        return context._replace(memory=memory, available=self._available_packs, as_of=self.as_of)
+        return context._replace(cache=memory, available=self._available_packs, as_of=self.as_of)
 
     def _judge(self, deployment: Deployment) -> Judgement:
         return make_judgement(deployment, self.packs, as_of=self.as_of, known=self.published, waivers=self.waivers)
@@ -170,4 +170,4 @@ class ResultEvaluator:
             status, headline = OPEN, f"More information needed to apply {joined(self.documents)}"
         else:
             status, headline = SUPPORTED, f"No rule of {joined(self.documents)} fails"
-        return put_into_words(decision._replace(status=status, gaps=(), unchecked=()), Frame(headline))
+        return put_into_words(decision._replace(status=status, gaps=(), unchecked=()), ReplyFrame(headline))

@@ -82,7 +82,7 @@ def _fork_after_other_steps(schedule: Schedule, due: DueWork, planned: Sequence[
 def _can_migration_wait(schedule: Schedule, migration: Sequence[Step], by: str | None) -> bool:
     """Return whether all that a migration replaces is now supported well beyond its deadline."""
     evaluator = schedule.answers
-    ended = {dated_field(failure.judged) for failure in evaluator.failures(schedule.result()) if not failure.bought}
+    ended = {dated_field(failure.outcome) for failure in evaluator.failures(schedule.result()) if not failure.bought}
     if any(step.field in ended for step in migration):
         return False
     end = end_of_replaced(migration, schedule.choice(), schedule.planner, evaluator)

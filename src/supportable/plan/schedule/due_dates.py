@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
-from supportable.answer.answer import end_of_support
+from supportable.answer.answer import describe_release_end
 from supportable.answer.caveats import EndKind
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.answer.life_cycle.end_dates import EndDate
@@ -78,7 +78,7 @@ def _describe_end(end: EndDate, choice: Choice, planner: Planner, *, as_in_answe
     deployment = planner.space.deployment_with(choice, planner.reset_slots(choice))
     deployment = deployment.with_nodes(node for node in deployment.nodes if end.concerns([node.name]))
     if update := _name_ending_update(end.rule.clause, end.rule.pack, deployment):
-        return Deadline(end.day, end_of_support(update))
+        return Deadline(end.day, describe_release_end(update))
     if as_in_answer and end.kind is EndKind.LIFE_CYCLE:
         return Deadline(end.day, end.text)
     return Deadline(end.day, _describe_from_pack(end.rule.clause, end.rule.pack, deployment) or end.text)
@@ -100,7 +100,7 @@ def _find_unlisted_end(
     if not last_day.then:
         return Deadline(last_day.day, "a policy document expires")
     if update := _name_ending_update(last_day.then[0].clause, last_day.then[0].pack, deployment):
-        return Deadline(last_day.day, end_of_support(update))
+        return Deadline(last_day.day, describe_release_end(update))
     rule = next((rule for rule in last_day.then if not rule.clause.life_cycle), None)
     if rule is None:
         return None

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.answer.life_cycle.general_fixes import dated_field
-from supportable.answer.moved_deployment import moved
+from supportable.answer.moved_deployment import with_new_releases
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.plan.model.option_values import Allowed
@@ -46,10 +46,10 @@ def _describe_end(field: str, target: KnownValues, evaluator: ResultEvaluator) -
     """Return the sentence of `check` on the end of a target's release; empty if it has not ended, or all nodes have it already."""
     if all(target.items() <= node.items() for node in evaluator.known.node_views()):
         return ""
-    on_target = moved(evaluator.known, target)
+    on_target = with_new_releases(evaluator.known, target)
     clauses = set()
     for failure in evaluator.failures(on_target):
-        rule = failure.judged
+        rule = failure.outcome
         if not rule.clause.life_cycle or failure.bought:
             continue
         requires_later_update = field in UPDATES_OF and field in rule.required

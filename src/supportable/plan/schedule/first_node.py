@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.moved_deployment import moved
+from supportable.answer.moved_deployment import with_new_releases
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure, problem_of
 from supportable.answer.status import OPEN
@@ -37,7 +37,7 @@ def with_passing_problems(steps: Sequence[ScheduledStep], before: Deployment, ev
         if not scheduled.in_place or len(nodes) < 2 or field not in (*NODE_LEVEL_FIELDS, *RELEASES_OF_A_NODE):
             checked.append(scheduled)
             continue
-        after = moved(state, new_values([scheduled.step, *scheduled.along]))
+        after = with_new_releases(state, new_values([scheduled.step, *scheduled.along]))
         mixed = on_some_nodes(state, after, nodes[:1])
         checked.append(scheduled._replace(passing=tuple(_find_problems(scheduled, mixed, evaluator))))
         state = on_some_nodes(state, after, nodes)
@@ -58,17 +58,17 @@ def _find_problems(scheduled: ScheduledStep, mixed: Deployment, evaluator: Resul
     failures = _list_failures(fields, during_upgrade, evaluator)
     yield from (problem_of(failure, Evaluator(during_upgrade)) for failure in failures)
 
-    undecided = doubtful - {failure.judged.clause.id for failure in failures}
+    undecided = doubtful - {failure.outcome.clause.id for failure in failures}
     if undecided:
         # The rule has an exception for upgrades, but its document leaves open which. What would fail without it is shown as open.
         unstated = mixed.with_facts({ROLLING_UPGRADE: fact_for(ABSENT)})
         for failure in _list_failures(fields, unstated, evaluator):
-            if failure.judged.clause.id in undecided:
+            if failure.outcome.clause.id in undecided:
                 yield problem_of(failure, Evaluator(unstated))._replace(status=OPEN)
 
 
 def _list_failures(fields: set[str], state: Deployment, evaluator: ResultEvaluator) -> list[Failure]:
-    return [failure for failure in evaluator.failures(state) if _is_about_mixing(fields, failure.judged.clause)]
+    return [failure for failure in evaluator.failures(state) if _is_about_mixing(fields, failure.outcome.clause)]
 
 
 def _list_doubtful_rules(fields: set[str], state: Deployment, evaluator: ResultEvaluator) -> Iterator[str]:

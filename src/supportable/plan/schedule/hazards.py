@@ -31,7 +31,9 @@ def find_hazards(steps: Sequence[ScheduledStep], evaluator: ResultEvaluator) -> 
         if scheduled.pair is Pair.OMITTED and any(later.pair for later in steps[number:]):
             yield Hazard(number)
         elif scheduled.changes_release and scheduled.after is not None:
-            broken = {failure.judged.clause.id for failure in scheduled.failures if is_new_failure(failure, reported, scheduled.step.field)}
+            broken = {
+                failure.outcome.clause.id for failure in scheduled.failures if is_new_failure(failure, reported, scheduled.step.field)
+            }
             for problem in scheduled.after.findings:
                 if problem.clause in broken and not problem.last_day:
                     yield Hazard(number, problem)
@@ -39,7 +41,7 @@ def find_hazards(steps: Sequence[ScheduledStep], evaluator: ResultEvaluator) -> 
 
 def is_new_failure(failure: Failure, reported: Sequence[Failure], changed_field: str) -> bool:
     """Return whether a change of a field has broken a rule. The life cycle of a stop on the way does not count."""
-    clause = failure.judged.clause
+    clause = failure.outcome.clause
     if clause.life_cycle:
         return False
-    return not any(old.judged.clause.id == clause.id or failure.repeats(old, [changed_field]) for old in reported)
+    return not any(old.outcome.clause.id == clause.id or failure.repeats(old, [changed_field]) for old in reported)

@@ -64,7 +64,7 @@ def prefer_newest_minor(search: TargetSearch, plan: TargetResult, as_of: str) ->
 
     The nearest one that meets the rules may have fixes only with an offer that was not bought.
     """
-    has_ended = any(failure.judged.is_about_minor_updates for failure in search.baseline.failures)
+    has_ended = any(failure.outcome.is_about_minor_updates for failure in search.baseline.failures)
     if not has_ended or OS_MINOR_RELEASE not in plan.changed_fields:
         return plan
     nodes = [node for node in search.baseline.deployment.nodes if (OS_MINOR_RELEASE, node.name) in plan.choice]

@@ -52,11 +52,11 @@ def offers_of(evaluator: ResultEvaluator, *, ends: str | None = None) -> Iterato
     failures = evaluator.failures(evaluator.read)
     if not failures:
         return
-    ended = {failure.judged.clause.id for failure in failures if not failure.bought}
+    ended = {failure.outcome.clause.id for failure in failures if not failure.bought}
     failures_covered = [failure for failure in failures if failure.bought]
     for compiled in evaluator.packs:
         for clause, terms in _list_applicable_offers(compiled, deployment):
-            bought_names = [failure.offered for failure in failures_covered if failure.offer == terms]
+            bought_names = [failure.offer_name for failure in failures_covered if failure.offer == terms]
             if not bought_names and ended.isdisjoint(terms.lifts):
                 continue
             extension = _find_extension(clause, compiled.pack, deployment, evaluator.as_of)

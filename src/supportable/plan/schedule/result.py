@@ -6,7 +6,7 @@ The owner of a fact is a node, or `None` for the whole deployment.
 
 from __future__ import annotations
 
-from supportable.answer.assuming.missing_nodes import fill_missing_nodes, missing_nodes
+from supportable.answer.assuming.missing_nodes import fill_missing_nodes, list_undescribed_nodes
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.facts.builds import NODE_BUILD
 from supportable.facts.deployment import Deployment, derive
@@ -116,7 +116,7 @@ def _causes_of_topics(chosen_fields: set[str], space: SearchSpace) -> tuple[Fact
 
 def _with_nodes_still_missing(result: Deployment, deployment: Deployment) -> Deployment:
     """Take the copied facts off the nodes without evidence, so that the answer still asks whether they are like the others."""
-    missing = {node.name: node for node in missing_nodes(deployment)}
+    missing = {node.name: node for node in list_undescribed_nodes(deployment)}
     if not missing:
         return result
     unfilled = result.map_nodes(lambda node: missing.get(node.name, node))

@@ -14,13 +14,13 @@ from typing import NamedTuple
 from supportable.answer.assessment import RuleEvaluation, assessment_of
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults
 from supportable.answer.assuming.defaults import is_assumed
-from supportable.answer.evaluation.context import Context, are_hosts
+from supportable.answer.evaluation.context import RuleContext, are_hosts
 from supportable.answer.evaluation.evaluator import SharedCache
-from supportable.answer.evaluation.questions import IDENTITY
+from supportable.answer.evaluation.questions import IDENTITY_QUESTIONS
 from supportable.answer.judgement import Judgement
 from supportable.answer.locations import UNNAMED
-from supportable.answer.moved_deployment import moved
-from supportable.answer.problems.findings import Failure, FailureBasis, failing, failures
+from supportable.answer.moved_deployment import with_new_releases
+from supportable.answer.problems.findings import Failure, FailureBasis, list_failed_rules, make_failures
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.derived import derivation_rules
@@ -76,7 +76,7 @@ class Baseline(NamedTuple):
     """
 
     assessment: RuleEvaluation
-    context: Context
+    context: RuleContext
     failures: tuple[Failure, ...]
     deployment: Deployment
     unassumed: frozenset[str]
@@ -136,14 +136,14 @@ def baseline_of(
     )
 
 
-def _missing_identity(known: Deployment, context: Context) -> tuple[str, ...]:
+def _missing_identity(known: Deployment, context: RuleContext) -> tuple[str, ...]:
     """Return the fields that say what the system is, and that are known neither of it nor of any node."""
     if are_hosts(known):
         return ()
     fields = {*context.known.values, *known.values}
     for node in known.nodes:
         fields.update(node.values)
-    return tuple(entry.field for entry in IDENTITY if entry.field not in fields)
+    return tuple(entry.field for entry in IDENTITY_QUESTIONS if entry.field not in fields)
 
 
 def _without_rolling_upgrade(deployment: Deployment, failures: Sequence[Failure]) -> Deployment:
@@ -155,7 +155,7 @@ def _without_rolling_upgrade(deployment: Deployment, failures: Sequence[Failure]
     layers = list_stated_layers(deployment.values.get(ROLLING_UPGRADE))
     if ROLLING_UPGRADE in deployment.values:
         upgrade = find_unfinished_upgrade(deployment) if OS_LAYER in layers else None
-        breaks_a_rule = any(ROLLING_UPGRADE in failure.judged.fields for failure in failures)
+        breaks_a_rule = any(ROLLING_UPGRADE in failure.outcome.fields for failure in failures)
         must_end = upgrade is not None and bool(upgrade.how or failures) and not breaks_a_rule
     else:
         must_end = differ_in(deployment, OS_RELEASE)
@@ -167,7 +167,7 @@ def _without_rolling_upgrade(deployment: Deployment, failures: Sequence[Failure]
 
 def _find_derived_faults(assessment: RuleEvaluation) -> Iterator[str]:
     """Yield the fields that break a rule, and are derived from a yes/no fact or an absent one. No upgrade changes them."""
-    failing_fields = {field for failure in assessment.failures for field in failure.judged.required}
+    failing_fields = {field for failure in assessment.failures for field in failure.outcome.required}
     nodes = assessment.context.known.node_views()
     for rule in derivation_rules():
         if rule.field not in failing_fields:
@@ -217,7 +217,7 @@ def exceptions_of(baseline: Baseline, requirement_set: Requirements) -> SearchEx
     packaged_until = min((end.day for end in baseline.assessment.main_package_ends), default="")
     unknown, lifted = find_unknown_and_lifted(deployment, requirement_set, packaged_until)
     successor_exceptions = SearchExceptions() if baseline.successor is None else exceptions_of(baseline.successor, requirement_set)
-    failed_ids = {failure.judged.clause.id for failure in baseline.failures if not failure.bought}
+    failed_ids = {failure.outcome.clause.id for failure in baseline.failures if not failure.bought}
     if not baseline.assessment.stated.node_list.complete:
         # The number of nodes is only a guess, which is no reason to give up a replica or a feature.
         for requirement in requirement_set.requirements:
@@ -260,7 +260,7 @@ def find_extended_life_cycles(want: Allowed, baseline: Baseline, requirement_set
         return set()
     target = {field: want[field][0] for field in (OS_RELEASE, OS_SERVICE_PACK) if field in want}
     # Extended support that was bought for the current service pack does not cover the wanted one.
-    on_target = moved(baseline.deployment.without([OS_EXTENDED_SUPPORT]), target)
+    on_target = with_new_releases(baseline.deployment.without([OS_EXTENDED_SUPPORT]), target)
     _, lifted = find_unknown_and_lifted(on_target, requirement_set)
     lifted_requirements = [requirement for requirement in requirement_set.requirements if requirement.number in lifted]
     return {requirement.clause.id for requirement in lifted_requirements if OS_SERVICE_PACK in requirement.fields}
@@ -272,7 +272,7 @@ def _failures_on_oldest_release(baseline: Baseline) -> list[Failure]:
     if context is baseline.assessment.context:
         return []
     outcomes = context.run(context.known)
-    return failures(context.known, failing(outcomes), outcomes)
+    return make_failures(context.known, list_failed_rules(outcomes), outcomes)
 
 
 def _find_supposed_values(baseline: Baseline, hidden_failures: Iterable[Requirement]) -> dict[str, Value | Absence]:
@@ -291,7 +291,7 @@ def _find_values_from_fixes(failures: Iterable[Failure], deployment: Deployment)
     """Return the values that the fixes offer for each field, the preferred one first, so that a plan sets what `check` advises."""
     offered: dict[str, list[Value | Absence]] = {}
     for failure in failures:
-        for fix in _list_possible_fixes(failure.judged.clause, deployment):
+        for fix in _list_possible_fixes(failure.outcome.clause, deployment):
             for field, values in fix.effects.sets:
                 offered.setdefault(field, []).extend(values)
     return {field: tuple(dict.fromkeys(values)) for field, values in offered.items()}

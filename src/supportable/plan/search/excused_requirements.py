@@ -9,7 +9,7 @@ from __future__ import annotations
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
-from supportable.answer.problems.findings import failures
+from supportable.answer.problems.findings import make_failures
 from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
@@ -50,7 +50,7 @@ def find_unknown_and_lifted(
         offers_by_day.setdefault(day_of(pack), []).extend(offers)
     lifted = []
     for number, outcome in failed.items():
-        failure = failures(deployment, [outcome], offers_by_day[day_of(outcome.pack)])[0]
+        failure = make_failures(deployment, [outcome], offers_by_day[day_of(outcome.pack)])[0]
         is_packaged = bool(packaged_until) and day_of(outcome.pack) <= packaged_until
         if failure.bought or (is_packaged and outcome.gives_end_date and release_field(outcome) == WORKLOAD_RELEASE):
             lifted.append(number)

@@ -123,7 +123,7 @@ def _is_safe(phase: Phase, catch_up: CatchUp, scope: Scope) -> bool:
     """Return whether the nodes that catch up get no new problem. A node that went to a wrong release is not followed."""
     evaluator = scope.answers
     on_nodes_behind = evaluator.failures(only_nodes(scope.start.baseline.assessment.stated, catch_up.behind))
-    unrelated = [failure for failure in evaluator.failures(evaluator.read) if catch_up.change.keys().isdisjoint(failure.judged.required)]
+    unrelated = [failure for failure in evaluator.failures(evaluator.read) if catch_up.change.keys().isdisjoint(failure.outcome.required)]
     old_failures = (*on_nodes_behind, *unrelated)
     for scheduled in phase.steps:
         if scheduled.pair is Pair.OMITTED:
@@ -136,7 +136,7 @@ def _is_safe(phase: Phase, catch_up: CatchUp, scope: Scope) -> bool:
 def _is_detour(phase: Phase, catch_up: CatchUp, members: Mapping[str, KnownValues], as_of: str) -> bool:
     """Return whether the newest node has an update or a short-term release that is itself out of date, and that the others can skip."""
     main_field = changed_field(catch_up.change)
-    is_out_of_date = any(main_field in failure.judged.required for failure in phase.steps[-1].failures)
+    is_out_of_date = any(main_field in failure.outcome.required for failure in phase.steps[-1].failures)
     if not is_out_of_date:
         return False
     if main_field in (OS_MINOR_RELEASE, CUMULATIVE_UPDATE):

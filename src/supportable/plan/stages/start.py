@@ -51,7 +51,7 @@ def find_start(shared: SharedWork, deployment: Deployment, answer: Answer | None
     judgement = shared.judge(with_unused(deployment, shared.topics))
     cache = shared.shared_on(question.as_of, brief=among_many).memory
     baseline = baseline_of(judgement, model, request.want, request.certain, memory=cache)
-    model = with_origins_reset(model, deployment, {field for failure in baseline.failures for field in failure.judged.fields})
+    model = with_origins_reset(model, deployment, {field for failure in baseline.failures for field in failure.outcome.fields})
     # The answer and the route are those of `check`, which is not told of unused topics.
     return Start(judgement._replace(deployment=deployment), judgement.in_effect, baseline, model, among_many, answer)
 

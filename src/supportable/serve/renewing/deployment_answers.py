@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.advisor import Advice, Advisor
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
-from supportable.answer.endings import Ending, coming_ends
+from supportable.answer.endings import Ending, list_coming_ends
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
 from supportable.errors import ErrorDetail, SupportableError
@@ -60,7 +60,7 @@ def _known_nodes_only(deployment: Deployment) -> Deployment | None:
 
 def endings_of(judgement: Judgement) -> tuple[Ending, ...]:
     """Return the end-of-support dates of a deployment. A node's release counts even if other nodes have not reported."""
-    return coming_ends(assessment_of(judgement))
+    return list_coming_ends(assessment_of(judgement))
 
 
 class DeploymentAnswers:
@@ -107,7 +107,7 @@ class DeploymentAnswers:
         run, memory = new_run(), SharedCache()
         for start in range(0, len(due), BATCH):
             results, failures = {}, {}
-            if memory.full:
+            if memory.is_full:
                 memory = SharedCache()
             # Today is not passed by name, so that a waiver ends at its exact moment, as on the deployment's page.
             as_of = None if day == clock.today() else day
@@ -136,7 +136,7 @@ class DeploymentAnswers:
     def _judge(self, facts_json: str, *, question: PolicyQuery, memory: SharedCache) -> Result:
         reading = knowledge_from_json(facts_json).reading
         answer, assessment, waivers = check_quickly(reading, self._advisor.packs(question), question, memory)
-        return self._result(answer, coming_ends(assessment), reading.deployment, waivers)
+        return self._result(answer, list_coming_ends(assessment), reading.deployment, waivers)
 
     def _report_failure(self, source: Source, error: Exception) -> ErrorDetail:
         """Return what pages show of an error. An unexpected one is also logged, once for each deployment."""

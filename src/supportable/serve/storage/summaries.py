@@ -21,7 +21,7 @@ from supportable.answer.endings import Ending, list_system_ends
 from supportable.answer.groups import SOON_DAYS, Group, group_for, is_soon
 from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.problem import Problem
-from supportable.answer.problems.comparing import find_new_or_worse, not_among
+from supportable.answer.problems.comparing import find_new_or_worse, subtract_problems
 from supportable.answer.stack_row import Layer, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Status
 from supportable.evidence.names import name_of
@@ -195,7 +195,7 @@ class Summary(NamedTuple):
         """Return an answer with the parts that the summary has."""
         findings = tuple(problem.as_problem() for problem in self.problems)
         questions = tuple(OpenQuestion(text, self.asked_fields, "") for text in self.questions)
-        assumed = tuple(Assumption(text, (), None, True, "", if_so=text) for text in self.conditions)
+        assumed = tuple(Assumption(text, (), None, True, "", condition=text) for text in self.conditions)
         answer = Answer(Status(self.plain_status), self.headline, findings=findings, questions=questions, assumed=assumed)
         certainty = Certainty(has_doubt=self.has_doubt, may_lack_fixes=self.may_lack_fixes, blind_spots=self.blind_spots)
         # Whether an end is soon depends on the day, which `change_of` adds.
@@ -464,7 +464,7 @@ def list_lost_fields(before: Summary, after: Summary) -> list[str]:
 
 def list_gone_problems(before: Summary, after: Summary) -> list[Finding]:
     """Return the problems that the later answer does not have, whether they were fixed or their facts went missing."""
-    gone = not_among(before.as_answer().findings, after.as_answer().findings)
+    gone = subtract_problems(before.as_answer().findings, after.as_answer().findings)
     return [problem for problem in before.problems if problem.as_problem() in gone]
 
 

@@ -13,7 +13,7 @@ from urllib.parse import quote
 from supportable.advisor import Advice, Advisor
 from supportable.answer.output.servers import servers_of
 from supportable.answer.parts import Assumption
-from supportable.answer.sources import Cited, documents_of, rules_behind
+from supportable.answer.sources import AnswerSource, documents_of, rules_behind
 from supportable.answer.status import VERDICT
 from supportable.evidence.typed_lines import PASTED
 from supportable.facts.deployment import Deployment
@@ -107,7 +107,7 @@ def _question_values(advice: Advice) -> dict[str, Any]:
     }
 
 
-def _cited_documents(advisor: Advisor, advice: Advice, link: Callable[[str], str]) -> Iterator[tuple[Cited, str]]:
+def _cited_documents(advisor: Advisor, advice: Advice, link: Callable[[str], str]) -> Iterator[tuple[AnswerSource, str]]:
     """Yield each document behind an answer once, with a link to the first of its rules."""
     judgement = advice.judgement
     packs = for_topics(advisor.packs(advisor.question(judgement.as_of, judgement.known)), judgement.deployment)
