@@ -39,7 +39,7 @@ from supportable.policy.engine.clauses import matrices_read
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
-from supportable.upgrades.releases import UPDATES_OF, releases_for
+from supportable.upgrades.releases import RELEASE_FIELD_OF, releases_for
 
 DAY = "2026-12-26"
 CLUSTERS = sorted((Path(__file__).parent / "clusters").glob("*.yaml"))
@@ -224,8 +224,8 @@ def test_every_release_in_a_plan_exists(cases):
                     assert any(row.value == value and row.out <= day for row in releases.releases), (name, field, value)
                 elif field in ("workload.release", "nodes.os.release"):
                     assert in_a_life_cycle({field: value}), (name, value)
-                elif field in UPDATES_OF and value and field != "workload.cumulative_update":
-                    assert in_a_life_cycle({field: value, UPDATES_OF[field]: known[UPDATES_OF[field]]}), (name, field, value)
+                elif field in RELEASE_FIELD_OF and value and field != "workload.cumulative_update":
+                    assert in_a_life_cycle({field: value, RELEASE_FIELD_OF[field]: known[RELEASE_FIELD_OF[field]]}), (name, field, value)
                 else:
                     assert field != "nodes.hypervisor_version", (name, value)
 

@@ -22,10 +22,10 @@ from supportable.plan.path.deadlines import state_of
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.plan.schedule.some_nodes import on_some_nodes
 from supportable.policy.engine.topics import topics_of
-from supportable.upgrades.releases import UPDATES_OF, is_later, release_of, releases_for
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, release_of, releases_for
 
 MAJOR = (WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR_VERSION)
-NODE_BY_NODE = (*MAJOR, *UPDATES_OF)
+NODE_BY_NODE = (*MAJOR, *RELEASE_FIELD_OF)
 
 
 class Outlook(NamedTuple):

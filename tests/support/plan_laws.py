@@ -14,8 +14,8 @@ from supportable.facts.fields import FIELDS
 from supportable.plan.apply import differences
 from supportable.plan.output.summary import summary_of
 from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, Method
-from supportable.upgrades.unfinished import differ_in
-from supportable.upgrades.way import way_between
+from supportable.upgrades.unfinished import nodes_differ_in
+from supportable.upgrades.way import find_upgrade_path
 
 RESTATED = {"workload.service_pack": 0, "nodes.os.service_pack": 0, "nodes.fencing_device": True}
 """Values that a title implies: a release without a service pack, and fencing devices "that reach every node"."""
@@ -98,7 +98,7 @@ def forbidden_ways(answer, planned):
             continue
         change = {OS_RELEASE: done.step.values[0]}
         is_minority = 2 * sum(view.get(OS_RELEASE) == change[OS_RELEASE] for view in nodes.values()) > len(nodes)
-        way = way_between([nodes[name] for name in done.step.items], change, any_source=True)
+        way = find_upgrade_path([nodes[name] for name in done.step.items], change, any_source=True)
         if way.method is Method.NEW_CLUSTER and not (done.beside or is_minority):
             yield f"{done.step.items} cannot reach {change[OS_RELEASE]} in their cluster"
         nodes |= {name: {**nodes[name], **change} for name in done.step.items}
@@ -169,7 +169,7 @@ def mixed_results(answer, planned):
     """A plan does not end in the middle of a rolling upgrade, and a new cluster has one system."""
     result = planned.advice.phases[-1].result if planned.advice.phases else planned.advice.start
     is_built = any(done.beside for done in steps_of(planned))
-    if planned.plan.ways and differ_in(result, OS_RELEASE) and (is_built or result.values.get(ROLLING_UPGRADE) == OS_LAYER):
+    if planned.plan.ways and nodes_differ_in(result, OS_RELEASE) and (is_built or result.values.get(ROLLING_UPGRADE) == OS_LAYER):
         yield "the nodes end on different systems"
 
 

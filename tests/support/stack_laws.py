@@ -8,9 +8,9 @@ from supportable.facts.dates import NO_DATE, add_days
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_RELEASE
 from supportable.plan.search.target import is_wish
 from supportable.upgrades.catching_up import list_members
-from supportable.upgrades.pairs import Pair
+from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Method
-from supportable.upgrades.releases import UPDATES_OF, is_later, release_of, releases_for
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, release_of, releases_for
 from supportable.upgrades.way import may_skip_too_much, view_after
 
 GAIN_DAYS = 90
@@ -22,7 +22,7 @@ def states_that_cannot_run(run):
     if run.is_unsafe:
         yield "no safe order is known"
     for step in run.steps:
-        if step.pair is Pair.OMITTED:
+        if step.pair is PairStatus.OMITTED:
             yield f"an omitted pair after {step.brief}"
         for rule, text in step.after.problems.items() if step.after else ():
             if rule not in run.before.problems and rule not in step.ended:
@@ -51,7 +51,7 @@ def missed_targets(run):
 
 
 def _is_reached(field, value, reached):
-    return UPDATES_OF.get(field) in reached or (field in reached and not is_later(field, reached[field], value))
+    return RELEASE_FIELD_OF.get(field) in reached or (field in reached and not is_later(field, reached[field], value))
 
 
 def other_route_than_check(run):
@@ -61,7 +61,7 @@ def other_route_than_check(run):
     """
     for due in (due for due in run.due if due.recommended and not due.fix):
         target, field = due.recommended, due.targets[0].fields[0]
-        wanted = {name: value for name, value in target.facts if field in (name, UPDATES_OF.get(name))}
+        wanted = {name: value for name, value in target.facts if field in (name, RELEASE_FIELD_OF.get(name))}
         moves = [step for step in run.steps if not step.sets.keys().isdisjoint(wanted)]
         reaching = next((step for step in moves if _has_set(wanted, moves[: moves.index(step) + 1])), None)
         if reaching is None or any(step.by == reaching.by for step in moves[moves.index(reaching) + 1 :]):

@@ -16,7 +16,7 @@ from supportable.plan import apply, make
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import summary_of
 from supportable.plan.schedule.planned import Planned
-from supportable.upgrades.pairs import Pair
+from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Method
 
 DATES = {"as_of": DAY, "known": DAY}
@@ -40,7 +40,7 @@ class Step(NamedTuple):
     in_place: bool
     builds: bool
     has_procedure: bool
-    pair: Pair | None
+    pair: PairStatus | None
     after: State | None
     ended: set[str]
     """The life cycles among the rules that fail after it."""

@@ -10,7 +10,7 @@ from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD
 from supportable.facts.fields import FIELDS, TOPICS, family_of
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.products import minor_releases
-from supportable.upgrades.releases import UPDATES_OF, is_later, release_of, releases_for
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, release_of, releases_for
 from supportable.upgrades.way import view_after
 
 
@@ -52,12 +52,12 @@ def steps_backwards(run):
 def _is_release(field):
     # A topic may hold a release as a number, as that of Azure Local does.
     is_topic = field in TOPICS and field.endswith("-release")
-    return field in (WORKLOAD_RELEASE, OS_RELEASE, *UPDATES_OF) or FIELDS[field].kind == "version" or is_topic
+    return field in (WORKLOAD_RELEASE, OS_RELEASE, *RELEASE_FIELD_OF) or FIELDS[field].kind == "version" or is_topic
 
 
 def _starts_again(field, before, after):
-    if field in UPDATES_OF:
-        return before.get(UPDATES_OF[field]) != after.get(UPDATES_OF[field])
+    if field in RELEASE_FIELD_OF:
+        return before.get(RELEASE_FIELD_OF[field]) != after.get(RELEASE_FIELD_OF[field])
     return releases_for(field, before) != releases_for(field, after)
 
 

@@ -14,7 +14,7 @@ from supportable.files.yaml_checks import Problems
 from supportable.policy.parsing.parse_procedures import parse_procedure_notes, parse_procedures
 from supportable.policy.tables.procedures import procedure_notes, procedures
 from supportable.upgrades.checklist import UNDESCRIBED_WORK, Checklist, make_checklist
-from supportable.upgrades.way import way_between
+from supportable.upgrades.way import find_upgrade_path
 
 SYSTEM, RELEASE, HOSTS = "nodes.os.release", "workload.release", "nodes.hypervisor_version"
 PACK = "nodes.os.service_pack"
@@ -26,7 +26,7 @@ LINE_MAX = 175
 
 
 def find_way(system, change, **options):
-    return way_between(node_views(deployment_from({"nodes": 2, **system})), change, **options)
+    return find_upgrade_path(node_views(deployment_from({"nodes": 2, **system})), change, **options)
 
 
 def checklist_of(system, change, **options):
@@ -71,7 +71,7 @@ def test_a_pack_with_only_texts_has_them_under_do(monkeypatch):
     monkeypatch.setattr("supportable.upgrades.way.procedures", lambda: own)
     monkeypatch.setattr("supportable.upgrades.prerequisites.procedure_notes", lambda: notes)
 
-    way = way_between([{HOSTS: "1"}], {HOSTS: "2"})
+    way = find_upgrade_path([{HOSTS: "1"}], {HOSTS: "2"})
 
     assert not problems and not more
     assert make_checklist(way.procedure, way.prerequisites) == Checklist(do=("Stop it. Upgrade it.", "Then tell us."))
@@ -273,7 +273,7 @@ def test_only_a_note_in_place_needs_work_to_enclose(monkeypatch, beside, work):
     notes, problems = parse(parse_procedure_notes, f"procedure_notes: [{entry}]")
     monkeypatch.setattr("supportable.upgrades.prerequisites.procedure_notes", lambda: notes)
 
-    way = way_between([{HOSTS: "1"}], {HOSTS: "2"}, new_cluster=beside)
+    way = find_upgrade_path([{HOSTS: "1"}], {HOSTS: "2"}, new_cluster=beside)
 
     assert not problems
     assert make_checklist(way.procedure, way.prerequisites).do == work

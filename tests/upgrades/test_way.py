@@ -11,7 +11,7 @@ from supportable.change.applying import node_views
 from supportable.evidence.plain_values import deployment_from
 from supportable.facts.fact import ABSENT
 from supportable.upgrades.parts import Method, PrerequisiteState
-from supportable.upgrades.way import way_between
+from supportable.upgrades.way import find_upgrade_path
 
 pytestmark = pytest.mark.quick
 
@@ -34,7 +34,7 @@ LEVELS = (SYSTEM, PACK, "nodes.os.minor_release", RELEASE, "workload.service_pac
 def test_only_the_next_service_pack_is_rolling(start, target, hops):
     """At most two are skipped, with the cluster stopped."""
     node = {"cluster.service": "pacemaker", SYSTEM: "sles-15"} | ({} if start is None else {PACK: start})
-    assert [(hop.change[PACK], hop.method) for hop in way_between([node], {PACK: target}).hops] == hops
+    assert [(hop.change[PACK], hop.method) for hop in find_upgrade_path([node], {PACK: target}).hops] == hops
 
 
 def host(version, ceph=None):
@@ -76,7 +76,7 @@ def rac(release, **facts):
 )
 def test_a_prerequisite_is_decided_only_by_facts(nodes, change, word, state):
     """One node contradicts it, all must meet it, and a missing or imprecise version does neither."""
-    assert [entry.state for entry in way_between(nodes, change).prerequisites if word in entry.says] == [state]
+    assert [entry.state for entry in find_upgrade_path(nodes, change).prerequisites if word in entry.says] == [state]
 
 
 WINDOWS = [f"Windows Server {year}" for year in ("2012", "2012 R2", "2016", "2019", "2022", "2025")]
@@ -120,7 +120,7 @@ def test_no_rule_forbids_a_way(advisor, line, monkeypatch):
     for start, target in combinations(releases, 2):
         old, new = node_views(on(start))[0], node_views(on(target))[0]
         change = {field: new[field] for field in LEVELS if new.get(field, ABSENT) not in (ABSENT, old.get(field))}
-        way = way_between([old], change)
+        way = find_upgrade_path([old], change)
         comparison = check_change(advisor, on(start), target, as_of=DAY, known=DAY).comparison
         is_direct = not way.through and way.method is not Method.NEW_CLUSTER
         if is_direct and comparison.in_place.permission == "forbidden":
@@ -144,7 +144,7 @@ def test_no_rule_forbids_a_way(advisor, line, monkeypatch):
 )
 def test_leapp_needs_the_last_minor_release_and_a_new_cluster_does_not(start, service, target, stops):
     nodes = node_views(deployment_from({"os": start, "cluster": {"service": service}}))
-    way = way_between(nodes, {SYSTEM: target}, any_source=True)
+    way = find_upgrade_path(nodes, {SYSTEM: target}, any_source=True)
 
     assert [hop.change["nodes.os.minor_release"] for hop in way.through] == stops
 
@@ -152,6 +152,6 @@ def test_leapp_needs_the_last_minor_release_and_a_new_cluster_does_not(start, se
 def test_a_documented_new_cluster_precedes_a_second_hand_upgrade():
     nodes = node_views(deployment_from({"os": "RHEL 8.10", "cluster": {"service": "pacemaker"}}))
 
-    assert way_between(nodes, {SYSTEM: "rhel-9"}).method is Method.NEW_CLUSTER
-    assert way_between(nodes, {SYSTEM: "rhel-9"}, in_place=True).method is Method.IN_PLACE
-    assert way_between(nodes, {SYSTEM: "rhel-9"}, any_source=True).method is Method.IN_PLACE
+    assert find_upgrade_path(nodes, {SYSTEM: "rhel-9"}).method is Method.NEW_CLUSTER
+    assert find_upgrade_path(nodes, {SYSTEM: "rhel-9"}, in_place=True).method is Method.IN_PLACE
+    assert find_upgrade_path(nodes, {SYSTEM: "rhel-9"}, any_source=True).method is Method.IN_PLACE

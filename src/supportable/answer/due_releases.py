@@ -40,7 +40,7 @@ from supportable.policy.engine.templates import placeholders_of
 from supportable.upgrades.catching_up import find_catch_up, is_behind
 from supportable.upgrades.releases import releases_for
 from supportable.upgrades.successors import extension_end
-from supportable.upgrades.unfinished import differ_in
+from supportable.upgrades.unfinished import nodes_differ_in
 from supportable.verdict.waivers import WaiverStatus
 
 if TYPE_CHECKING:
@@ -300,7 +300,7 @@ def _context_after(before: RuleContext, waivers: Sequence[WaiverStatus], cache: 
 def _find_extension(due: _DueRelease, known: Deployment, as_of: str) -> Extension | None:
     """Return the offer that would continue support for a release, unless the system has it or cannot buy it."""
     until = extension_end(due.field, due.nodes[0])
-    if differ_in(known, due.field):
+    if nodes_differ_in(known, due.field):
         # The nodes that are ahead need no extension.
         known = known.with_nodes(node for node in known.nodes if node.values.get(due.field) == due.nodes[0][due.field])
     if until < as_of or until <= (due.day or ""):

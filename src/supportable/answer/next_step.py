@@ -9,7 +9,7 @@ from supportable.answer.locations import name_nodes
 from supportable.answer.problem import Problem
 from supportable.facts.fact import Absence, Value
 from supportable.upgrades.parts import Method
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 NOTICE_DAYS = 365
 """An end within this many days gets a next step, and a release that is worth moving to adds at least as many."""
@@ -63,7 +63,7 @@ class Target(NamedTuple):
     @property
     def fields(self) -> tuple[str, ...]:
         """The fields of `release` and of those in `together_with`. A service pack counts as its release."""
-        return tuple(dict.fromkeys(UPDATES_OF.get(field, field) for field, _ in self.facts))
+        return tuple(dict.fromkeys(RELEASE_FIELD_OF.get(field, field) for field, _ in self.facts))
 
     @property
     def main_field(self) -> str:
@@ -77,7 +77,7 @@ class Target(NamedTuple):
 
     def with_only(self, fields: Collection[str]) -> Target:
         """Return the target with only the releases in some of its `fields`, which include the first."""
-        facts = tuple((field, value) for field, value in self.facts if UPDATES_OF.get(field, field) in fields)
+        facts = tuple((field, value) for field, value in self.facts if RELEASE_FIELD_OF.get(field, field) in fields)
         _, *others = (name for field, name in self.names.items() if field in fields)
         return self._replace(facts=facts, together_with=tuple(others))
 

@@ -4,7 +4,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from supportable.answer.problem import Problem
-from supportable.upgrades.parts import Way
+from supportable.upgrades.parts import HopChain
 
 
 class Phase(NamedTuple):
@@ -81,7 +81,7 @@ class DirectAnswer(NamedTuple):
 class Route(NamedTuple):
     """The upgrade path to a release, and the names of the `stops` on it. With `skips`, its procedure is not known to reach that far."""
 
-    way: Way
+    way: HopChain
     stops: tuple[str, ...]
     skips: bool
     is_cluster: bool

@@ -38,12 +38,12 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.catching_up import list_levels
-from supportable.upgrades.pairs import Pair, look_up_pair
-from supportable.upgrades.parts import Method, PrerequisiteState, Way
-from supportable.upgrades.releases import UPDATES_OF, name_level
-from supportable.upgrades.way import is_way_confirmed, view_after
+from supportable.upgrades.pairs import PairStatus, look_up_pair
+from supportable.upgrades.parts import HopChain, Method, PrerequisiteState
+from supportable.upgrades.releases import RELEASE_FIELD_OF, name_level
+from supportable.upgrades.way import is_path_confirmed, view_after
 
-_RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *UPDATES_OF, "workload.version", WORKLOAD_PRODUCT, SERVICE, NODES, HYPERVISOR, CLOUD})
+_RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *RELEASE_FIELD_OF, "workload.version", WORKLOAD_PRODUCT, SERVICE, NODES, HYPERVISOR, CLOUD})
 """A rule that reads only these fields is about nothing but which releases run together."""
 
 
@@ -77,7 +77,7 @@ def describe_target(
         stops += [leg.name for leg in path_legs[:-1]]
     prerequisites = [prerequisite for path in paths for prerequisite in path.prerequisites]
     purchases = [prerequisite.purchase for prerequisite in prerequisites if prerequisite.purchase]
-    is_confirmed = method not in IN_PLACE or all(is_way_confirmed(nodes[0], path) for path in paths)
+    is_confirmed = method not in IN_PLACE or all(is_path_confirmed(nodes[0], path) for path in paths)
     return Target(
         release=proposal.main.successor.name,
         until=None if trial.until == NO_DATE else trial.until,
@@ -97,7 +97,7 @@ def describe_target(
     )
 
 
-def _find_path_of_each_move(trial: ReleaseTrial, nodes: Sequence[KnownValues], *, new_cluster: bool = False) -> list[Way]:
+def _find_path_of_each_move(trial: ReleaseTrial, nodes: Sequence[KnownValues], *, new_cluster: bool = False) -> list[HopChain]:
     """Return an upgrade path for each move, that of the main move first. Each has the other moves as its goal."""
     moves = trial.proposal.moves
     paths = []
@@ -107,7 +107,7 @@ def _find_path_of_each_move(trial: ReleaseTrial, nodes: Sequence[KnownValues], *
     return paths
 
 
-def _choose_method(trial: ReleaseTrial, paths: Sequence[Way], node: KnownValues, application_first: ReleaseMove | None) -> Method:
+def _choose_method(trial: ReleaseTrial, paths: Sequence[HopChain], node: KnownValues, application_first: ReleaseMove | None) -> Method:
     """Return the method of the hardest hop on the paths, or a new cluster if no order in place is known to work."""
     proposal = trial.proposal
     hardest = max((hop.method for path in paths for hop in path.hops), key=BY_EFFORT.index, default=Method.UNKNOWN)
@@ -123,13 +123,13 @@ def _choose_method(trial: ReleaseTrial, paths: Sequence[Way], node: KnownValues,
     return hardest
 
 
-def _passes_omitted_pair(path: Way, node: KnownValues, before: RuleEvaluation) -> bool:
+def _passes_omitted_pair(path: HopChain, node: KnownValues, before: RuleEvaluation) -> bool:
     """Return whether an upgrade path leads through an operating system that the application's table omits."""
     stops = [{**node, **hop.change} for hop in path.through if OS_RELEASE in hop.change]
     if WORKLOAD_RELEASE not in node:
         # Only some nodes state a release.
         stops = [{**stop, WORKLOAD_RELEASE: release} for stop in stops for release in before.stated.nodes_by_release()]
-    return any(look_up_pair(stop, before.context.packs) is Pair.OMITTED for stop in stops)
+    return any(look_up_pair(stop, before.context.packs) is PairStatus.OMITTED for stop in stops)
 
 
 def _is_fixed_anyway(conflict: Failure, before: RuleEvaluation) -> bool:
@@ -138,12 +138,12 @@ def _is_fixed_anyway(conflict: Failure, before: RuleEvaluation) -> bool:
     return bool(settings) and any(settings == old.outcome.clause.general_fix.effects.sets for old in before.failures)
 
 
-def _list_legs(path: Way, node: KnownValues) -> list[Leg]:
+def _list_legs(path: HopChain, node: KnownValues) -> list[Leg]:
     legs = []
     for hop in path.hops:
         node = view_after(node, hop.change)
         changed_field = list(hop.change)[-1]
-        field = UPDATES_OF.get(changed_field, changed_field)
+        field = RELEASE_FIELD_OF.get(changed_field, changed_field)
         facts = tuple((level, node[level]) for level in list_levels(field) if level in node)
         legs.append(Leg(name_level(changed_field, node), field, facts, hop.method))
     return legs
@@ -166,7 +166,7 @@ def _is_fixed_by_upgrade(rule: ClauseOutcome, trial: ReleaseTrial) -> bool:
     read_fields = rule.required or frozenset(rule.fields)
     if not read_fields <= _RELEASE_FIELDS:
         return False
-    products = {UPDATES_OF.get(field, field) for field in read_fields}.intersection(PRODUCT_FIELDS)
+    products = {RELEASE_FIELD_OF.get(field, field) for field in read_fields}.intersection(PRODUCT_FIELDS)
     if products.isdisjoint(trial.proposal.fields):
         return False
     # A table of two products may be silent on the new pair.
@@ -181,7 +181,7 @@ def _needs_newer_hosts(trial: ReleaseTrial, on_present_hosts: TrialRunner | None
     return present_trial.obstacles > trial.obstacles and present_trial.is_hindered_by(HYPERVISOR_VERSION)
 
 
-def _list_further_work(conflicts: Sequence[Failure], paths: Sequence[Way], after: Deployment) -> tuple[str, ...]:
+def _list_further_work(conflicts: Sequence[Failure], paths: Sequence[HopChain], after: Deployment) -> tuple[str, ...]:
     """Return the fixes of the rules that a move would break, and the unmet prerequisites of its paths, each once."""
     problems = [problem_of(failure, Evaluator(after)) for failure in conflicts]
     work = [problem.fix or problem.text for problem in problems]

@@ -28,8 +28,8 @@ from supportable.facts.dates import add_days
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.catching_up import is_behind
-from supportable.upgrades.parts import Method, PrerequisiteState, Way
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.parts import HopChain, Method, PrerequisiteState
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 from supportable.upgrades.successors import list_advisable
 from supportable.upgrades.way import view_after
 
@@ -185,22 +185,22 @@ class SuccessorSearch:
         trials = map(self._trials.run, proposals)
         return islice((trial for trial in trials if trial.until >= needed_until), TRIES_MAX)
 
-    def _find_path(self, proposal: Proposal, *, new_cluster: bool = False) -> Way:
+    def _find_path(self, proposal: Proposal, *, new_cluster: bool = False) -> HopChain:
         return find_path_for(self._trials.start, self._nodes, proposal, new_cluster=new_cluster)
 
 
-def _rank_by_effort(path: Way) -> tuple[int, int, bool]:
+def _rank_by_effort(path: HopChain) -> tuple[int, int, bool]:
     """Return a key that sorts the easiest upgrade path first."""
     if path.hops and WORKLOAD_RELEASE in path.hops[-1].change:
         # An update on the way is no reason to buy an older release.
-        path = path._replace(hops=tuple(hop for hop in path.hops if UPDATES_OF.get(next(iter(hop.change))) != WORKLOAD_RELEASE))
+        path = path._replace(hops=tuple(hop for hop in path.hops if RELEASE_FIELD_OF.get(next(iter(hop.change))) != WORKLOAD_RELEASE))
     hardest_method = max((BY_EFFORT.index(hop.method) for hop in path.hops), default=0)
     return hardest_method, len(path.hops), not _is_direct(path)
 
 
-def _is_direct(path: Way) -> bool:
+def _is_direct(path: HopChain) -> bool:
     return not path.through and not _count_unmet(path)
 
 
-def _count_unmet(path: Way) -> int:
+def _count_unmet(path: HopChain) -> int:
     return sum(prerequisite.state is PrerequisiteState.CONTRADICTED for prerequisite in path.prerequisites)

@@ -21,10 +21,10 @@ from supportable.facts.fact import Value
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.policy.engine.clauses import Clause
-from supportable.upgrades.pairs import Pair, look_up_pair
-from supportable.upgrades.parts import Method, Way
+from supportable.upgrades.pairs import PairStatus, look_up_pair
+from supportable.upgrades.parts import HopChain, Method
 from supportable.upgrades.successors import Successor
-from supportable.upgrades.way import way_between
+from supportable.upgrades.way import find_upgrade_path
 
 CLUSTER_VERSION = "cluster.version"
 PRODUCT_FIELDS = (OS_RELEASE, WORKLOAD_RELEASE, CLUSTER_VERSION, HYPERVISOR_VERSION)
@@ -166,14 +166,14 @@ def facts_of(moves: Sequence[ReleaseMove]) -> dict[str, Value]:
     return {field: value for move in moves for field, value in move.successor.facts}
 
 
-def find_path_for(start: RuleEvaluation, nodes: Sequence[KnownValues], proposal: Proposal, *, new_cluster: bool = False) -> Way:
+def find_path_for(start: RuleEvaluation, nodes: Sequence[KnownValues], proposal: Proposal, *, new_cluster: bool = False) -> HopChain:
     """Return the chain of upgrades (hops) that takes nodes to the release of the main move, with the companions as its goal."""
     node_list = start.stated.node_list
     node_count = len(node_list.items) if node_list.complete else 0
     change = facts_of([proposal.main])
     goal = facts_of(proposal.companions)
     has_begun = OS_RELEASE in change and any(node.values.get(OS_RELEASE) == change[OS_RELEASE] for node in node_list.items)
-    return way_between(nodes, change, goal=goal, new_cluster=new_cluster, node_count=node_count, any_source=has_begun)
+    return find_upgrade_path(nodes, change, goal=goal, new_cluster=new_cluster, node_count=node_count, any_source=has_begun)
 
 
 def _find_cluster_software_needed(start: RuleEvaluation, proposal: Proposal) -> KnownValues:
@@ -225,7 +225,7 @@ def _makes_omitted_pair(proposal: Proposal, after: RuleEvaluation) -> bool:
     pair = {OS_RELEASE, WORKLOAD_RELEASE}
     if pair.isdisjoint(proposal.facts) or any(pair <= failure.outcome.required for failure in after.failures):
         return False
-    return any(look_up_pair(node, after.context.packs) is Pair.OMITTED for node in after.context.known.node_views())
+    return any(look_up_pair(node, after.context.packs) is PairStatus.OMITTED for node in after.context.known.node_views())
 
 
 def _find_silent_rules(assessment: RuleEvaluation, proposal: Proposal) -> set[str]:

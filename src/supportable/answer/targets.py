@@ -22,7 +22,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.successors import Successor
-from supportable.upgrades.way import view_after, way_between
+from supportable.upgrades.way import find_upgrade_path, view_after
 
 
 class TargetChooser:
@@ -81,7 +81,7 @@ class TargetChooser:
         The reason is that tables say little about guests on hosts that have ended.
         """
         release_of_hosts = dict(target.facts[:1])
-        stops = way_between(nodes, release_of_hosts).through
+        stops = find_upgrade_path(nodes, release_of_hosts).through
         if not stops:
             return
         facts = {field: value for field, value in stops[0].change.items() if not isinstance(value, Absence)}

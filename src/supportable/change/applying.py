@@ -33,7 +33,7 @@ from supportable.facts.restating import restate
 from supportable.facts.single_server import UNNAMED_NODES
 from supportable.facts.updating import derive_again, remaining_doubts, update_deployment
 from supportable.upgrades.outdated import outdated_by_upgrade
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 PLATFORM = (CLOUD, HYPERVISOR, VIRTUAL)
 _IDENTITY_FIELDS = (WORKLOAD_PRODUCT, TOPOLOGY, SERVICE)
@@ -105,7 +105,7 @@ def _list_outdated(node: Facts, facts: Facts) -> set[str]:
     """Return the fields whose values no longer hold once a node has some new facts."""
     differing = differing_fields(facts, node)
     # Naming a product that was unknown replaces nothing. An update is new even if the installed one is unknown.
-    replaced = [field for field in differing if field in node or field in (WORKLOAD_RELEASE, *UPDATES_OF)]
+    replaced = [field for field in differing if field in node or field in (WORKLOAD_RELEASE, *RELEASE_FIELD_OF)]
     outdated = outdated_by_upgrade(node, replaced)
     if OS_RELEASE not in differing:
         outdated.discard(OS_EXTENDED_SUPPORT)  # It is kept, and the result names the purchase as its condition.

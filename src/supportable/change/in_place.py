@@ -21,9 +21,9 @@ from supportable.facts.field_names import OS_RELEASE
 from supportable.pages.words import joined
 from supportable.policy.tables.procedures import Source
 from supportable.upgrades.checklist import make_checklist
-from supportable.upgrades.parts import REINSTALL, Method, PrerequisiteState, Way
+from supportable.upgrades.parts import REINSTALL, HopChain, Method, PrerequisiteState
 from supportable.upgrades.releases import release_name, releases_between
-from supportable.upgrades.way import may_skip_too_much, way_between
+from supportable.upgrades.way import find_upgrade_path, may_skip_too_much
 
 _PERMISSIONS = {FAILED: Permission.FORBIDDEN, UNDECIDED: Permission.DOUBTFUL, PASSED: Permission.ALLOWED}
 
@@ -117,7 +117,7 @@ def _judge_by_rules(upgrade: Upgrade, checker: Checker) -> Ruling | None:
     return strictest([Ruling(_PERMISSIONS[rule.outcome], (checked.reason_of(rule),), missing=rule.missing) for rule in deciding])
 
 
-def _find_obstacle(upgrade: Upgrade, upgrade_path: Way) -> Ruling | None:
+def _find_obstacle(upgrade: Upgrade, upgrade_path: HopChain) -> Ruling | None:
     """Return what stands in the direct way: the need for a new cluster, another release first, or a prerequisite that is not met."""
     if upgrade_path.procedure is not None and upgrade_path.procedure.not_in_place:
         why = " ".join(make_checklist(upgrade_path.procedure, ()).warnings) or upgrade_path.procedure.how
@@ -140,7 +140,7 @@ def _permission_against(source: Source) -> Permission:
     return Permission.FORBIDDEN if source.vendor else Permission.DOUBTFUL
 
 
-def _name_stops(upgrade: Upgrade, upgrade_path: Way) -> list[str]:
+def _name_stops(upgrade: Upgrade, upgrade_path: HopChain) -> list[str]:
     node, names = dict(upgrade.old), []
     for hop in upgrade_path.through:
         node.update(hop.change)
@@ -149,7 +149,7 @@ def _name_stops(upgrade: Upgrade, upgrade_path: Way) -> list[str]:
     return names
 
 
-def _judge_by_procedure(upgrade: Upgrade, upgrade_path: Way) -> Ruling:
+def _judge_by_procedure(upgrade: Upgrade, upgrade_path: HopChain) -> Ruling:
     procedure = upgrade_path.procedure
     if procedure is None:
         return Ruling(Permission.UNKNOWN)
@@ -178,7 +178,7 @@ def _can_go_stepwise(upgrade: Upgrade) -> bool:
     """Return whether a rolling upgrade leads from each release on the way to the next."""
     field, node = upgrade.field, dict(upgrade.old)
     for release in (*releases_between(field, node, upgrade.new[field]), upgrade.new[field]):
-        if way_between([node], {field: release}).method is not Method.ROLLING:
+        if find_upgrade_path([node], {field: release}).method is not Method.ROLLING:
             return False
         node[field] = release
     return True

@@ -22,7 +22,7 @@ from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, ROLLING_
 from supportable.facts.fields import FIELDS
 from supportable.facts.updating import DEPENDENT_FIELDS
 from supportable.upgrades.parts import Method
-from supportable.upgrades.unfinished import differ_in
+from supportable.upgrades.unfinished import nodes_differ_in
 
 _SOURCE = Source(USER_INPUT, line=None, place="the rolling upgrade")
 _PERMISSIONS = {Method.ROLLING: Permission.ALLOWED, Method.OFFLINE: Permission.FORBIDDEN}
@@ -53,7 +53,7 @@ def _judge_by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker
     for problem in subtract_problems(halfway.answer.findings, other_problems):
         if problem.clause in ended:
             continue
-        was_mixed_already = any(differ_in(upgrade.before, field) for field in problem.fields)
+        was_mixed_already = any(nodes_differ_in(upgrade.before, field) for field in problem.fields)
         if mixed_field in problem.fields or not was_mixed_already:
             reasons[problem.text] = Reason(problem.text, problem.document, problem.address, problem.rule)
     if reasons:

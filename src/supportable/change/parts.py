@@ -11,7 +11,7 @@ from supportable.answer.problem import Problem
 from supportable.facts.fact import Absence, Value
 from supportable.facts.named_components import ResolvedComponent
 from supportable.policy.tables.procedures import Source
-from supportable.upgrades.checklist import Outline
+from supportable.upgrades.checklist import UpgradeOutline
 from supportable.upgrades.parts import Prerequisite
 
 Facts = Mapping[str, Value | Absence]
@@ -158,7 +158,7 @@ class Comparison(NamedTuple):
     replacements: tuple[Replacement, ...] = ()
     in_place_by_target: tuple[tuple[str, Ruling], ...] = ()
     """The name of each new release, with the ruling on reaching it. `in_place` is the strictest of them."""
-    outlines: tuple[tuple[str, Outline], ...] = ()
+    outlines: tuple[tuple[str, UpgradeOutline], ...] = ()
     """The name of each new release, with the instructions for reaching it."""
     procedures: tuple[Reason, ...] = ()
     """Each procedure of the `outlines` as one text, as a ruling cites it."""

@@ -41,7 +41,7 @@ from supportable.plan.schedule.planned import Planned
 from supportable.plan.stages.unread_words import list_unread_words
 from supportable.policy.question import PolicyQuery
 from supportable.policy.tables.release_dates import dated_releases
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 # The words that ask for a move: "We need to upgrade".
 _LEAD_IN = rf"(?:(?:{LEAD_IN}) )*"
@@ -171,7 +171,7 @@ class RequestedPlan(NamedTuple):
         wanted: dict[str, tuple[Value, ...]] = {}
         for field, value in self.target.items():
             # A service pack or other update is left out with the release that it belongs to.
-            if field not in left_out and UPDATES_OF.get(field) not in left_out:
+            if field not in left_out and RELEASE_FIELD_OF.get(field) not in left_out:
                 wanted[field] = (value,)
         return wanted
 

@@ -23,7 +23,7 @@ from supportable.facts.scopes import KnownValues
 from supportable.plan.make import field_named
 from supportable.plan.model.program_limits import find_named_programs, name_product
 from supportable.plan.schedule.limits import ANY_FIELD, Limits, UnreadLimit
-from supportable.upgrades.releases import UPDATES_OF, release_name, releases_between
+from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name, releases_between
 
 _NOT = r"(?:cannot|can ?not|can't|must not|may not|won't|will not|do not|don't)(?: want to)?"
 _MACHINES = r"(?:hardware|servers?|machines?|hosts|cluster|nodes)"
@@ -169,7 +169,7 @@ def _read_highest_release(limit: StatedLimit, bound: Releases, node: KnownValues
         meaning = Limits(allow={field: tuple(allowed)})
     else:
         quoted, meaning = UnreadLimit(limit.words, "--keep", field=field), Limits(keep=(field,))
-    if UPDATES_OF.keys().isdisjoint(bound):
+    if RELEASE_FIELD_OF.keys().isdisjoint(bound):
         return ReadLimit(quoted, meaning)
     # An update belongs to its release, and the options cannot state "any before it".
     return ReadLimit(quoted, Limits(allow={name: (value,) for name, value in bound.items()}) if limit.kind is Kind.UP_TO else None)

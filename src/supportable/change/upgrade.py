@@ -27,11 +27,11 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.fields import FIELDS, family_of
 from supportable.policy.tables.procedures import upgrade_paths
-from supportable.upgrades.checklist import Outline, list_notes_for_last_hop, make_outline
-from supportable.upgrades.parts import Method, Prerequisite, Way
+from supportable.upgrades.checklist import UpgradeOutline, list_notes_for_last_hop, make_outline
+from supportable.upgrades.parts import HopChain, Method, Prerequisite
 from supportable.upgrades.prerequisites import without_migration_notes
 from supportable.upgrades.releases import is_later, release_name
-from supportable.upgrades.way import way_between
+from supportable.upgrades.way import find_upgrade_path
 
 
 class Part(NamedTuple):
@@ -130,7 +130,7 @@ class Upgrade(NamedTuple):
         return without_migration_notes(prerequisites) if self.reinstalls else prerequisites
 
     @property
-    def outline(self) -> Outline:
+    def outline(self) -> UpgradeOutline:
         """Its instructions. Those for a new cluster do not apply to a node that is reinstalled in its old one."""
         if self.reinstalls:
             return make_outline(None, self.prerequisites, is_cluster=self.is_clustered)
@@ -152,14 +152,14 @@ class Upgrade(NamedTuple):
         return self.field != EDITION and old is not None and is_later(self.field, self.new[self.field], old)
 
     @property
-    def way(self) -> Way:
+    def way(self) -> HopChain:
         """The way to the new release. There is none to another product or to an earlier release."""
         if self.replaces_product or self.goes_back:
-            return Way(())
+            return HopChain(())
         target = {field: self.new[field] for field in self.levels if field == self.field or self.new.get(field, ABSENT) is not ABSENT}
         node_count = len(self.before.nodes) if self.before.node_list.complete else 0
         nodes = oldest_first(self.nodes, WORKLOAD_RELEASE) if WORKLOAD_RELEASE in target else []
-        return way_between(nodes or self.nodes, target, node_count=node_count, any_source=True)
+        return find_upgrade_path(nodes or self.nodes, target, node_count=node_count, any_source=True)
 
 
 def upgrades_of(before: Deployment, after: Deployment, change: Change) -> list[Upgrade]:

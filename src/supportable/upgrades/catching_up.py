@@ -14,8 +14,8 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.item_names import is_placeholder_name
 from supportable.facts.scopes import KnownValues
 from supportable.pages.words import joined
-from supportable.upgrades.parts import Hop, Method, Way
-from supportable.upgrades.releases import UPDATES_OF, is_later, is_update, release_name, releases_for
+from supportable.upgrades.parts import Hop, HopChain, Method
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, is_update, release_name, releases_for
 from supportable.upgrades.successors import SERVICE_PACK_OF, Successor, successors_of
 
 _NAMES_MAX = 4
@@ -53,7 +53,7 @@ def describe_replacing(behind: Iterable[str]) -> str:
 
 def list_levels(field: str) -> tuple[str, ...]:
     """Return the field of a release and those of its updates, the coarsest first."""
-    return (field, *(update for update, release in UPDATES_OF.items() if release == field))
+    return (field, *(update for update, release in RELEASE_FIELD_OF.items() if release == field))
 
 
 def find_lag(node: KnownValues, other: KnownValues, field: str) -> str:
@@ -101,12 +101,12 @@ def find_catch_up_among(field: str, members: Mapping[str, KnownValues], *, in_pl
     if not lag:
         return None
     # Imported lazily for fast startup: few clusters are being upgraded.
-    from supportable.upgrades.way import way_between
+    from supportable.upgrades.way import find_upgrade_path
 
     levels = list_levels(field)
     levels_to_change = levels[levels.index(lag) :]
     change = {level: newest[level] for level in levels_to_change if newest.get(level, ABSENT) is not ABSENT}
-    hops = way_between([oldest], change, in_place=in_place, any_source=True).hops
+    hops = find_upgrade_path([oldest], change, in_place=in_place, any_source=True).hops
     if any(hop.method is Method.NEW_CLUSTER for hop in hops):
         return None
     behind = tuple(name for name, view in members.items() if find_lag(view, newest, field))
@@ -118,18 +118,18 @@ def find_catch_up_among(field: str, members: Mapping[str, KnownValues], *, in_pl
 def has_rolling_procedure(field: str, deployment: Deployment) -> bool:
     """Return whether the nodes have two releases or updates in a field, and the vendor upgrades one to the other node by node."""
     members = list_members(deployment)
-    catch_up = find_catch_up_among(UPDATES_OF.get(field, field), members)
+    catch_up = find_catch_up_among(RELEASE_FIELD_OF.get(field, field), members)
     if catch_up is None or next(iter(catch_up.change)) != field:
         return False
     values = {view[field] for view in members.values() if field in view}
     if len(values) != 2:
         return False
     # Imported lazily for fast startup: few clusters are being upgraded.
-    from supportable.upgrades.way import is_way_confirmed
+    from supportable.upgrades.way import is_path_confirmed
 
-    upgrade_path = Way(catch_up.hops)
+    upgrade_path = HopChain(catch_up.hops)
     return (
-        not upgrade_path.through and upgrade_path.method is Method.ROLLING and is_way_confirmed(members[catch_up.behind[0]], upgrade_path)
+        not upgrade_path.through and upgrade_path.method is Method.ROLLING and is_path_confirmed(members[catch_up.behind[0]], upgrade_path)
     )
 
 

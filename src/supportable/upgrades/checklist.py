@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, NoteKind, Part, Procedure, Source, join_instructions
-from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, Prerequisite, PrerequisiteState, Way
+from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, HopChain, Prerequisite, PrerequisiteState
 
 UNDESCRIBED_WORK = "Make this change on the node."
 """Stands between the halves of a note where no pack has a procedure."""
@@ -25,7 +25,7 @@ LEFT_TO_THE_GUIDE = {
 }
 """Stands for a part that the work needs, and that no pack has for this system."""
 
-Work = tuple[Procedure | None, tuple[Prerequisite, ...]]
+StepWork = tuple[Procedure | None, tuple[Prerequisite, ...]]
 """What the packs say about one step: its procedure, and the lines of its notes."""
 
 _AT_CUTOVER = (Part.DATA_LOSS, *PARTS_OF_A_MOVE)
@@ -40,7 +40,7 @@ class Checklist(NamedTuple):
     after: tuple[str, ...] = ()
 
 
-class Outline(NamedTuple):
+class UpgradeOutline(NamedTuple):
     """All that the packs say about a change that is shown outside a plan: its lines under their titles, and their sources."""
 
     sections: tuple[tuple[str, tuple[str, ...]], ...]
@@ -97,7 +97,7 @@ def _list_last_note_first(notes: Sequence[Prerequisite], *parts: Part) -> Iterat
         yield from (line.says for line in lines)
 
 
-def list_notes_for_last_hop(upgrade_path: Way) -> tuple[Prerequisite, ...]:
+def list_notes_for_last_hop(upgrade_path: HopChain) -> tuple[Prerequisite, ...]:
     """Return the notes of a way, without the work of its stops, which have procedures of their own."""
     last_hop_notes = upgrade_path.hops[-1].prerequisites if upgrade_path.hops else ()
     notes_of_stops = [line for line in upgrade_path.prerequisites if line not in last_hop_notes]
@@ -105,7 +105,7 @@ def list_notes_for_last_hop(upgrade_path: Way) -> tuple[Prerequisite, ...]:
     return (*preparations, *last_hop_notes)
 
 
-def make_outline(procedure: Procedure | None, prerequisites: Sequence[Prerequisite], *, is_cluster: bool) -> Outline:
+def make_outline(procedure: Procedure | None, prerequisites: Sequence[Prerequisite], *, is_cluster: bool) -> UpgradeOutline:
     """Return the checklist with the backup, the prerequisites that are met, and the way back. Empty parts are left out."""
     needed = list_needed_parts(procedure, is_cluster=is_cluster) if procedure else ()
     checklist = make_checklist(procedure, prerequisites, needed)
@@ -121,10 +121,10 @@ def make_outline(procedure: Procedure | None, prerequisites: Sequence[Prerequisi
     }
     sections = tuple((title, tuple(dict.fromkeys(lines))) for title, lines in parts.items() if lines)
     sources = dict.fromkeys(line.source for line in (procedure, *prerequisites) if line is not None)
-    return Outline(sections, tuple(sources))
+    return UpgradeOutline(sections, tuple(sources))
 
 
-def without_cutover(work: Work) -> Work:
+def without_cutover(work: StepWork) -> StepWork:
     """Return the work of a step that only prepares the new cluster."""
     procedure, notes = work
     if procedure is not None:
@@ -133,7 +133,7 @@ def without_cutover(work: Work) -> Work:
     return procedure, tuple(note for note in notes if note.part not in _AT_CUTOVER)
 
 
-def with_cutover(work: Work, others: Sequence[Work]) -> Work:
+def with_cutover(work: StepWork, others: Sequence[StepWork]) -> StepWork:
     """Return the work of the step that moves the service, with all that the other steps say about that, each line once.
 
     RHEL 7 with PostgreSQL 12 on GFS2 takes two steps: one builds a cluster on RHEL 9, the next migrates to PostgreSQL 17. The note on
@@ -146,7 +146,7 @@ def with_cutover(work: Work, others: Sequence[Work]) -> Work:
     return procedure, (*notes, *by_text.values())
 
 
-def _list_cutover(work: Work) -> Iterator[Prerequisite]:
+def _list_cutover(work: StepWork) -> Iterator[Prerequisite]:
     procedure, notes = work
     if procedure is not None:
         for step in procedure.steps:

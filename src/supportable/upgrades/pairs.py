@@ -17,7 +17,7 @@ from supportable.policy.engine.clauses import Pack, matrices_read
 from supportable.policy.engine.compile import Compiled
 
 
-class Pair(Enum):
+class PairStatus(Enum):
     """What the tables say about an application's release on an operating system."""
 
     LISTED = auto()
@@ -26,19 +26,19 @@ class Pair(Enum):
     NO_TABLE = auto()
 
 
-def look_up_pair(node: KnownValues, packs: Iterable[Compiled]) -> Pair | None:
+def look_up_pair(node: KnownValues, packs: Iterable[Compiled]) -> PairStatus | None:
     """Return what the tables say about the two releases of a node; `None` if it lacks one."""
     release, os_release = node.get(WORKLOAD_RELEASE), node.get(OS_RELEASE)
     if not isinstance(release, str) or not isinstance(os_release, str):
         return None
     rows = [row for row in _rows_for(node, packs) if _admits(row, {WORKLOAD_RELEASE: release})]
     if any(_admits(row, {OS_RELEASE: os_release}) for row in rows):
-        return Pair.LISTED
+        return PairStatus.LISTED
     # Vendors drop a release from their tables when it ends, so expired rows are no complete list.
     current = [row for row in rows if not row.has_expired]
     family = next((family for family in FIELDS[OS_RELEASE].families if os_release in family), ())
     has_table = any(_admits(row, {OS_RELEASE: other}) for row in current for other in family)
-    return Pair.OMITTED if has_table else Pair.NO_TABLE
+    return PairStatus.OMITTED if has_table else PairStatus.NO_TABLE
 
 
 def _rows_for(node: KnownValues, packs: Iterable[Compiled]) -> Iterator[Row]:

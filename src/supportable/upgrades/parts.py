@@ -109,7 +109,7 @@ class Hop(NamedTuple):
         return not self.procedure.beside
 
 
-class Way(NamedTuple):
+class HopChain(NamedTuple):
     """The hops that lead to a release, in order; none if the system has it already."""
 
     hops: tuple[Hop, ...]

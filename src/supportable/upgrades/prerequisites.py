@@ -15,7 +15,7 @@ from supportable.upgrades.parts import Prerequisite, PrerequisiteState
 from supportable.upgrades.releases import release_name
 
 
-class Situation(NamedTuple):
+class UpgradeSituation(NamedTuple):
     """What decides the words of an instruction, besides the values of the nodes."""
 
     assumed: Collection[str] = ()
@@ -24,13 +24,13 @@ class Situation(NamedTuple):
     """Whether some nodes have the new release already."""
 
 
-def fit_procedure(procedure: Procedure, nodes: Sequence[KnownValues], situation: Situation) -> Procedure:
+def fit_procedure(procedure: Procedure, nodes: Sequence[KnownValues], situation: UpgradeSituation) -> Procedure:
     """Return a procedure with the instructions for these nodes."""
     steps = tuple(fitted for step in procedure.steps if (fitted := _fit_instruction(step, nodes, situation)))
     return procedure._replace(steps=steps, how=join_instructions(steps))
 
 
-def _fit_instruction(step: Instruction, nodes: Sequence[KnownValues], situation: Situation) -> Instruction | None:
+def _fit_instruction(step: Instruction, nodes: Sequence[KnownValues], situation: UpgradeSituation) -> Instruction | None:
     """Return an instruction with the conditions that the facts leave open in its text; `None` if they rule it out on every node."""
     applies = any_of([_evaluate_condition(step, node, situation.assumed) for node in nodes]) if step.when else TRUE
     if applies is FALSE:
@@ -46,7 +46,7 @@ def _evaluate_condition(step: Instruction, node: KnownValues, assumed: Collectio
 
 
 def prerequisites_of(
-    field: str, nodes: Sequence[KnownValues], after: KnownValues, *, new_cluster: bool, node_count: int, situation: Situation
+    field: str, nodes: Sequence[KnownValues], after: KnownValues, *, new_cluster: bool, node_count: int, situation: UpgradeSituation
 ) -> list[Prerequisite]:
     """Return the lines of the notes on changing a field directly. Of several that say the same, the first that fits counts."""
     by_text: dict[str, Prerequisite] = {}
@@ -63,7 +63,7 @@ def prerequisites_of(
     return list(by_text.values())
 
 
-def _list_lines(note: Note, nodes: Sequence[KnownValues], situation: Situation) -> Iterator[Prerequisite]:
+def _list_lines(note: Note, nodes: Sequence[KnownValues], situation: UpgradeSituation) -> Iterator[Prerequisite]:
     """Yield the instructions of a note that concern these nodes."""
     state, contradicting = _check(note, nodes)
     for step in note.steps:

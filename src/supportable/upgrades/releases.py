@@ -20,7 +20,7 @@ from supportable.facts.truth import TRUE
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.tables.procedures import NumberedReleases, Release, numbered_releases
 
-UPDATES_OF = {
+RELEASE_FIELD_OF = {
     "workload.service_pack": WORKLOAD_RELEASE,
     "workload.cumulative_update": WORKLOAD_RELEASE,
     "nodes.os.service_pack": OS_RELEASE,
@@ -96,7 +96,7 @@ def find_end_of_updates(field: str, release: Value | Absence) -> str:
     return ".".join((*leading, str(int(last) + 1)))
 
 
-def includes(field: str, release: Value | Absence, value: Value | Absence) -> bool:
+def includes_version(field: str, release: Value | Absence, value: Value | Absence) -> bool:
     """Return whether a value is a release or one of its updates, as Proxmox VE 9.1 is of 9."""
     end = find_end_of_updates(field, release)
     if not end or value is ABSENT:
@@ -140,8 +140,8 @@ def release_name(field: str, known: KnownValues) -> str:
     value, product = known[field], releases_for(field, known)
     if product is not None:
         return next((listed.name for listed in product.releases if listed.value == value), product.name.replace("{release}", str(value)))
-    release = known.get(UPDATES_OF.get(field, ""))
+    release = known.get(RELEASE_FIELD_OF.get(field, ""))
     if not isinstance(release, str):
         return ""
-    name = name_of(UPDATES_OF[field], release)
+    name = name_of(RELEASE_FIELD_OF[field], release)
     return f"{name}.{value}" if field == OS_MINOR_RELEASE else f"{name} {name_of(field, value)}"

@@ -19,7 +19,7 @@ class UnfinishedUpgrade(NamedTuple):
     how: str
 
 
-def differ_in(deployment: Deployment, field: str) -> bool:
+def nodes_differ_in(deployment: Deployment, field: str) -> bool:
     """Return whether the nodes are known to have different values of a field."""
     return len({node.values[field] for node in deployment.nodes if field in node.values}) > 1
 
@@ -41,17 +41,17 @@ def find_unfinished_upgrade(deployment: Deployment) -> UnfinishedUpgrade | None:
     layers = list_stated_layers(deployment.values.get(ROLLING_UPGRADE))
     # Vendors only advise against different builds of one release.
     fields = [field for layer in layers for field in FIELDS_OF_LAYER[layer] if field != NODE_BUILD]
-    field = next((field for field in fields if differ_in(deployment, field)), None)
+    field = next((field for field in fields if nodes_differ_in(deployment, field)), None)
     if field is None:
         return None
     # Imported lazily for fast startup: few clusters are being upgraded.
-    from supportable.upgrades.way import way_between
+    from supportable.upgrades.way import find_upgrade_path
 
     nodes = [node for node in deployment.node_views() if field in node]
     newest = next(node[field] for node in nodes if not any(is_later(field, node[field], other[field]) for other in nodes))
     upgraded = CLUSTER_FIELD_OF.get(field, field)
     behind = [{**node, upgraded: node[field]} for node in nodes if node[field] != newest]
-    upgrade_path = way_between(behind, {upgraded: newest})
+    upgrade_path = find_upgrade_path(behind, {upgraded: newest})
     if upgrade_path.procedure is None or upgrade_path.method is not Method.ROLLING:
         return UnfinishedUpgrade(how="")
     return UnfinishedUpgrade(upgrade_path.procedure.how)

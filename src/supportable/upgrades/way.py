@@ -18,14 +18,14 @@ from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.procedures import Procedure, procedures, upgrade_paths
-from supportable.upgrades.parts import Hop, Prerequisite, PrerequisiteState, Way
-from supportable.upgrades.prerequisites import Situation, fit_procedure, prerequisites_of
-from supportable.upgrades.releases import UPDATES_OF, is_later, is_next, releases_between
+from supportable.upgrades.parts import Hop, HopChain, Prerequisite, PrerequisiteState
+from supportable.upgrades.prerequisites import UpgradeSituation, fit_procedure, prerequisites_of
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, is_next, releases_between
 from supportable.upgrades.routes import changed_field, find_detour, find_route
 from supportable.upgrades.routes import view_after as view_after
 
 
-def way_between(
+def find_upgrade_path(
     nodes: Sequence[KnownValues],
     change: KnownValues,
     *,
@@ -35,7 +35,7 @@ def way_between(
     in_place: bool = False,
     assumed: Collection[str] = (),
     any_source: bool = False,
-) -> Way:
+) -> HopChain:
     """Return the upgrade path for a change, whose first field is the one that changes; the others come with it.
 
     `nodes` are the views of the nodes that change. The first is the furthest behind, and prerequisites are checked on all.
@@ -66,13 +66,13 @@ def way_between(
 
     reasons = {hop.path.why for hop in hops if hop.path}
     if not reasons:
-        return Way(tuple(hops))
+        return HopChain(tuple(hops))
     # A stop may be there to meet a prerequisite of the direct change. That is reported as not met today, and not as met after the stop.
-    after, situation = {**nodes[0], **goal, **change}, Situation(assumed)
+    after, situation = {**nodes[0], **goal, **change}, UpgradeSituation(assumed)
     direct = prerequisites_of(changed_field(change), nodes, after, new_cluster=new_cluster, node_count=node_count, situation=situation)
     unmet = [prerequisite for prerequisite in direct if prerequisite.state is PrerequisiteState.CONTRADICTED]
     met_on_the_way = tuple(prerequisite for prerequisite in unmet if prerequisite.says in reasons)
-    return Way(tuple(_without_met(hop, reasons) for hop in hops), met_on_the_way)
+    return HopChain(tuple(_without_met(hop, reasons) for hop in hops), met_on_the_way)
 
 
 def may_skip_too_much(node: KnownValues, change: KnownValues, procedure: Procedure | None) -> bool:
@@ -80,7 +80,7 @@ def may_skip_too_much(node: KnownValues, change: KnownValues, procedure: Procedu
     field = changed_field(change)
     if procedure is not None and procedure.may_skip:
         return False
-    if field in UPDATES_OF or not releases_between(field, node, change[field]):
+    if field in RELEASE_FIELD_OF or not releases_between(field, node, change[field]):
         return False
     for path in upgrade_paths():
         is_vendors_path = path.field == field and path.source.vendor and fits(path.before, node)
@@ -89,7 +89,7 @@ def may_skip_too_much(node: KnownValues, change: KnownValues, procedure: Procedu
     return True
 
 
-def is_way_confirmed(node: KnownValues, upgrade_path: Way) -> bool:
+def is_path_confirmed(node: KnownValues, upgrade_path: HopChain) -> bool:
     """Return whether the vendor's own procedure allows each hop of an upgrade path."""
     for hop in upgrade_path.hops:
         if hop.procedure is None or not hop.procedure.source.vendor or may_skip_too_much(node, hop.change, hop.procedure):
@@ -141,7 +141,7 @@ def _route_for_all(nodes: Sequence[KnownValues], change: KnownValues, goal: Know
         if not is_between:
             continue
         next_hop, *later_hops = find_route(node, change, goal, new_cluster=new_cluster)
-        begins_with_update = later_hops and UPDATES_OF.get(changed_field(next_hop.change)) == WORKLOAD_RELEASE
+        begins_with_update = later_hops and RELEASE_FIELD_OF.get(changed_field(next_hop.change)) == WORKLOAD_RELEASE
         if begins_with_update:
             *earlier_hops, meeting = find_route(first, {WORKLOAD_RELEASE: release, **next_hop.change}, goal={})
             if _describe_hop(meeting, [first], goal={}, new_cluster=False, node_count=0).is_in_place:
@@ -152,7 +152,7 @@ def _route_for_all(nodes: Sequence[KnownValues], change: KnownValues, goal: Know
 def _updates_only_for_a_way_in_place(route: Sequence[Hop], node: KnownValues, goal: KnownValues) -> bool:
     """Return whether a route ends on a new cluster, and its stops are updates that only an upgrade in place would need."""
     stops = route[:-1]
-    updates = [stop for stop in stops if stop.path is not None and not stop.path.beside and changed_field(stop.change) in UPDATES_OF]
+    updates = [stop for stop in stops if stop.path is not None and not stop.path.beside and changed_field(stop.change) in RELEASE_FIELD_OF]
     if not stops or len(updates) < len(stops):
         return False
     for hop in stops:
@@ -194,7 +194,7 @@ def _describe_hop(
     procedure = _find_procedure(field, nodes[0], after, new_cluster=new_cluster)
     new_cluster = new_cluster or (procedure is not None and procedure.beside)
     updates = _list_updates_to_check(nodes[0], hop.change, new_cluster=new_cluster)
-    situation = Situation(assumed, _is_resumed(hop, nodes, node_count))
+    situation = UpgradeSituation(assumed, _is_resumed(hop, nodes, node_count))
     from_notes = prerequisites_of(field, nodes, after, new_cluster=new_cluster, node_count=node_count, situation=situation)
     fitted = fit_procedure(procedure, nodes, situation) if procedure else None
     return hop._replace(procedure=fitted, prerequisites=(*updates, *from_notes))
@@ -223,7 +223,7 @@ def _list_updates_to_check(node: KnownValues, change: KnownValues, *, new_cluste
 
     SQL Server 2016 needs SP3 on the way to 2022. If its service pack is not stated, that is no stop, but such a prerequisite.
     """
-    without_updates = {**dict.fromkeys(UPDATES_OF, 0), **node}
+    without_updates = {**dict.fromkeys(RELEASE_FIELD_OF, 0), **node}
     detour = find_detour(without_updates, change, goal={}, new_cluster=new_cluster)
     if detour is None:
         return []

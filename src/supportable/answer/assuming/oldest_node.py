@@ -27,7 +27,7 @@ from supportable.facts.field_names import (
 from supportable.facts.fields import FIELDS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.topic_fields import may_be_derived
-from supportable.upgrades.unfinished import differ_in
+from supportable.upgrades.unfinished import nodes_differ_in
 
 
 def find_own_facts(node: Item) -> dict[str, Fact]:
@@ -97,7 +97,7 @@ def _copy_conflicting_build_to_nodes(deployment: Deployment) -> Deployment:
 def only_nodes(deployment: Deployment, names: Collection[str]) -> Deployment:
     """Return the deployment with only these nodes, and with the version that they run."""
     subset = deployment.with_nodes([node for node in deployment.nodes if node.name in names])
-    if not differ_in(deployment, NODE_BUILD) and not any(has_own_version(node, deployment) for node in subset.nodes):
+    if not nodes_differ_in(deployment, NODE_BUILD) and not any(has_own_version(node, deployment) for node in subset.nodes):
         return subset
     oldest_facts = _find_oldest(subset)
     outdated_fields: set[str] = set()

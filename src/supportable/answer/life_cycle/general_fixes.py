@@ -26,7 +26,7 @@ from supportable.policy.tables.required_questions import involved_issuers
 from supportable.upgrades.catching_up import find_catch_up, is_behind
 from supportable.upgrades.outdated import outdated_by_upgrade
 from supportable.upgrades.parts import PrerequisiteState
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 from supportable.upgrades.successors import SERVICE_PACK_OF, Successor, is_in_support, longest_lasting
 
 
@@ -80,10 +80,10 @@ def _describe_move(
 def _is_within_reach(target: Successor, nodes: Sequence[KnownValues]) -> bool:
     """Return whether the upgrade path to a release needs no change of another product."""
     # Imported lazily for fast startup: most systems are in support.
-    from supportable.upgrades.way import way_between
+    from supportable.upgrades.way import find_upgrade_path
 
-    upgrade_path = way_between(nodes, dict(target.facts))
-    products = {UPDATES_OF.get(field, field) for hop in upgrade_path.hops for field in hop.change}
+    upgrade_path = find_upgrade_path(nodes, dict(target.facts))
+    products = {RELEASE_FIELD_OF.get(field, field) for hop in upgrade_path.hops for field in hop.change}
     return len(products) <= 1 and all(
         prerequisite.state is not PrerequisiteState.CONTRADICTED for prerequisite in upgrade_path.prerequisites
     )

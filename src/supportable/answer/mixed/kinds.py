@@ -13,7 +13,7 @@ from supportable.facts.builds import NODE_BUILD
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.field_names import NODE_FIELD_OF, ROLLING_UPGRADE
-from supportable.upgrades.unfinished import differ_in
+from supportable.upgrades.unfinished import nodes_differ_in
 
 _DISTINGUISHING_FIELDS = (
     NODE_BUILD,
@@ -38,7 +38,7 @@ class NodeKind(NamedTuple):
 
 def list_node_kinds(stated: Deployment, known: Deployment, context_for: ContextFor) -> tuple[NodeKind, ...]:
     """Return the kinds of node; none if nothing tells the nodes apart. `known` is the deployment with its derived facts."""
-    fields = [field for field in _DISTINGUISHING_FIELDS if differ_in(known, field)]
+    fields = [field for field in _DISTINGUISHING_FIELDS if nodes_differ_in(known, field)]
     if any(has_own_version(node, known) for node in known.nodes):
         fields += NODE_FIELD_OF.values()
     if not fields:

@@ -19,9 +19,9 @@ from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_differing_l
 from supportable.policy.engine.compile import CODE_TRUE
 from supportable.upgrades.catching_up import find_catch_up, list_members
 from supportable.upgrades.checklist import list_needed_parts, make_checklist
-from supportable.upgrades.parts import Way
+from supportable.upgrades.parts import HopChain
 from supportable.upgrades.releases import name_level
-from supportable.upgrades.unfinished import differ_in, find_unfinished_upgrade
+from supportable.upgrades.unfinished import find_unfinished_upgrade, nodes_differ_in
 
 
 def suppose_upgrade(assessment: RuleEvaluation) -> RuleEvaluation:
@@ -38,7 +38,7 @@ def find_half_upgraded(during_upgrade: RuleEvaluation) -> HalfUpgraded | None:
     passed_rules = [rule for rule in during_upgrade.assumed.rules.outcomes if rule.code == CODE_TRUE]
     differing_fields: set[str] = set()
     for fields in FIELDS_OF_LAYER.values():
-        differing_fields.update(field for field in fields if differ_in(during_upgrade.stated, field))
+        differing_fields.update(field for field in fields if nodes_differ_in(during_upgrade.stated, field))
     allowed_by = []
     limits = []
     for rule in passed_rules:
@@ -84,7 +84,7 @@ def _find_lags(stated: Deployment) -> Iterator[UpgradeLag]:
             continue
         # The nodes differ in the release itself, or only in one of its updates.
         changed_field = next(iter(catch_up.change))
-        upgrade_path = Way(catch_up.hops)
+        upgrade_path = HopChain(catch_up.hops)
         nodes_by_release: dict[str, list[str]] = {}
         for name in (*catch_up.behind, *catch_up.done):
             if changed_field in members[name]:

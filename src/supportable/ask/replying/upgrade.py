@@ -24,8 +24,8 @@ from supportable.facts.field_names import SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.parts import Method, PrerequisiteState
-from supportable.upgrades.releases import UPDATES_OF, release_name
-from supportable.upgrades.way import may_skip_too_much, view_after, way_between
+from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name
+from supportable.upgrades.way import find_upgrade_path, may_skip_too_much, view_after
 
 
 def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
@@ -60,7 +60,7 @@ def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
 
 def find_route(node: KnownValues, change: KnownValues) -> Route:
     """Return the upgrade path of one node to a release."""
-    way = way_between([node], change, any_source=True)
+    way = find_upgrade_path([node], change, any_source=True)
     stops, reached = [], node
     for hop in way.through:
         reached = view_after(reached, hop.change)
@@ -102,11 +102,11 @@ def _is_allowed(route: Route) -> bool | None:
 def _name_release(node: KnownValues, change: KnownValues) -> str:
     """Return the name of a node's release of the part that changes, with its update."""
     changed_field = next(iter(change))
-    release_field = UPDATES_OF.get(changed_field, changed_field)
-    update_fields = [field for field, release in UPDATES_OF.items() if release == release_field]
+    release_field = RELEASE_FIELD_OF.get(changed_field, changed_field)
+    update_fields = [field for field, release in RELEASE_FIELD_OF.items() if release == release_field]
     # Name the finest update that the node has: "SLES 15 SP5" rather than "SLES 15".
     field = next((field for field in reversed(update_fields) if node.get(field, ABSENT) not in (ABSENT, 0)), changed_field)
     if name := release_name(field, node):
         return name
     name = name_of(field, node[field])
-    return f"{name_of(WORKLOAD_PRODUCT, node[WORKLOAD_PRODUCT])} {name}" if field in UPDATES_OF and WORKLOAD_PRODUCT in node else name
+    return f"{name_of(WORKLOAD_PRODUCT, node[WORKLOAD_PRODUCT])} {name}" if field in RELEASE_FIELD_OF and WORKLOAD_PRODUCT in node else name

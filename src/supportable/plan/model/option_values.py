@@ -28,7 +28,7 @@ from supportable.facts.fields import FIELDS, TOPICS, Field
 from supportable.facts.restating import OWNER_FIELDS, product_of, restate
 from supportable.plan.model.program_limits import find_named_programs, name_product
 from supportable.policy.tables.procedures import NumberedReleases
-from supportable.upgrades.releases import UPDATES_OF, release_of, releases_for
+from supportable.upgrades.releases import RELEASE_FIELD_OF, release_of, releases_for
 
 Allowed = Mapping[str, tuple[Value | Absence, ...]]
 
@@ -143,7 +143,7 @@ def _read_updates(release: str, texts: Sequence[str], known_facts: Mapping[str, 
     updates: dict[str, list[Value]] = {}
     for text in texts:
         for field, value in read_value(text, release, product).stated.items():
-            is_update = UPDATES_OF.get(field) == release or (field in TOPICS and FIELDS[field].kind == "integer")
+            is_update = RELEASE_FIELD_OF.get(field) == release or (field in TOPICS and FIELDS[field].kind == "integer")
             if is_update and not isinstance(value, Absence):
                 updates.setdefault(field, []).append(value)
     return updates

@@ -21,7 +21,7 @@ from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.hazards import Hazard
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.obstacles import ALLOWED, KEPT, Blocked, Obstacle
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 
 class Blocker(NamedTuple):
@@ -86,7 +86,7 @@ def _explain_obstacles(blocked: Blocked, kept_by_user: Collection[str]) -> str:
     wanted = {value for condition in conditions for value in condition.values}
     required_fields = fields_required(clause, blocked.requirement.pack)
     # Asking for an update keeps its release too, and keeping a release its updates. The user typed no `--keep` for those.
-    kept_implicitly = {WORKLOAD_RELEASE, OS_RELEASE, VERSION, *UPDATES_OF}.difference(kept_by_user)
+    kept_implicitly = {WORKLOAD_RELEASE, OS_RELEASE, VERSION, *RELEASE_FIELD_OF}.difference(kept_by_user)
     reasons = []
     for obstacle in blocked.obstacles:
         if obstacle.why == KEPT and obstacle.field in kept_implicitly:

@@ -14,7 +14,7 @@ from supportable.plan.schedule.in_place import Barrier
 from supportable.plan.schedule.limits import IGNORE_UNREAD, Limits
 from supportable.plan.schedule.phases import MIGRATION_FIELDS
 from supportable.plan.schedule.planned import Planned
-from supportable.upgrades.releases import UPDATES_OF, release_name, releases_for
+from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name, releases_for
 
 
 def describe_limits(planned: Planned) -> Iterator[str]:
@@ -66,14 +66,14 @@ def _list_limits(limits: Limits, nodes: Sequence[KnownValues]) -> Iterator[str]:
     asked = {field: values[-1] for field, values in (*limits.allow.items(), *limits.want.items()) if values}
     target = {**nodes[0], **asked}
     for field, values in limits.want.items():
-        if len(values) > 1 or field not in map(UPDATES_OF.get, limits.want):
+        if len(values) > 1 or field not in map(RELEASE_FIELD_OF.get, limits.want):
             yield _name_values(field, values, target)
     for field, values in limits.allow.items():
-        if len(values) > 1 or field not in map(UPDATES_OF.get, limits.allow):
+        if len(values) > 1 or field not in map(RELEASE_FIELD_OF.get, limits.allow):
             yield f"only {_name_values(field, values, target)}"
     for kept in limits.keep:
         # "RHEL 9.4", if its minor release stays too.
-        updates = [update for update in limits.kept_updates if UPDATES_OF.get(update) == kept and nodes[0].get(update)]
+        updates = [update for update in limits.kept_updates if RELEASE_FIELD_OF.get(update) == kept and nodes[0].get(update)]
         field = updates[0] if updates else kept
         present = list(dict.fromkeys(node[field] for node in nodes if node.get(field, ABSENT) is not ABSENT))
         yield f"no change to {_name_values(field, present, nodes[0]) if present else label(field)}"
@@ -85,7 +85,7 @@ def _list_limits(limits: Limits, nodes: Sequence[KnownValues]) -> Iterator[str]:
 
 def _name_values(field: str, values: Sequence[Value | Absence], node: KnownValues) -> str:
     names = [release_name(field, {**node, field: value}) or name_of(field, value) for value in values]
-    is_product = field in MIGRATION_FIELDS or UPDATES_OF.get(field, "") in node or releases_for(field, node) is not None
+    is_product = field in MIGRATION_FIELDS or RELEASE_FIELD_OF.get(field, "") in node or releases_for(field, node) is not None
     return joined(names, "or") if is_product else f"{label(field)} ({joined(names, 'or')})"
 
 

@@ -20,7 +20,7 @@ from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, Part
 from supportable.upgrades.catching_up import describe_replacing
 from supportable.upgrades.checklist import Checklist, list_needed_parts, with_cutover, without_cutover
-from supportable.upgrades.pairs import Pair
+from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, REINSTALL
 
 OMITTED_PAIR = "The vendor's table does not list this release of the application on this operating system."
@@ -80,7 +80,7 @@ def list_warnings(scheduled: ScheduledStep, model: Model) -> Checklist:
     move = model.moves.get(scheduled.step.field)
     if move is not None and move.work == _STORAGE and scheduled.step.values[0] is not True and not scheduled.beside:
         warnings.append(MOVE_DATA_FIRST)
-    if scheduled.pair is Pair.OMITTED:
+    if scheduled.pair is PairStatus.OMITTED:
         warnings.append(OMITTED_PAIR)
     return Checklist(warnings=tuple(warnings))
 
@@ -111,9 +111,9 @@ def list_other_ways(scheduled: ScheduledStep, migration: ScheduledStep, node_nam
 
 def ask_about_pair(scheduled: ScheduledStep, *, has_unknown_application: bool) -> Checklist:
     """Return what to confirm if no table has the application's release on the operating system."""
-    if scheduled.pair is Pair.NO_TABLE and (scheduled.after is None or scheduled.after.status != SUPPORTED):
+    if scheduled.pair is PairStatus.NO_TABLE and (scheduled.after is None or scheduled.after.status != SUPPORTED):
         return Checklist(before=(UNCONFIRMED_PAIR,))
-    if scheduled.pair is not Pair.OMITTED and scheduled.step.field == OS_RELEASE and has_unknown_application:
+    if scheduled.pair is not PairStatus.OMITTED and scheduled.step.field == OS_RELEASE and has_unknown_application:
         return Checklist(before=(UNKNOWN_PAIR,))
     return Checklist()
 

@@ -21,7 +21,7 @@ from supportable.plan.schedule.phases import ROLE
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.plan.search.baseline import ANOTHER
 from supportable.plan.search.steps import Step
-from supportable.upgrades.releases import UPDATES_OF, release_name
+from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name
 
 NAMED_MAX = 4
 """The most nodes named in a step. If it covers all nodes and there are more, only their number is shown."""
@@ -119,11 +119,11 @@ def _name_work(scheduled: ScheduledStep, machines: Machines, *, value: str, acti
 def _describe_accompanying(main: Step, along: Sequence[Step]) -> str:
     """Describe the changes that come with a step, as a suffix: an update as part of the name, the rest in brackets."""
     steps = [step for step in along if _belongs_in_title(step)]
-    updates = "".join(_describe_update(main, step) for step in steps if step.field in UPDATES_OF)
+    updates = "".join(_describe_update(main, step) for step in steps if step.field in RELEASE_FIELD_OF)
     names_by_field = {step.field: done_words("", step.field, step.values[0]) for step in steps}
     others = []
     for field, name in names_by_field.items():
-        if field not in UPDATES_OF and field != TOPOLOGY:
+        if field not in RELEASE_FIELD_OF and field != TOPOLOGY:
             others.append(f"{name} edition" if field.endswith(".edition") else name)
     others += [f"version {step.values[0]} or later" for step in along if step.field == VERSION]
     brackets = f" ({', '.join(dict.fromkeys(others))})" if others else ""
@@ -143,7 +143,7 @@ def _belongs_in_title(step: Step) -> bool:
 def _describe_update(main: Step, update: Step) -> str:
     """Return what an update adds to the name of a release: `.4`, or ` SP7`."""
     value = update.values[0]
-    if main.field == OS_RELEASE == UPDATES_OF[update.field]:
+    if main.field == OS_RELEASE == RELEASE_FIELD_OF[update.field]:
         # The vendor may number its service packs like minor releases.
         release = done_words("{value}", OS_RELEASE, main.values[0])
         full_name = release_name(update.field, {OS_RELEASE: main.values[0], update.field: value})

@@ -28,7 +28,7 @@ from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.steps import Step
 from supportable.upgrades.catching_up import find_catch_up_among
 from supportable.upgrades.parts import Hop, Method
-from supportable.upgrades.releases import UPDATES_OF, is_later, releases_between
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, releases_between
 from supportable.upgrades.routes import changed_field
 from supportable.upgrades.way import can_skip_short_term
 
@@ -92,7 +92,7 @@ def _arrange_move(schedule: Schedule, phase: Sequence[Step]) -> tuple[list[Step]
 
     on_new_cluster = [step for step in steps if is_on_new_cluster(step)]
     # An update that the vendor wants installed on the new cluster directly follows its operating system.
-    updates = [step for step in steps if step.field in UPDATES_OF]
+    updates = [step for step in steps if step.field in RELEASE_FIELD_OF]
     moved_updates = [step for step in updates if schedule.way_of(step, steps, beside=True).procedure is not None]
     ordered = []
     for step in steps:
@@ -129,7 +129,7 @@ def _catch_up(schedule: Schedule, step: Step) -> Iterator[ScheduledStep]:
     if step.field not in RELEASES_OF_A_NODE or step.field == OS_MINOR_RELEASE:
         return
     views = {name: schedule.nodes.views[name] for name in step.items}
-    catch_up = find_catch_up_among(UPDATES_OF.get(step.field, step.field), views, in_place=schedule.route.in_place)
+    catch_up = find_catch_up_among(RELEASE_FIELD_OF.get(step.field, step.field), views, in_place=schedule.route.in_place)
     if not catch_up or not catch_up.is_in_place or step.field not in catch_up.change:
         return
     if not can_skip_short_term(catch_up.change, views.values(), new_values([step])):
@@ -180,7 +180,7 @@ def _upgrade_os_for(schedule: Schedule, release_step: Step, phase: Sequence[Step
 def _update_application(schedule: Schedule, release_step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
     """Install the updates that begin the upgrade path to a release. Without them, the present one may run on no later OS."""
     for hop in schedule.way_of(release_step, phase).through:
-        is_update = UPDATES_OF.get(changed_field(hop.change)) == WORKLOAD_RELEASE
+        is_update = RELEASE_FIELD_OF.get(changed_field(hop.change)) == WORKLOAD_RELEASE
         if not is_update or not _runs_after(schedule, hop, release_step):
             return
         yield schedule.on_the_way(hop, release_step)

@@ -19,7 +19,7 @@ from supportable.plan.search.search_space import SearchSpace
 from supportable.plan.search.steps import Alternative, Step, StepKind
 from supportable.policy.tables.release_dates import numbers_in
 from supportable.upgrades.outdated import carries_over
-from supportable.upgrades.releases import UPDATES_OF, is_later
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later
 
 
 def list_chosen_with(step: Step, solution: Alternative, space: SearchSpace) -> list[Step]:
@@ -45,7 +45,7 @@ def list_changed_along(step: Step, solution: Alternative, space: SearchSpace, no
         if nodes_have_it and carries_over(choice_step.field, step.field):
             continue  # It came with an intermediate release.
         replaces_known_value = any(space.current_value(fact_ref) not in (None, value) for fact_ref in slots_of(choice_step))
-        if choice_step.field in UPDATES_OF or replaces_known_value:
+        if choice_step.field in RELEASE_FIELD_OF or replaces_known_value:
             along.append(choice_step)
     return along
 

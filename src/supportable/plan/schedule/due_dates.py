@@ -25,7 +25,7 @@ from supportable.plan.search.steps import Step
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.engine.templates import placeholders_of, render_template
 from supportable.policy.tables.products import ending_of
-from supportable.upgrades.releases import UPDATES_OF, release_name, releases_for
+from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name, releases_for
 from supportable.verdict.explain import Explainer
 
 
@@ -126,7 +126,7 @@ def _name_ending_update(clause: Clause, pack: Pack, deployment: Deployment) -> s
     """Return the name of the application's numbered update whose life cycle ends; empty if something else ends."""
     values = deployment.values
     for field in fields_required(clause, pack) if clause.life_cycle else ():
-        if field in UPDATES_OF and field in values and releases_for(field, values) is not None:
+        if field in RELEASE_FIELD_OF and field in values and releases_for(field, values) is not None:
             return release_name(field, values)
     return ""
 

@@ -12,7 +12,7 @@ from supportable.facts.scopes import KnownValues
 from supportable.plan.model.option_values import Allowed
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.policy.tables.procedures import host_fields
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 
 class EndedTarget(NamedTuple):
@@ -25,10 +25,10 @@ class EndedTarget(NamedTuple):
 def find_ended_targets(want: Allowed, evaluator: ResultEvaluator) -> tuple[EndedTarget, ...]:
     """Return each field whose wanted releases have all ended. To want the installed one is to keep it."""
     ended: list[EndedTarget] = []
-    for field in (WORKLOAD_RELEASE, OS_RELEASE, *sorted(host_fields()), *UPDATES_OF):
+    for field in (WORKLOAD_RELEASE, OS_RELEASE, *sorted(host_fields()), *RELEASE_FIELD_OF):
         if field not in without_ended(want, ended):
             continue
-        parent = HYPERVISOR if field in host_fields() else UPDATES_OF.get(field, "")
+        parent = HYPERVISOR if field in host_fields() else RELEASE_FIELD_OF.get(field, "")
         wanted_parent = {parent: want[parent][-1]} if parent in want else {}
         ends = [_describe_end(field, {**wanted_parent, field: value}, evaluator) for value in want[field]]
         if ends and all(ends):
@@ -39,7 +39,7 @@ def find_ended_targets(want: Allowed, evaluator: ResultEvaluator) -> tuple[Ended
 def without_ended(want: Allowed, ended: Sequence[EndedTarget]) -> Allowed:
     """Return the `--want` values without the ended releases and their updates."""
     fields = {target.field for target in ended}
-    return {field: values for field, values in want.items() if fields.isdisjoint((field, UPDATES_OF.get(field)))}
+    return {field: values for field, values in want.items() if fields.isdisjoint((field, RELEASE_FIELD_OF.get(field)))}
 
 
 def _describe_end(field: str, target: KnownValues, evaluator: ResultEvaluator) -> str:
@@ -52,7 +52,7 @@ def _describe_end(field: str, target: KnownValues, evaluator: ResultEvaluator) -
         rule = failure.outcome
         if not rule.clause.life_cycle or failure.bought:
             continue
-        requires_later_update = field in UPDATES_OF and field in rule.required
+        requires_later_update = field in RELEASE_FIELD_OF and field in rule.required
         if field == dated_field(rule) or requires_later_update:
             clauses.add(rule.clause.id)
     problems = (problem for problem in evaluator.answer_for(on_target).findings if problem.clause in clauses)

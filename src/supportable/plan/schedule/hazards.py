@@ -9,7 +9,7 @@ from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.scheduled_step import ScheduledStep
-from supportable.upgrades.pairs import Pair
+from supportable.upgrades.pairs import PairStatus
 
 
 class Hazard(NamedTuple):
@@ -28,7 +28,7 @@ def find_hazards(steps: Sequence[ScheduledStep], evaluator: ResultEvaluator) -> 
         return
     reported = (*evaluator.failures(evaluator.read), *steps[-1].failures)
     for number, scheduled in enumerate(steps[:-1], 1):
-        if scheduled.pair is Pair.OMITTED and any(later.pair for later in steps[number:]):
+        if scheduled.pair is PairStatus.OMITTED and any(later.pair for later in steps[number:]):
             yield Hazard(number)
         elif scheduled.changes_release and scheduled.after is not None:
             broken = {

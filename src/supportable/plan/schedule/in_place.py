@@ -11,7 +11,7 @@ from supportable.facts.scopes import KnownValues
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.policy.tables.procedures import Procedure
 from supportable.upgrades.releases import releases_for
-from supportable.upgrades.way import way_between
+from supportable.upgrades.way import find_upgrade_path
 
 
 class Barrier(NamedTuple):
@@ -26,7 +26,7 @@ def find_barrier(nodes: Sequence[KnownValues], field: str, release: Value | Abse
     """Return what keeps one of the nodes from reaching a release in place, if anything does."""
     one_per_release = {node.get(field): node for node in nodes}
     for node in one_per_release.values():
-        for hop in way_between([node], {field: release}, in_place=True).hops:
+        for hop in find_upgrade_path([node], {field: release}, in_place=True).hops:
             if not hop.is_in_place:
                 return Barrier(field, release, hop.procedure)
     return None

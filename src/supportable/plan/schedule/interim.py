@@ -23,9 +23,9 @@ from supportable.plan.schedule.route import main_field, with_its_updates
 from supportable.plan.schedule.schedule import Schedule
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.steps import Step
-from supportable.upgrades.pairs import Pair
+from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Hop, Method, Prerequisite
-from supportable.upgrades.releases import UPDATES_OF, is_later, releases_between
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, releases_between
 from supportable.upgrades.routes import changed_field
 
 WORTH_DAYS = 365
@@ -105,7 +105,7 @@ def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[Sch
             break  # Several upgrades in a row are an alternative only if the user asks for the last.
         upgrades += [schedule.judge(schedule.on_the_way(hop, step)) for hop in upgrade_path.through]
         scheduled = schedule.on_the_way(_without_nodes_ahead(upgrade_path.hops[-1], schedule), step)
-        if scheduled.pair is Pair.OMITTED:
+        if scheduled.pair is PairStatus.OMITTED:
             break
         after = schedule.answer()
         upgrades.append(schedule.judge(scheduled))
@@ -136,13 +136,13 @@ def upgrades_of_check(schedule: Schedule, replaced: Sequence[Step]) -> tuple[Sch
         # A goal lists its own release first, and then the releases of other products that must be there before it.
         for field, release in reversed(list(goal.items())):
             step = steps.get(field, steps[changed_field(goal)])
-            comes_with_its_release = UPDATES_OF.get(field) in goal
+            comes_with_its_release = RELEASE_FIELD_OF.get(field) in goal
             if comes_with_its_release or not is_later(field, schedule.facts(step.items).get(field), release):
                 continue
             for hop in schedule.way_to(with_its_updates(field, goal), step.items).hops:
                 scheduled = schedule.on_the_way(_without_nodes_ahead(hop, schedule), step)
                 upgrades.append(schedule.judge(scheduled))
-    is_safe = all(scheduled.in_place and scheduled.pair is not Pair.OMITTED for scheduled in upgrades)
+    is_safe = all(scheduled.in_place and scheduled.pair is not PairStatus.OMITTED for scheduled in upgrades)
     return tuple(upgrades) if is_safe else ()
 
 

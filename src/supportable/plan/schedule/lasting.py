@@ -21,7 +21,7 @@ from supportable.plan.schedule.route import Route, main_fact
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
 from supportable.plan.search.assumed_slots import SETTINGS
 from supportable.policy.tables.procedures import host_fields
-from supportable.upgrades.releases import UPDATES_OF, releases_for
+from supportable.upgrades.releases import RELEASE_FIELD_OF, releases_for
 from supportable.upgrades.releases import is_later as is_later_release
 from supportable.upgrades.successors import is_in_support, successors_of
 
@@ -103,13 +103,13 @@ def _prefer_newest_updates(search: TargetSearch, plan: TargetResult) -> TargetRe
 def _reaches_target(plan: TargetResult, field: str, target: Value) -> bool:
     """Whether a plan replaces a release, and goes at least as far as the target."""
     if field not in host_fields():
-        return not plan.changed_fields.isdisjoint((field, UPDATES_OF.get(field))) and not _stops_short(plan, field, target)
+        return not plan.changed_fields.isdisjoint((field, RELEASE_FIELD_OF.get(field))) and not _stops_short(plan, field, target)
     return any(not is_later_release(field, value, target) for value in _list_chosen(plan, field))
 
 
 def _stops_short(plan: TargetResult, field: str, target: Value) -> bool:
     """Whether a plan changes a release or service pack only to one before the target."""
-    if UPDATES_OF.get(field) in plan.changed_fields:
+    if RELEASE_FIELD_OF.get(field) in plan.changed_fields:
         return False  # The service pack belongs to a new release, whose numbers start again.
     return any(is_later_release(field, value, target) for value in _list_chosen(plan, field))
 
@@ -117,7 +117,7 @@ def _stops_short(plan: TargetResult, field: str, target: Value) -> bool:
 def _ends_on(plan: TargetResult, field: str, value: Value) -> bool:
     chosen = set(_list_chosen(plan, field))
     # The update of a new release is chosen only if a rule asks for one.
-    return chosen == {value} or (not chosen and UPDATES_OF.get(field) in plan.changed_fields)
+    return chosen == {value} or (not chosen and RELEASE_FIELD_OF.get(field) in plan.changed_fields)
 
 
 def _list_chosen(plan: TargetResult, field: str) -> list[Value | Absence]:

@@ -10,7 +10,7 @@ from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues
 from supportable.plan.model.option_values import Allowed
-from supportable.upgrades.releases import UPDATES_OF, includes
+from supportable.upgrades.releases import RELEASE_FIELD_OF, includes_version
 
 WANT = "--want"
 IGNORE_UNREAD = "--ignore-unread"
@@ -58,7 +58,7 @@ class Limits(NamedTuple):
     def kept_updates(self) -> dict[str, str]:
         """Each update field, such as a service pack, that stays because its release is kept, with that release. An option overrides it."""
         limited = self.fields_by_option.values()
-        updates = {**UPDATES_OF, VERSION: WORKLOAD_RELEASE}
+        updates = {**RELEASE_FIELD_OF, VERSION: WORKLOAD_RELEASE}
         return {update: release for update, release in updates.items() if release in self.keep and update not in limited}
 
     def without_programs(self) -> Limits:
@@ -80,7 +80,7 @@ class Limits(NamedTuple):
 
 def admits(limit: Allowed, field: str, value: Value | Absence) -> bool:
     """Return whether `--allow` or `--want` names a value or its release, or does not limit the field."""
-    return any(includes(field, limit_value, value) for limit_value in limit.get(field, (value,)))
+    return any(includes_version(field, limit_value, value) for limit_value in limit.get(field, (value,)))
 
 
 NO_LIMITS = Limits()

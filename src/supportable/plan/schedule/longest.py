@@ -20,7 +20,7 @@ from supportable.plan.schedule.result import result_of
 from supportable.plan.schedule.target_search import NOTHING_ENDS, Ending, TargetResult, TargetSearch
 from supportable.plan.search.requirements import Requirement, may_be_silent
 from supportable.policy.tables.procedures import host_fields, numbered_releases
-from supportable.upgrades.way import way_between
+from supportable.upgrades.way import find_upgrade_path
 
 ENDS_MAX = 6
 """The most rounds in which future clauses that cannot all be met are dropped."""
@@ -206,7 +206,7 @@ def count_upgrades(plan: TargetResult, search: TargetSearch) -> Counter[str]:
     releases = {field: value for (field, _), value in plan.choice.items()}
     upgrades = Counter(replaced_fields(plan))
     for field in upgrades:
-        upgrade_path = way_between(nodes, {field: releases[field]}, in_place=search.terms.in_place)
+        upgrade_path = find_upgrade_path(nodes, {field: releases[field]}, in_place=search.terms.in_place)
         upgrades[field] += sum(field in hop.change for hop in upgrade_path.through)
     return upgrades
 

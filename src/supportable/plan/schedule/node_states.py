@@ -22,7 +22,7 @@ from supportable.facts.scopes import KnownValues
 from supportable.facts.single_server import is_machine
 from supportable.plan.schedule.some_nodes import on_some_nodes
 from supportable.upgrades.catching_up import find_lag, list_members
-from supportable.upgrades.releases import RELEASE_SPECIFIC, UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF, RELEASE_SPECIFIC
 from supportable.upgrades.routes import changed_field
 from supportable.upgrades.way import view_after
 
@@ -108,7 +108,7 @@ def states_before_plan(deployment: Deployment, known: Deployment) -> NodeStates:
 def _has_reached(node: KnownValues, change: KnownValues, start: KnownValues) -> bool:
     """Return whether a node has the release or update to which a change leads from a start, or a later one."""
     field = changed_field(change)
-    release_field = UPDATES_OF.get(field, field)
+    release_field = RELEASE_FIELD_OF.get(field, field)
     target = view_after(start, change)
     has_same_values = all(node.get(level) == target.get(level) for level in (release_field, field))
     if has_same_values and not find_lag(node, target, release_field):

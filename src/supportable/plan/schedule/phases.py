@@ -34,7 +34,7 @@ from supportable.plan.search.search_space import Requirement
 from supportable.plan.search.steps import Step
 from supportable.policy.engine.evaluate import evaluate
 from supportable.upgrades.parts import Method
-from supportable.upgrades.way import way_between
+from supportable.upgrades.way import find_upgrade_path
 
 __all__ = ["MIGRATION_FIELDS", "ROLE", "VALIDATION", "DueWork", "phases_of", "slots_of"]
 
@@ -143,7 +143,7 @@ def _end_of_extended_support(step: Step, bought: Iterable[Offer]) -> Deadline | 
 def _list_on_new_servers(work: Sequence[Step], planner: Planner) -> list[Step]:
     """Return the migration steps whose procedure builds a new cluster."""
     nodes = planner.space.deployment.node_views()
-    return [step for step in list_migration_steps(work) if way_between(nodes, new_values([step])).method is Method.NEW_CLUSTER]
+    return [step for step in list_migration_steps(work) if find_upgrade_path(nodes, new_values([step])).method is Method.NEW_CLUSTER]
 
 
 def _can_upgrade_separately(

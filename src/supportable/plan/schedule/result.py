@@ -23,7 +23,7 @@ from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.topics import topics_of, with_unused
 from supportable.upgrades.outdated import carries_over, outdated_by_upgrade
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 from supportable.upgrades.unfinished import find_unfinished_upgrade
 from supportable.verdict.deciding import FactRef
 
@@ -83,7 +83,7 @@ def _keep_cluster_software(result: Deployment, before: Deployment) -> Deployment
 def _outdated_by_upgrades(chosen: Choice, space: SearchSpace) -> list[FactRef]:
     """Return the facts whose facts belonged to the releases that are replaced."""
     outdated: list[FactRef] = []
-    for upgraded in (WORKLOAD_RELEASE, OS_RELEASE, *UPDATES_OF):
+    for upgraded in (WORKLOAD_RELEASE, OS_RELEASE, *RELEASE_FIELD_OF):
         chosen_owners = [owner for field, owner in chosen if field == upgraded]
         owners = {owner for owner in chosen_owners if space.is_change((upgraded, owner))}
         if not owners:

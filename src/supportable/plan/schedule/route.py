@@ -15,7 +15,7 @@ from supportable.facts.fact import Value
 from supportable.plan.schedule.limits import NO_LIMITS, Limits
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.parts import Method
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 _Value = TypeVar("_Value")
 
@@ -137,4 +137,4 @@ def main_field(target: Target) -> str:
 
 def with_its_updates(field: str, values: Mapping[str, _Value]) -> dict[str, _Value]:
     """Return the value of a release field, and those of its service packs and other updates."""
-    return {name: value for name, value in values.items() if field in (name, UPDATES_OF.get(name))}
+    return {name: value for name, value in values.items() if field in (name, RELEASE_FIELD_OF.get(name))}

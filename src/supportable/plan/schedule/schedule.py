@@ -30,11 +30,11 @@ from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import Alternative, Step
 from supportable.policy.tables.procedures import Setting, new_system_settings
 from supportable.upgrades.outdated import carries_over
-from supportable.upgrades.pairs import Pair, look_up_pair
-from supportable.upgrades.parts import Hop, Method, Way
+from supportable.upgrades.pairs import PairStatus, look_up_pair
+from supportable.upgrades.parts import Hop, HopChain, Method
 from supportable.upgrades.prerequisites import without_migration_notes
-from supportable.upgrades.releases import RELEASE_SPECIFIC, UPDATES_OF, release_name, releases_for
-from supportable.upgrades.way import view_after, way_between
+from supportable.upgrades.releases import RELEASE_FIELD_OF, RELEASE_SPECIFIC, release_name, releases_for
+from supportable.upgrades.way import find_upgrade_path, view_after
 
 __all__ = ["Schedule", "ScheduledStep"]
 
@@ -97,14 +97,14 @@ class Schedule:
         """Return whether the application, after any upgrades, would meet the rules on its operating system at this point."""
         choice = {**self._interim_values, **part_of(self.planner, self.solution.choice, (*self._finished, *upgrades))}
         unmet = self.planner.space.requirements(unmet_today(self.planner, choice))
-        if look_up_pair({**self.facts(), **new_values(upgrades)}, self.answers.packs) is Pair.OMITTED:
+        if look_up_pair({**self.facts(), **new_values(upgrades)}, self.answers.packs) is PairStatus.OMITTED:
             return False
         os_rules = [rule for rule in unmet if OS_RELEASE in rule.fields]
         # Rules that do not read the application say nothing about the pair. A `--want` for a later operating system is one of them.
         pair_rules = [rule for rule in os_rules if not _APPLICATION_FIELDS.isdisjoint(rule.fields)]
         return all(rule.clause.life_cycle for rule in pair_rules)
 
-    def way_to(self, change: KnownValues, items: Sequence[str], phase: Sequence[Step] = (), *, beside: bool = False) -> Way:
+    def way_to(self, change: KnownValues, items: Sequence[str], phase: Sequence[Step] = (), *, beside: bool = False) -> HopChain:
         """Return the upgrade path from this point to a change of some nodes, which is one of the steps in `phase`.
 
         With `beside`, the change is made on a new cluster.
@@ -113,12 +113,14 @@ class Schedule:
         if WORKLOAD_RELEASE in change:
             views += [view_after(views[0], version) for version in self.nodes.find_versions_ahead().values()]
         has_begun = OS_RELEASE in change and self.nodes.count_having(OS_RELEASE, change[OS_RELEASE]) > 0
-        find_path = partial(way_between, node_count=self.nodes.node_count, in_place=self.route.in_place, assumed=self.nodes.assumed_fields)
+        find_path = partial(
+            find_upgrade_path, node_count=self.nodes.node_count, in_place=self.route.in_place, assumed=self.nodes.assumed_fields
+        )
         return find_path(views, change, goal=new_values(phase), new_cluster=beside, any_source=has_begun)
 
-    def way_of(self, step: Step, phase: Sequence[Step] = (), *, beside: bool = False) -> Way:
+    def way_of(self, step: Step, phase: Sequence[Step] = (), *, beside: bool = False) -> HopChain:
         """Return the upgrade path to a step's value, and to the update that was chosen with it."""
-        updates = [chosen for chosen in self._chosen_with(step) if UPDATES_OF.get(chosen.field) == step.field]
+        updates = [chosen for chosen in self._chosen_with(step) if RELEASE_FIELD_OF.get(chosen.field) == step.field]
         if self.route.rebuilds and step.field == WORKLOAD_RELEASE:
             beside = True
         return self.way_to(new_values([step, *updates]), step.items, phase, beside=beside)

@@ -26,7 +26,7 @@ from supportable.plan.schedule.migration import (
 )
 from supportable.plan.search.steps import Step
 from supportable.policy.tables.procedures import Procedure, Setting, UpgradePath, numbered_releases
-from supportable.upgrades.pairs import Pair
+from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Prerequisite
 from supportable.upgrades.releases import RELEASE_SPECIFIC
 
@@ -72,7 +72,7 @@ class ScheduledStep(NamedTuple):
     """Whether nodes catch up with the others by a new installation."""
     needs: tuple[Step, ...] = ()
     """The values that the result relies on, in fields whose present value is not known."""
-    pair: Pair | None = None
+    pair: PairStatus | None = None
     """What the vendor's tables say about the application on its operating system, if the step makes a new pair of them."""
     failures: tuple[Failure, ...] = ()
     """The failures behind the answer `after` it."""

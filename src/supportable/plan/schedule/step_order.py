@@ -20,7 +20,7 @@ from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import Step
 from supportable.policy.engine.clauses import Level
 from supportable.policy.tables.procedures import host_fields
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 
 class _Rank(IntEnum):
@@ -85,7 +85,7 @@ def _must_wait(step: Step, fields_left: set[str], planner: Planner) -> bool:
 
 def _choose_next(planner: Planner, choice: Choice, ready: Sequence[Step], *, finished: Sequence[Step]) -> Step:
     """Return the first step that is ready. An update that would break a rule gives way to one that does not."""
-    updates = [step for step in ready if step.field in UPDATES_OF]
+    updates = [step for step in ready if step.field in RELEASE_FIELD_OF]
     if len(updates) < 2 or ready[0] not in updates:
         return ready[0]
     failing = unmet_today(planner, part_of(planner, choice, finished))

@@ -30,7 +30,7 @@ from supportable.plan.search.slots import SearchExceptions
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled, Outcomes
 from supportable.policy.tables.procedures import host_fields
-from supportable.upgrades.pairs import Pair, look_up_pair
+from supportable.upgrades.pairs import PairStatus, look_up_pair
 from supportable.verdict.deciding import FactRef
 
 PLATFORMS = (HYPERVISOR, SERVICE)
@@ -191,7 +191,7 @@ class TargetSearch:
         """Return the requirements that may stay unknown, and so let a plan end on an application and OS that their table omits."""
         space = result.planner.space
         releases = {field: value for (field, _), value in result.choice.items() if field in (WORKLOAD_RELEASE, OS_RELEASE)}
-        if not releases or look_up_pair({**space.deployment.node_views()[0], **releases}, self.packs) is not Pair.OMITTED:
+        if not releases or look_up_pair({**space.deployment.node_views()[0], **releases}, self.packs) is not PairStatus.OMITTED:
             return set()
         about_pairs = [rule for rule in space.requirements(space.exceptions.open) if {WORKLOAD_RELEASE, OS_RELEASE}.issubset(rule.fields)]
         return {rule.number for rule in about_pairs if may_be_silent(rule)}

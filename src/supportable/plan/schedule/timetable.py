@@ -30,7 +30,7 @@ from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import Alternative, Step, StepKind
 from supportable.upgrades.catching_up import CatchUp
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 IMMINENT_DAYS = 183
 """An end within this many days is named beside "now". A later one would read as permission to wait."""
@@ -200,16 +200,16 @@ def _update_before_migration(schedule: Schedule, waiting: Sequence[DueWork]) -> 
         return None
     # The other problems are fixed first. An update of the application waits, because it may need the new operating system.
     before_os = due.steps[: due.steps.index(os_step)]
-    urgent = tuple(step for step in before_os if step.field not in UPDATES_OF)
+    urgent = tuple(step for step in before_os if step.field not in RELEASE_FIELD_OF)
     migration = tuple(step for step in due.steps if step not in urgent)
     trial = schedule.fork()
     first_steps, later = _carry_out_urgent(trial, due._replace(steps=urgent), later, answer_each=True)
     for step in migration:
-        if UPDATES_OF.get(step.field) == WORKLOAD_RELEASE:
+        if RELEASE_FIELD_OF.get(step.field) == WORKLOAD_RELEASE:
             # The update of the application that `check` names may be all that is needed on the present OS.
             first_steps += [trial.judge(scheduled) for scheduled in go_to_first_stop(trial, step)]
 
-    joining_fields = (*UPDATES_OF, OS_RELEASE) if trial.route.keeps_cluster else (*UPDATES_OF, *MIGRATION_FIELDS)
+    joining_fields = (*RELEASE_FIELD_OF, OS_RELEASE) if trial.route.keeps_cluster else (*RELEASE_FIELD_OF, *MIGRATION_FIELDS)
     later_steps = [step for phase in later for step in phase.steps]
     joining = [step for step in later_steps if step.field in joining_fields]
     postponement = postponing_update(trial, os_step, along=[*migration, *joining])

@@ -57,7 +57,7 @@ from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.tables.causes import find_cause
 from supportable.upgrades.releases import is_later
-from supportable.upgrades.unfinished import differ_in, find_unfinished_upgrade
+from supportable.upgrades.unfinished import find_unfinished_upgrade, nodes_differ_in
 from supportable.verdict.judge import judge
 
 ANOTHER = "another node"
@@ -158,7 +158,7 @@ def _without_rolling_upgrade(deployment: Deployment, failures: Sequence[Failure]
         breaks_a_rule = any(ROLLING_UPGRADE in failure.outcome.fields for failure in failures)
         must_end = upgrade is not None and bool(upgrade.how or failures) and not breaks_a_rule
     else:
-        must_end = differ_in(deployment, OS_RELEASE)
+        must_end = nodes_differ_in(deployment, OS_RELEASE)
     if not must_end:
         return deployment
     remaining_layer = WORKLOAD_LAYER if WORKLOAD_LAYER in layers else ABSENT

@@ -31,8 +31,8 @@ from supportable.plan.stages.scope import Scope
 from supportable.plan.stages.targets import Targets
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.catching_up import CatchUp, find_catch_up, find_catch_up_among, list_members
-from supportable.upgrades.pairs import Pair
-from supportable.upgrades.releases import UPDATES_OF, is_later
+from supportable.upgrades.pairs import PairStatus
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later
 from supportable.upgrades.routes import changed_field
 from supportable.upgrades.successors import longest_lasting
 from supportable.upgrades.way import can_skip_short_term
@@ -76,7 +76,7 @@ def _is_within_limits(change: KnownValues, newest_node: KnownValues, request: Re
     for field, value in change.items():
         if field in (*request.keep, *request.limits.kept_updates) or not admits(request.allow, field, value):
             return False
-        release = UPDATES_OF.get(field, "")
+        release = RELEASE_FIELD_OF.get(field, "")
         if release in request.want and all(is_later(release, newest_node.get(release), wanted) for wanted in request.want[release]):
             continue  # The user wants a later release, so an update that they want is one of that release, and no limit here.
         if not admits(request.want, field, value):
@@ -126,7 +126,7 @@ def _is_safe(phase: Phase, catch_up: CatchUp, scope: Scope) -> bool:
     unrelated = [failure for failure in evaluator.failures(evaluator.read) if catch_up.change.keys().isdisjoint(failure.outcome.required)]
     old_failures = (*on_nodes_behind, *unrelated)
     for scheduled in phase.steps:
-        if scheduled.pair is Pair.OMITTED:
+        if scheduled.pair is PairStatus.OMITTED:
             return False
         if any(is_new_failure(failure, old_failures, scheduled.step.field) for failure in scheduled.failures):
             return False

@@ -11,7 +11,7 @@ from supportable.plan.schedule.advice import Order
 from supportable.plan.schedule.partial_work import slots_of
 from supportable.plan.search.obstacles import KEPT
 from supportable.plan.stages.targets import Targets
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 from supportable.upgrades.successors import is_in_support, successors_of
 
 
@@ -57,7 +57,7 @@ def find_kept_obstacles(targets: Targets) -> set[str]:
     for blocked in targets.plan.core:
         required = fields_required(blocked.requirement.clause, blocked.requirement.pack)
         for obstacle in blocked.obstacles:
-            release = UPDATES_OF.get(obstacle.field)
+            release = RELEASE_FIELD_OF.get(obstacle.field)
             if obstacle.why != KEPT or release is None or obstacle.field not in required:
                 continue
             # No update helps a release that has ended as a whole.
@@ -65,7 +65,7 @@ def find_kept_obstacles(targets: Targets) -> set[str]:
                 fields.add(obstacle.field)
     for end in evaluator.end_dates(evaluator.read):
         if end.field in kept_fields and end.day < targets.scope.until and can_be_updated(end.field):
-            fields.update(update for update, release in UPDATES_OF.items() if release == end.field)
+            fields.update(update for update, release in RELEASE_FIELD_OF.items() if release == end.field)
     stream_end = evaluator.stream_end(evaluator.read)
     if stream_end is not None and stream_end.day < targets.scope.until and OS_MINOR_RELEASE in kept_fields:
         fields.add(OS_MINOR_RELEASE)

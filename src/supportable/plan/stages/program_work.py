@@ -43,7 +43,7 @@ from supportable.plan.search.steps import Step, StepKind
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.upgrades.releases import is_later
 from supportable.upgrades.successors import longest_lasting
-from supportable.upgrades.way import way_between
+from supportable.upgrades.way import find_upgrade_path
 
 PlanMain = Callable[..., Planned]
 """A function that plans for a request and a deployment as if it had no programs. It also takes `among_many`."""
@@ -257,7 +257,7 @@ def _make_step_without_procedure(program: Program, name: str, need: _Need, *, fi
 
 def _as_part_of_move(upgrade: ScheduledStep, start: Deployment) -> ScheduledStep:
     """Return an upgrade as a part of the move to new machines, if one migration reaches its release."""
-    hops = way_between(start.node_views(), {upgrade.step.field: upgrade.step.values[0]}, new_cluster=True).hops
+    hops = find_upgrade_path(start.node_views(), {upgrade.step.field: upgrade.step.values[0]}, new_cluster=True).hops
     if len(hops) != 1 or upgrade.step.field != WORKLOAD_RELEASE:
         return upgrade
     return upgrade._replace(beside=True, procedure=hops[0].procedure, prerequisites=hops[0].prerequisites)

@@ -37,7 +37,7 @@ from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import Start, answer_with_warnings, refuse_disputes
 from supportable.policy.engine.compile import Compiled
 from supportable.upgrades.catching_up import find_catch_up
-from supportable.upgrades.releases import UPDATES_OF, is_later, releases_for
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, releases_for
 
 
 class Scope(NamedTuple):
@@ -120,7 +120,7 @@ def _require_same_release(request: Request, start: Start) -> Iterator[Condition]
     A release on which the user sets a limit gets no such condition.
     """
     stated = start.baseline.assessment.stated
-    limited_releases = {UPDATES_OF.get(field, field) for field in request.limits.fields_by_option.values()}
+    limited_releases = {RELEASE_FIELD_OF.get(field, field) for field in request.limits.fields_by_option.values()}
 
     # The application ends on the release of the newest node, or on a later one.
     catch_up = find_catch_up(WORKLOAD_RELEASE, stated)
@@ -170,7 +170,7 @@ def _find_last_day(shared: SharedWork, evaluator: ResultEvaluator) -> str:
 
 def _releases_of_wanted_updates(request: Request, deployment: Deployment) -> tuple[str, ...]:
     """Return the releases of which only an update is wanted. The same number means nothing in another release."""
-    updated = {WORKLOAD_RELEASE if field == VERSION else UPDATES_OF.get(field) for field in request.want}
+    updated = {WORKLOAD_RELEASE if field == VERSION else RELEASE_FIELD_OF.get(field) for field in request.want}
     updated -= {*request.want, *request.allow}
     return tuple(release for release in (WORKLOAD_RELEASE, OS_RELEASE) if release in updated and release in deployment.node_views()[0])
 

@@ -28,7 +28,7 @@ from supportable.plan.search.steps import Alternative, Plan, alternative_of, pla
 from supportable.plan.stages.request import LONGER, Request
 from supportable.plan.stages.scope import Scope, apply_limits
 from supportable.plan.stages.shared_work import SharedWork
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 
 class Targets(NamedTuple):
@@ -101,7 +101,7 @@ def _list_vendors_after(fix: TargetResult, shared: SharedWork, scope: Scope) -> 
 def _name_allowed_updates(solution: Alternative, request: Request, planner: Planner, scope: Scope) -> Alternative:
     """Give a new release the update that the user allows. The search chooses one only where a rule asks for it."""
     choice = dict(solution.choice)
-    for update, release in UPDATES_OF.items():
+    for update, release in RELEASE_FIELD_OF.items():
         if update not in request.allow:
             continue
         for field, node in planner.direct_changes(solution.choice):

@@ -25,7 +25,7 @@ from supportable.pages.words import day_in_words
 from supportable.report.fact_words import NOT_KNOWN, fact_label, is_derived, value_in_words
 from supportable.serve.sources.program_changes import compare_programs
 from supportable.serve.storage.knowledge import Knowledge, with_collected
-from supportable.upgrades.unfinished import differ_in
+from supportable.upgrades.unfinished import nodes_differ_in
 
 _StateParts = dict[tuple[Any, ...], Any]
 """A state taken apart, so that each part can be reverted by itself. The first element of a key is the kind of part:
@@ -128,7 +128,7 @@ def _describe_program(program: Program | None) -> str:
 
 def _is_only_on_nodes(field: str, deployment: Deployment) -> bool:
     """Whether the nodes differ in a version, as they do during an upgrade, so that the cluster as a whole has none."""
-    return field not in deployment.facts and differ_in(deployment, NODE_FIELD_OF[field])
+    return field not in deployment.facts and nodes_differ_in(deployment, NODE_FIELD_OF[field])
 
 
 def _show_on_nodes(fields: list[str], deployment: Deployment) -> Deployment:

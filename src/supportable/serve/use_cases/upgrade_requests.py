@@ -13,7 +13,7 @@ from supportable.evidence.names.descriptions import describe_values
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, ParsedPhrase, Source
 from supportable.policy.question import PolicyQuery
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 _REQUEST = Source(USER_INPUT, None, "upgrade request")
 
@@ -24,7 +24,7 @@ def read_description(text: str, question: PolicyQuery) -> Deployment:
     if requested is None:
         return deployment_of_words(text)
     deployment = requested.reading.deployment
-    upgraded_fields = {*requested.target, *map(UPDATES_OF.get, requested.target)}
+    upgraded_fields = {*requested.target, *map(RELEASE_FIELD_OF.get, requested.target)}
     today = {field: value for field, value in deployment.node_views()[0].items() if field in upgraded_fields}
     if not today:
         return deployment
