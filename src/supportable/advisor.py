@@ -58,7 +58,7 @@ from supportable.reference.versions import Versions, versions_of
 from supportable.report.rendering import render
 from supportable.search.index import index_for
 from supportable.search.ranking import search
-from supportable.verdict.issuers import of_issuers
+from supportable.verdict.issuers import select_issuers
 
 if TYPE_CHECKING:
     from supportable.case.advice.advice import DemandAdvice
@@ -232,7 +232,7 @@ class Advisor:
         issuers = as_texts("issuers", issuers)
         with self.scope():
             question = self.question(as_of, known)
-            vendors = {pack.pack.issuer for pack in of_issuers(self.packs(question), issuers)} if issuers else ()
+            vendors = {pack.pack.issuer for pack in select_issuers(self.packs(question), issuers)} if issuers else ()
             return search(self._index, words, question, limit=limit, issuers=vendors, product=product).rules
 
     def check(

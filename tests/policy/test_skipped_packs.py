@@ -30,7 +30,7 @@ from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.report.rendering import render
 from supportable.verdict.judge import judge
-from supportable.verdict.waivers import status_of
+from supportable.verdict.waivers import check_waivers
 from two_packs import write_pack
 
 ROOT = Path(__file__).parents[2]
@@ -101,7 +101,7 @@ def test_every_format_is_identical_whether_or_not_packs_are_skipped(cache, story
         lazy = checking.check(evidence, as_of=DAYS[0], known=DAYS[1], cache=cache)
     reading = read_evidence(evidence)
     packs = compiled_packs(question(cache))
-    standings = status_of(
+    standings = check_waivers(
         reading.waivers, [pack.pack for pack in packs], reading.deployment.name, PolicyQuery(as_of=DAYS[0], known=DAYS[1])
     )
     plain = Judgement(reading.deployment, judge(reading.deployment, packs, standings), *DAYS, reading.read, reading.unread, standings)

@@ -22,9 +22,9 @@ from supportable.policy.engine.compile import (
     listings_of,
 )
 from supportable.verdict.ambiguity import ambiguous_facts_of, read_both_ways
-from supportable.verdict.deciding import assigned
+from supportable.verdict.deciding import apply_assignment
 from supportable.verdict.judge import judge
-from supportable.verdict.undecided import search_for
+from supportable.verdict.undecided import make_deciding_search
 
 
 def _read(pack, deployment):
@@ -68,11 +68,11 @@ def test_with_everything_known_both_readings_are_decided(data, pack, deployment)
     verdict = judge(deployment, [compiled])[0]
     if any(not deployment.listing(name).items and not deployment.listing(name).complete for name in ("nodes", "contracts")):
         return
-    search = search_for(deployment, [compiled])
+    search = make_deciding_search(deployment, [compiled])
     assignment = {slot: data.draw(st.sampled_from(search.domain(slot))) for slot in search.unknown}
 
     look = search.make_probe(assignment)
-    values, listings = assigned(deployment, assignment)
+    values, listings = apply_assignment(deployment, assignment)
     codes = zip(pack.clauses, compiled.run(values, listings).outcomes, strict=True)
 
     assert look.decided

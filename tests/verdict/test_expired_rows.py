@@ -8,7 +8,7 @@ from shipped import shipped_packs
 from supportable.authoring.testing.examples import example_deployment
 from supportable.facts.dates import NO_DATE, add_days
 from supportable.policy.engine.clauses import Pack, select
-from supportable.verdict.expired_rows import endings
+from supportable.verdict.expired_rows import find_expired_rows
 from supportable.verdict.pack_runs import outcome_of
 
 LIFE_CYCLES: Pack = next(pack for pack in shipped_packs() if pack.id == "microsoft-lifecycle")
@@ -21,7 +21,7 @@ def test_a_row_is_named_if_its_expiry_causes_the_failure(clause, example):
     """No row is named if the clause holds; if one is named, the clause held on its last day and fails the day after."""
     deployment = example_deployment(example)
     matrices = tuple(matrix.on(example.as_of, example.known or example.as_of) for matrix in LIFE_CYCLES.matrices)
-    found = endings(clause, matrices, deployment)
+    found = find_expired_rows(clause, matrices, deployment)
 
     if example.kind in ("holds", "unknown"):
         assert found == ()
@@ -29,8 +29,8 @@ def test_a_row_is_named_if_its_expiry_causes_the_failure(clause, example):
         assert row.until < example.as_of
         before = tuple(matrix.on(row.until, example.known or row.until) for matrix in LIFE_CYCLES.matrices)
         after = tuple(matrix.on(add_days(row.until, 1), example.known or row.until) for matrix in LIFE_CYCLES.matrices)
-        assert row not in endings(clause, before, deployment)
-        assert row in endings(clause, after, deployment)
+        assert row not in find_expired_rows(clause, before, deployment)
+        assert row in find_expired_rows(clause, after, deployment)
         assert outcome_of(clause, deployment, after) in (0, 3)
 
 
@@ -39,7 +39,8 @@ def test_most_life_cycle_failures_name_an_expired_row():
     failing = [(clause, example) for clause, example in EXAMPLES if example.kind == "fails"]
     tables = [tuple(matrix.on(example.as_of, example.known or example.as_of) for matrix in LIFE_CYCLES.matrices) for _, example in failing]
     named = [
-        bool(endings(clause, matrices, example_deployment(example))) for (clause, example), matrices in zip(failing, tables, strict=True)
+        bool(find_expired_rows(clause, matrices, example_deployment(example)))
+        for (clause, example), matrices in zip(failing, tables, strict=True)
     ]
 
     assert named.count(False) == 23

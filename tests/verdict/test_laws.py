@@ -17,12 +17,12 @@ from supportable.facts.truth import Truth
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import compile_pack, listings_of
 from supportable.policy.engine.evaluate import evaluate
-from supportable.verdict.bounds import merged_ends
-from supportable.verdict.deciding import assigned
+from supportable.verdict.bounds import merge_bounds
+from supportable.verdict.deciding import apply_assignment
 from supportable.verdict.explain import Explainer
 from supportable.verdict.judge import judge
 from supportable.verdict.pack_runs import judge_by_reference
-from supportable.verdict.undecided import search_for
+from supportable.verdict.undecided import make_deciding_search
 
 pytestmark = pytest.mark.quick
 
@@ -102,14 +102,14 @@ def test_the_deciding_set_is_sufficient_and_minimal(pack, deployment):
         not deployment.listing(name).items and not deployment.listing(name).complete for name in ("nodes", "contracts")
     ):
         return
-    deciding, search = verdict.deciding, search_for(deployment, [compiled])
+    deciding, search = verdict.deciding, make_deciding_search(deployment, [compiled])
 
     def choices(slots):
         return (dict(zip(slots, choice, strict=True)) for choice in product(*map(search.domain, slots)))
 
     def ends(assignment):
-        values, listings = assigned(deployment, assignment)
-        found = merged_ends([(pack, compiled.run(values, listings))])
+        values, listings = apply_assignment(deployment, assignment)
+        found = merge_bounds([(pack, compiled.run(values, listings))])
         return found and (found[0].level, found[1].level, found[2])
 
     def settles(chosen):

@@ -17,9 +17,9 @@ from supportable.policy.engine.clauses import select
 from supportable.policy.engine.compile import compile_pack
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import judge
-from supportable.verdict.pack_history import EACH_DAY, PackDays
-from supportable.verdict.spans import DateScope, state_of, timeline_by
-from supportable.verdict.waivers import status_of
+from supportable.verdict.pack_history import EACH_DAY, PackHistory
+from supportable.verdict.spans import DateScope, make_timeline, state_of
+from supportable.verdict.waivers import check_waivers
 
 NEAR = [add_days(day, days) for day in DAYS for days in (-1, 0, 1)]
 KNOWN = st.sampled_from([EACH_DAY, EACH_DAY, *NEAR])
@@ -30,8 +30,8 @@ BOUNDS = st.tuples(st.sampled_from([None, *NEAR]), st.sampled_from([None, *NEAR]
 
 def timeline(deployment, packs, scope, waivers):
     known = scope.known_on(scope.as_of)
-    dated_packs = [PackDays(pack, compile_pack(select(pack, (), scope.as_of, known)), deployment, scope.known) for pack in packs]
-    return timeline_by(deployment, dated_packs, scope, waivers)
+    dated_packs = [PackHistory(pack, compile_pack(select(pack, (), scope.as_of, known)), deployment, scope.known) for pack in packs]
+    return make_timeline(deployment, dated_packs, scope, waivers)
 
 
 @st.composite
@@ -57,7 +57,9 @@ def timeline_inputs(draw):
 
 def judged(packs, deployment, day: str, known: str, waivers):
     compiled = [compile_pack(select(pack, (), day, known)) for pack in packs]
-    standings = status_of(waivers, [compiled_pack.pack for compiled_pack in compiled], deployment.name, PolicyQuery(as_of=day, known=known))
+    standings = check_waivers(
+        waivers, [compiled_pack.pack for compiled_pack in compiled], deployment.name, PolicyQuery(as_of=day, known=known)
+    )
     return judge(deployment, compiled, standings)[0]
 
 

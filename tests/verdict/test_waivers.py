@@ -21,7 +21,7 @@ from supportable.policy.packs import parse_files
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import judge
 from supportable.verdict.pack_runs import judge_by_reference
-from supportable.verdict.waivers import WaiverStatus, status_of
+from supportable.verdict.waivers import WaiverStatus, check_waivers
 
 pytestmark = pytest.mark.quick
 
@@ -105,7 +105,7 @@ def test_each_reason_for_an_invalid_waiver_is_reported(pack):
         "the rule has changed": good._replace(clause_digest="123456789abc"),
     }
 
-    found = status_of(cases.values(), [pack], "mail-1", day)
+    found = check_waivers(cases.values(), [pack], "mail-1", day)
 
     for why, status in zip(cases, found, strict=True):
         assert status.counts == (not why)
@@ -118,7 +118,7 @@ def test_a_waiver_ends_in_its_own_time_zone(pack):
     granted = waiver(clause.id, clause_digest=clause.digest)
 
     def counts(as_of: str, now: str = "") -> bool:
-        return status_of([granted], [pack], "mail-1", PolicyQuery(as_of=as_of, known=as_of, now=now))[0].counts
+        return check_waivers([granted], [pack], "mail-1", PolicyQuery(as_of=as_of, known=as_of, now=now))[0].counts
 
     assert counts("2026-12-31", "2026-12-31T22:59:59Z")
     assert not counts("2026-12-31", "2026-12-31T23:00:00Z")
@@ -192,7 +192,7 @@ def test_a_waiver_survives_a_rewrite_but_not_the_change_after_it(listed, granted
     pack = rewritten_pack(f"rewritten:\n  {clause.id}: [{listed.format(**digests)}]\n")
     stored = waiver(clause.id, pack.issuer, clause_digest=granted_for.format(**digests))
 
-    (status,) = status_of([stored], [pack], "any", PolicyQuery(as_of="2026-06-01", known="2026-06-01"))
+    (status,) = check_waivers([stored], [pack], "any", PolicyQuery(as_of="2026-06-01", known="2026-06-01"))
 
     assert status.counts is counts and ("the rule has changed since" in status.why) is not counts
 

@@ -26,8 +26,8 @@ from supportable.facts.field_names import OS_RELEASE
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import for_topics
 from supportable.policy.question import PolicyQuery
-from supportable.verdict.issuers import of_issuers
-from supportable.verdict.waivers import status_of
+from supportable.verdict.issuers import select_issuers
+from supportable.verdict.waivers import check_waivers
 
 
 def judge_strictly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuery, issuers: Sequence[str] = ()) -> Judgement:
@@ -35,9 +35,9 @@ def judge_strictly(reading: Reading, packs: Sequence[Compiled], query: PolicyQue
     deployment = reading.deployment
     packs = for_topics(packs, deployment)
     # Waivers are looked up in all packs, so that one from a vendor who was not selected is still recognised.
-    waivers = status_of(reading.waivers, [compiled.pack for compiled in packs], deployment.name, query)
+    waivers = check_waivers(reading.waivers, [compiled.pack for compiled in packs], deployment.name, query)
     if issuers:
-        packs = of_issuers(packs, issuers)
+        packs = select_issuers(packs, issuers)
 
     judgement = make_judgement(deployment, packs, as_of=query.as_of, known=query.known, waivers=waivers)
     has_mentions = bool(reading.asides.mentioned) and not query.documents

@@ -44,7 +44,7 @@ from supportable.redaction.text import redact
 from supportable.search.index import Index, NoFullTextSearchError
 from supportable.search.query import query_of
 from supportable.search.ranking import Found, search
-from supportable.verdict.issuers import of_issuers
+from supportable.verdict.issuers import select_issuers
 
 HITS_MAX = 30
 
@@ -78,7 +78,7 @@ def reply(
     if unreleased := unreleased_systems(parsed, compiled, question):
         parsed = parse(typed, today, unreleased=unreleased)
         compiled = packs(question, parsed.deployment if can_skip_packs else None)
-    compiled = of_issuers(compiled, issuers) if issuers else compiled
+    compiled = select_issuers(compiled, issuers) if issuers else compiled
 
     # Judge the words as a system, and search the rules for them.
     is_about_partner = asks_about_partner(typed, parsed.deployment)
@@ -103,7 +103,7 @@ def reply(
         # While the upgrade is still to come, today's system is judged too, and may need other packs.
         is_pending = not is_move_finished(typed) and not is_general_question(typed)
         compiled = packs(question, None if is_pending else upgrade.after.deployment)
-        compiled = of_issuers(compiled, issuers) if issuers else compiled
+        compiled = select_issuers(compiled, issuers) if issuers else compiled
         passages = chosen_reply.frame.passages
         engine = Engine(compiled, question)
         chosen_reply = judge_upgrade(upgrade, typed, engine)

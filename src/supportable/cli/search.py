@@ -31,11 +31,11 @@ def run(options: argparse.Namespace) -> int:
     from supportable.policy.load import compiled_packs
     from supportable.search.index import index_for
     from supportable.search.ranking import search
-    from supportable.verdict.issuers import of_issuers
+    from supportable.verdict.issuers import select_issuers
 
     require_choice(options.format, FORMATS, "format")
     question = question_of(options)
-    chosen_packs = of_issuers(compiled_packs(question), options.issuer) if options.issuer else ()
+    chosen_packs = select_issuers(compiled_packs(question), options.issuer) if options.issuer else ()
     issuers = {compiled.pack.issuer for compiled in chosen_packs}
     rules = search(index_for(question, os.environ), " ".join(options.words), question, limit=options.limit, issuers=issuers).rules
     if options.format == "json":

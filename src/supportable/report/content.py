@@ -40,18 +40,18 @@ from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.waivers import WaiverStatus
 from supportable.verdict.words import (
     CONFIDENCE_WORDS,
-    cited,
-    dated,
+    cite_clause,
+    count_findings,
+    describe_revision,
     describe_status,
-    duties,
+    describe_table_rows,
+    describe_unwaived,
+    describe_waiver_status,
+    list_applying_duties,
     missing_contracts,
-    named,
+    name_fact,
     relevant_findings,
-    rows_beside,
-    tally,
     tier_in_words,
-    waiver_needed,
-    without_waivers,
 )
 
 # Matches `2019-10-01`, `2019-10-01Z` and `2019-10-01+02:00`, but not the date in `note-2019-10-01`.
@@ -131,7 +131,7 @@ def _describe_waiver(waiver_status: WaiverStatus, judgement: Judgement) -> Waive
     waiver = waiver_status.waiver
     details = f"{issuer_name(waiver.issuer)}, {waiver.reference}, " + _long_dates(f"granted {waiver.granted} until {waiver.until}")
     details += f", approved by {waiver.approver}: {waiver.reason}"
-    state = waiver_needed(waiver_status, judgement.verdicts)
+    state = describe_waiver_status(waiver_status, judgement.verdicts)
     return Waived(
         clause=printable(waiver.clause),
         state=printable(_long_dates(state)),
@@ -165,8 +165,8 @@ def _issuer_report(verdict: Verdict, every_clause: bool, with_excluding_facts: b
         rows=tuple(map(_row, verdict.findings)) if every_clause else (),
         documents=_documents(verdict) if every_clause else (),
         documents_judged=len(verdict.cited),
-        tally=tally(verdict),
-        without_waivers=printable(without_waivers(verdict)),
+        tally=count_findings(verdict),
+        without_waivers=printable(describe_unwaived(verdict)),
     )
 
 
@@ -214,13 +214,13 @@ def _list_reasons(verdict: Verdict) -> tuple[Reason, ...]:
 
 def _reason(finding: Finding, *, can_fail: bool) -> Reason:
     tier = finding.pack.tier(finding.clause.caps or "")
-    quote, place = cited(finding.clause, finding.pack)
+    quote, place = cite_clause(finding.clause, finding.pack)
     says = finding.clause.says
     if finding.outcome == "false" and not finding.error:
         says = describe_failure(finding.clause, finding.pack, finding.explainer.deployment)
     is_unknown = finding.outcome == "unknown"
     failing_facts = against(finding) if is_unknown else ()
-    related_rows = rows_beside(finding, if_it_applies=bool(failing_facts))
+    related_rows = describe_table_rows(finding, if_it_applies=bool(failing_facts))
     level = label = status = ""
     if can_fail:
         level, label, status = tier.level.word, printable(tier.label), tier_in_words(tier)
@@ -293,7 +293,7 @@ def _put_scope_first(deciding: list[Gap], verdict: Verdict) -> tuple[Gap, ...]:
 
 def _parties(verdict: Verdict) -> tuple[Party, ...]:
     by_party: dict[str, list[Sentence]] = {}
-    for party, text, finding in duties(verdict):
+    for party, text, finding in list_applying_duties(verdict):
         name = f"{issuer_name(verdict.issuer)} support" if party == "support-provider" else party.replace("-", " ").capitalize()
         by_party.setdefault(printable(name), []).append(Sentence(finding.clause.id, printable(text)))
     return tuple(Party(name, tuple(acts)) for name, acts in by_party.items())
@@ -315,7 +315,7 @@ def _documents(verdict: Verdict) -> tuple[Text, ...]:
             texts_by_id[document.id] = Text(
                 id=printable(document.id),
                 title=printable(document.title),
-                date=printable(_long_dates(dated(document))),
+                date=printable(_long_dates(describe_revision(document))),
                 retrieved=printable(_long_dates(document.retrieved)),
                 address=printable(document.address),
                 note=printable("; ".join(filter(None, (CONFIDENCE_WORDS[document.confidence], document.note)))),
@@ -336,7 +336,7 @@ def advice_state(finding: Finding) -> str:
     """Return whether a recommendation is known not to be followed, with the rows of tables that have ended and the contracts it lacks."""
     if finding.outcome != "false":
         return "not checked"
-    return "; ".join(("not followed", *rows_beside(finding), *missing_contracts(finding)))
+    return "; ".join(("not followed", *describe_table_rows(finding), *missing_contracts(finding)))
 
 
 def deciding_sentence(verdict: Verdict) -> str:
@@ -367,7 +367,7 @@ def fact_lines(reads: Iterable[FactUsed]) -> tuple[FactLine, ...]:
     """Return facts with the same field and value as one line, in the order in which they were first read."""
     by_fact: dict[tuple[str, str], list[FactSource]] = {}
     for read in reads:
-        name = named(read) if read.field in LISTINGS else read.field
+        name = name_fact(read) if read.field in LISTINGS else read.field
         sources = [_describe_source(source, read.field) for source in read.fact.sources]
         place = FactSource(printable(read.item or ""), tuple(dict.fromkeys(sources)))
         by_fact.setdefault((name, format_fact(read.fact)), []).append(place)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.verdict.words import Tally
+from supportable.verdict.words import OutcomeCounts
 
 
 class FactSource(NamedTuple):
@@ -154,7 +154,7 @@ class IssuerReport(NamedTuple):
     rows: tuple[Row, ...]
     documents: tuple[Text, ...]
     documents_judged: int
-    tally: Tally
+    tally: OutcomeCounts
     without_waivers: str = ""
 
 

@@ -19,7 +19,7 @@ from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.deciding import DecidingFacts
-from supportable.verdict.expired_rows import endings
+from supportable.verdict.expired_rows import find_expired_rows
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.nearest_rows import near_rows
 from supportable.verdict.waivers import WaiverStatus
@@ -164,7 +164,7 @@ def finding_of(finding: Finding) -> dict[str, Any]:
 def _table_rows_of(finding: Finding) -> dict[str, Any]:
     """Return the rows of the vendor's tables that explain a failure: those that have expired, and those that nearly match."""
     values: dict[str, Any] = {}
-    ended = endings(finding.clause, finding.pack.matrices, finding.explainer.deployment)
+    ended = find_expired_rows(finding.clause, finding.pack.matrices, finding.explainer.deployment)
     if ended:
         values["ended"] = [{"matrix": row.matrix, "row": row.row, "until": row.until, "item": row.item} for row in ended]
     near = near_rows(finding.clause, finding.pack.matrices, finding.explainer.deployment)

@@ -31,7 +31,7 @@ from supportable.report.sarif import JUDGED
 from supportable.report.sarif_locations import locate_error, locate_finding
 from supportable.report.system_rows import make_row
 from supportable.verdict.judge import Finding, Verdict
-from supportable.verdict.words import answer_for_programs, cited, named, rows_beside, waiver_needed
+from supportable.verdict.words import answer_for_programs, cite_clause, describe_table_rows, describe_waiver_status, name_fact
 
 Locate = Callable[[Finding | None], Source | None]
 """Gives the file and line for a finding, or for the answer as a whole."""
@@ -231,13 +231,13 @@ def _result_of_finding(finding: Finding, waiver: Waiver | None) -> Result:
 
 def _explain_finding(finding: Finding) -> list[str]:
     """Return the lines below a failure: the vendor's words, the facts with their sources, and what is missing."""
-    quote, place = cited(finding.clause, finding.pack)
-    lines = [f'"{quote}"' if quote else finding.clause.says, place, *rows_beside(finding)]
+    quote, place = cite_clause(finding.clause, finding.pack)
+    lines = [f'"{quote}"' if quote else finding.clause.says, place, *describe_table_rows(finding)]
     for read in finding.facts:
-        lines.append(f"{named(read)} = {format_fact(read.fact)}")
+        lines.append(f"{name_fact(read)} = {format_fact(read.fact)}")
         lines += [f"  {source}" for source in read.fact.sources]
     for read in finding.missing:
-        lines.append(f"missing: {named(read)}")
+        lines.append(f"missing: {name_fact(read)}")
         lines.append(f"  to find out: {how_to_collect(read.field)}")
     return lines
 
@@ -247,7 +247,7 @@ def _list_notes(judgement: Judgement, unchecked: Sequence[tuple[str, str]]) -> l
     lines = [f"not read: {unread.file}: {unread.reason}" for unread in judgement.unread]
     lines += [f"not checked: {what}: {reason}" for what, reason in unchecked]
     lines += [
-        f"waiver {waiver.waiver.reference} for {waiver.waiver.clause}: {waiver_needed(waiver, judgement.verdicts)}"
+        f"waiver {waiver.waiver.reference} for {waiver.waiver.clause}: {describe_waiver_status(waiver, judgement.verdicts)}"
         for waiver in judgement.waivers
     ]
     return lines or ["all input files were read"]

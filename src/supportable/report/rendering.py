@@ -71,7 +71,9 @@ def one_line(judgement: Judgement) -> str:
         return line(judgement.answer, judgement.deployment.name)
     if judgement.empty:
         return f"{printable(judgement.deployment.name)}: nothing to check: no facts were found\n"
-    from supportable.verdict.words import answer
+    from supportable.verdict.words import describe_strict_level
 
-    levels = [f"{issuer_name(verdict.issuer)}: {answer(verdict).lower()}" for verdict in judgement.verdicts if verdict.applies]
+    levels = [
+        f"{issuer_name(verdict.issuer)}: {describe_strict_level(verdict).lower()}" for verdict in judgement.verdicts if verdict.applies
+    ]
     return f"{printable(judgement.deployment.name)}: {'; '.join(levels) or 'nothing to check'}\n"

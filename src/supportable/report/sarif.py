@@ -45,7 +45,7 @@ from supportable.report.content import advice_state, subject_of
 from supportable.report.sarif_locations import ROOT, SystemFiles, artifact_location, locate_error, location_keys
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.waivers import WaiverStatus
-from supportable.verdict.words import answer_for_programs, cited, named, rows_beside
+from supportable.verdict.words import answer_for_programs, cite_clause, describe_table_rows, name_fact
 
 JUDGED = ("requirement", "recommendation")
 """The kinds of clause that a system can meet or fail."""
@@ -237,7 +237,7 @@ def _driver(rules: list[dict[str, Any]]) -> dict[str, Any]:
 
 def _rule_of_clause(clause: Clause, pack: Pack) -> dict[str, Any]:
     document = pack.document(clause.citation.document)
-    quotation, place = cited(clause, pack)
+    quotation, place = cite_clause(clause, pack)
     help_text = f"{clause.says} Source: {place}; {document.title}." + (f" It says: “{quotation}”." if quotation else "")
     rule: dict[str, Any] = {
         "id": clause.id,
@@ -313,10 +313,10 @@ def _describe_finding(finding: Finding) -> str:
         sentences.append(f"Support level{condition}: {tier.level.word} ({tier.label}).")
     if finding.error:
         sentences.append(f"The rule could not be evaluated: {finding.error}.")
-    rows = rows_beside(finding) if clause.kind == "requirement" else ()
+    rows = describe_table_rows(finding) if clause.kind == "requirement" else ()
     sentences += [f"{row[0].upper()}{row[1:]}." for row in rows]
-    facts = [f"{named(read)} = {format_fact(read.fact)}" for read in finding.facts]
-    missing = [named(read) for read in finding.missing]
+    facts = [f"{name_fact(read)} = {format_fact(read.fact)}" for read in finding.facts]
+    missing = [name_fact(read) for read in finding.missing]
     hints = list(dict.fromkeys(how_to_collect(read.field) for read in finding.missing))
     for title, entries in (("Facts", facts), ("Missing", missing), ("How to get it", hints)):
         if entries:

@@ -16,7 +16,7 @@ from supportable.facts.fact import USER_INPUT, Source
 from supportable.pages.words import printable
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding
-from supportable.verdict.words import named
+from supportable.verdict.words import name_fact
 
 ROOT = "%SRCROOT%"
 """What GitHub calls the root of a repository (docs.github.com, SARIF support for code scanning)."""
@@ -102,7 +102,7 @@ def _list_locations(reads: Iterable[FactUsed], files: SystemFiles) -> Iterator[d
     seen: set[tuple[str, int | None]] = set()
     without_source: list[dict[str, str]] = []
     for read in reads:
-        fact_name = {"fullyQualifiedName": printable(named(read))}
+        fact_name = {"fullyQualifiedName": printable(name_fact(read))}
         sources = list(read.fact.sources)
         # `USER_INPUT` is no file. It serves as a location only for a question, which has no file at all.
         if files.first is not None:

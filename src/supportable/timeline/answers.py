@@ -19,9 +19,9 @@ from supportable.facts.contracts import list_expiry_days
 from supportable.facts.dates import NO_DATE, add_days
 from supportable.policy.question import PolicyQuery
 from supportable.policy.tables.required_questions import involved_issuers
-from supportable.verdict.pack_history import PackDays
-from supportable.verdict.spans import DateScope, Timeline, timeline_by, waiver_days
-from supportable.verdict.waivers import status_of
+from supportable.verdict.pack_history import PackHistory
+from supportable.verdict.spans import DateScope, Timeline, make_timeline, waiver_days
+from supportable.verdict.waivers import check_waivers
 
 
 class Period(NamedTuple):
@@ -39,7 +39,7 @@ class Period(NamedTuple):
 class OverTime:
     """The data for a timeline report. `today` is the result of `check`; it has no answer if limited to certain documents."""
 
-    def __init__(self, reading: Reading, packs: Sequence[PackDays], scope: DateScope, today: Judgement) -> None:
+    def __init__(self, reading: Reading, packs: Sequence[PackHistory], scope: DateScope, today: Judgement) -> None:
         self.reading, self.scope, self.today = reading, scope, today
         self._packs = packs
         self._answers = {scope.as_of: today.answer} if today.answer else {}
@@ -47,7 +47,7 @@ class OverTime:
     @cached_property
     def strict(self) -> Timeline:
         """Each vendor's levels without assumptions."""
-        timeline = timeline_by(self.reading.deployment, self._packs, self.scope, self.reading.waivers)
+        timeline = make_timeline(self.reading.deployment, self._packs, self.scope, self.reading.waivers)
         return timeline._replace(read=self.reading.read, unread=self.reading.unread)
 
     @property
@@ -102,7 +102,7 @@ class OverTime:
         return (*finished, current)
 
     @cached_property
-    def _relevant_packs(self) -> list[PackDays]:
+    def _relevant_packs(self) -> list[PackHistory]:
         """The packs that can change the answer: those of involved vendors, the user's own, and those that cover a stated topic."""
         issuers = set(self.today.answer.involved if self.today.answer else ())
         known_vendors = involved_issuers()
@@ -125,7 +125,7 @@ class OverTime:
             deployment, known = self.reading.deployment, self.scope.known_on(day)
             compiled = [pack.on(day) if pack in self._relevant_packs else pack.base for pack in self._packs]
             packs = [compiled_pack.pack for compiled_pack in compiled] if self.reading.waivers else []
-            waivers = status_of(self.reading.waivers, packs, deployment.name, PolicyQuery(as_of=day, known=known))
+            waivers = check_waivers(self.reading.waivers, packs, deployment.name, PolicyQuery(as_of=day, known=known))
             judgement = make_judgement(deployment, compiled, as_of=day, known=known, waivers=waivers)
             self._answers[day] = answer_of(judgement._replace(read=self.reading.read, unread=self.reading.unread))
         return self._answers[day]

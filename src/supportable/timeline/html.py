@@ -19,8 +19,8 @@ from supportable.timeline.pictures import LANES, picture
 from supportable.timeline.stack_bars import stack_bars
 from supportable.timeline.text import describe_basis
 from supportable.timeline.words import days, describe_changes, heading, last_known, now, remark, silent, state
-from supportable.verdict.spans import Course
-from supportable.verdict.words import answer
+from supportable.verdict.spans import IssuerTimeline
+from supportable.verdict.words import describe_strict_level
 
 CLAUSES_SHOWN = 6
 
@@ -64,7 +64,7 @@ def _tone_of(state_name: str) -> str:
     return "open" if state_name == "undecided" else state_name
 
 
-def _states(course: Course) -> list[str]:
+def _states(course: IssuerTimeline) -> list[str]:
     """Return the states that occur in a vendor's timeline, best first."""
     occurring = {state(span.verdict) for span in course.spans}
     return [word for word in (*LANES, "undecided", "silent") if word in occurring]
@@ -75,7 +75,7 @@ _TIMELINE_FILTERS: Mapping[str, Callable[..., Any]] = {
     "days": days,
     "vendor": issuer_name,
     "tone_of": _tone_of,
-    "answer": answer,
+    "answer": describe_strict_level,
     "now": now,
     "happenings": describe_changes,
     "day": day_in_words,

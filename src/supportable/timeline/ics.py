@@ -10,8 +10,8 @@ from supportable.pages.words import printable
 from supportable.timeline.answers import OverTime
 from supportable.timeline.period_text import describe_periods
 from supportable.timeline.words import MAY_CHANGE, describe_changes, heading, last_known, level
-from supportable.verdict.spans import Course, Timeline
-from supportable.verdict.words import answer
+from supportable.verdict.spans import IssuerTimeline, Timeline
+from supportable.verdict.words import describe_strict_level
 
 
 def render(over_time: OverTime, *, full: bool = False) -> str:
@@ -40,11 +40,13 @@ def _list_answer_changes(over_time: OverTime) -> Iterator[tuple[str, str, list[s
 def _list_level_changes(timeline: Timeline) -> Iterator[tuple[str, str, list[str]]]:
     for day in sorted({turn.day for course in timeline.courses for turn in course.turns}):
         turning = [(course, index) for course in timeline.courses for index, turn in enumerate(course.turns) if turn.day == day]
-        summary = "; ".join(f"{issuer_name(course.issuer)}: {answer(course.spans[index + 1].verdict)}" for course, index in turning)
+        summary = "; ".join(
+            f"{issuer_name(course.issuer)}: {describe_strict_level(course.spans[index + 1].verdict)}" for course, index in turning
+        )
         yield day, summary, [heading(timeline), *(line for course, index in turning for line in _description(course, index))]
 
 
-def _description(course: Course, index: int) -> Iterator[str]:
+def _description(course: IssuerTimeline, index: int) -> Iterator[str]:
     yield f"{issuer_name(course.issuer)}: {level(course.spans[index].verdict)}"
     yield f"  then: {level(course.spans[index + 1].verdict)}"
     for change_text in describe_changes(course.turns[index]):

@@ -10,10 +10,10 @@ from typing import Any
 
 from supportable.policy.engine.documents import Document
 from supportable.timeline.answers import OverTime, Period
-from supportable.verdict.dated_events import Event
+from supportable.verdict.dated_events import PolicyEvent
 from supportable.verdict.judge import Verdict
-from supportable.verdict.level_changes import Cause
-from supportable.verdict.spans import Course, Span
+from supportable.verdict.level_changes import ChangeCause
+from supportable.verdict.spans import IssuerTimeline, VerdictSpan
 
 SCHEMA = "supportable/timeline/1"
 
@@ -44,7 +44,7 @@ def _period(period: Period) -> dict[str, Any]:
     return {"from": period.first, "until": period.last, "status": answer.status, "headline": answer.headline, "findings": problems}
 
 
-def _course(course: Course) -> dict[str, Any]:
+def _course(course: IssuerTimeline) -> dict[str, Any]:
     return {
         "issuer": course.issuer,
         "says_something": course.is_covered,
@@ -57,7 +57,7 @@ def _course(course: Course) -> dict[str, Any]:
     }
 
 
-def _span(span: Span) -> dict[str, Any]:
+def _span(span: VerdictSpan) -> dict[str, Any]:
     unwaived = span.verdict.without_waivers
     return {
         "from": span.first,
@@ -74,9 +74,9 @@ def _levels(verdict: Verdict) -> dict[str, Any]:
     return {"applies": verdict.applies, **words, "label": verdict.label}
 
 
-def _cause(cause: Cause) -> dict[str, Any]:
+def _cause(cause: ChangeCause) -> dict[str, Any]:
     citation = cause.clause.citation
-    tiers = {name: cause.pack.tier(tier_id) for name, tier_id in (("left", cause.left), ("leaves", cause.leaves))}
+    tiers = {name: cause.pack.tier(tier_id) for name, tier_id in (("left", cause.old_tier), ("leaves", cause.new_tier))}
     return {
         "clause": cause.clause.id,
         "says": cause.clause.says,
@@ -89,7 +89,7 @@ def _cause(cause: Cause) -> dict[str, Any]:
     }
 
 
-def _event(event: Event) -> dict[str, Any]:
+def _event(event: PolicyEvent) -> dict[str, Any]:
     citation = event.citation
     return {
         "kind": event.kind,

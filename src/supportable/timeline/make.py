@@ -15,7 +15,7 @@ from supportable.policy.engine.topics import topics_of, with_topics
 from supportable.policy.load import compiled_packs, whole_packs
 from supportable.policy.question import PolicyQuery
 from supportable.timeline.answers import OverTime
-from supportable.verdict.pack_history import EACH_DAY, PackDays
+from supportable.verdict.pack_history import EACH_DAY, PackHistory
 from supportable.verdict.spans import DateScope
 
 FORMATS = ("text", "json", "html", "ics")
@@ -38,7 +38,7 @@ def timeline_of(
     topics, open_deployment = topics_of(deployment), leave_application_open(deployment)
     # If the operating system is left open too, there are no nodes by which to find dates in the packs' tables. All dates count then.
     about = open_deployment if open_deployment.nodes or not deployment.nodes else None
-    packs = [PackDays(with_topics(pack, topics), base, about, scope.known) for pack, base in zip(all_packs, compiled, strict=True)]
+    packs = [PackHistory(with_topics(pack, topics), base, about, scope.known) for pack, base in zip(all_packs, compiled, strict=True)]
     return OverTime(reading, packs, scope, judgement)
 
 

@@ -14,7 +14,7 @@ from supportable.facts.dates import add_days, next_date
 from supportable.pages.pictures import Label, axis, percent, written
 from supportable.timeline.words import state
 from supportable.verdict.judge import Verdict
-from supportable.verdict.spans import Course, Timeline
+from supportable.verdict.spans import IssuerTimeline, Timeline
 
 LANES = ("full", "limited", "unsupported")
 _NARROWEST = 600
@@ -59,7 +59,7 @@ class Stretch(NamedTuple):
     lanes: tuple[str, ...] = LANES
 
 
-def picture(course: Course, timeline: Timeline) -> Picture | None:
+def picture(course: IssuerTimeline, timeline: Timeline) -> Picture | None:
     """Return the chart for one vendor, or `None` if there are no dates to show."""
     if timeline.first is None or timeline.last is None:
         return None

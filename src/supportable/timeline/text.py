@@ -13,7 +13,7 @@ from supportable.pages.words import counted, day_in_words, printable, wrap_lines
 from supportable.timeline.answers import OverTime
 from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
 from supportable.timeline.words import days, describe_changes, heading, last_known, level, now, remark, silent
-from supportable.verdict.spans import Course, Timeline, Turn
+from supportable.verdict.spans import IssuerTimeline, Timeline, VerdictChange
 
 CLAUSES_SHOWN = 6
 
@@ -59,14 +59,14 @@ def _describe_vendor_levels(timeline: Timeline, width: int) -> str:
     return "\n".join(lines) + "\n"
 
 
-def describe_basis(course: Course) -> str:
+def describe_basis(course: IssuerTimeline) -> str:
     """Summarise the rules behind a vendor's timeline and its number of changes."""
     basis = f"based on {counted(course.clauses, 'rule')} in {counted(course.documents, 'document')} from {issuer_name(course.issuer)}"
     changes = f"changes on {counted(len(course.turns), 'date')}" if course.turns else "does not change"
     return f"{basis}; the result {changes}"
 
 
-def _course(course: Course, width: int) -> Iterator[str]:
+def _course(course: IssuerTimeline, width: int) -> Iterator[str]:
     for number, span in enumerate(course.spans):
         yield from wrap_lines(f"{days(span)}: {level(span.verdict)}", width, 2, 4)
         if number < len(course.turns):
@@ -74,7 +74,7 @@ def _course(course: Course, width: int) -> Iterator[str]:
     yield from wrap_lines(last_known(course), width, 2, 4)
 
 
-def _turn(turn: Turn, note: str, width: int) -> Iterator[str]:
+def _turn(turn: VerdictChange, note: str, width: int) -> Iterator[str]:
     yield f"    on {day_in_words(turn.day)}{': ' + note if note else ''}"
     for change_text in describe_changes(turn):
         for event in change_text.happened:

@@ -11,11 +11,19 @@ from typing import NamedTuple
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
 from supportable.pages.words import day_in_words, printable
-from supportable.verdict.dated_events import Event
+from supportable.verdict.dated_events import PolicyEvent
 from supportable.verdict.judge import Verdict
-from supportable.verdict.level_changes import Cause
-from supportable.verdict.spans import EACH_DAY, Course, Span, Timeline, Turn
-from supportable.verdict.words import CONFIDENCE_WORDS, Cited, answer, answer_for_programs, cited, dated, describe_citation
+from supportable.verdict.level_changes import ChangeCause
+from supportable.verdict.spans import EACH_DAY, IssuerTimeline, Timeline, VerdictChange, VerdictSpan
+from supportable.verdict.words import (
+    CONFIDENCE_WORDS,
+    CitationText,
+    answer_for_programs,
+    cite_clause,
+    describe_citation,
+    describe_revision,
+    describe_strict_level,
+)
 
 MAY_CHANGE = "the status may still change"
 
@@ -37,7 +45,7 @@ def heading(timeline: Timeline) -> str:
     return f"{name} over time, policies known on {day_in_words(timeline.scope.known)}"
 
 
-def days(span: Span) -> str:
+def days(span: VerdictSpan) -> str:
     """Describe the dates of a span."""
     if span.first is None:
         return "on all dates" if span.last is None else f"before {day_in_words(add_days(span.last, 1))}"
@@ -50,7 +58,7 @@ def level(verdict: Verdict) -> str:
     if not verdict.applies:
         return "not covered by any rule here"
     label = f"the vendor's term: {verdict.label}" if verdict.decided else verdict.label
-    return f"{answer(verdict)} - {label}"
+    return f"{describe_strict_level(verdict)} - {label}"
 
 
 def state(verdict: Verdict) -> str:
@@ -60,13 +68,13 @@ def state(verdict: Verdict) -> str:
     return verdict.level.word if verdict.level is not None else "undecided"
 
 
-def remark(course: Course, index: int) -> str:
+def remark(course: IssuerTimeline, index: int) -> str:
     """Return a note for a change that leaves the level the same, or else ""."""
     before, after = (course.spans[number].verdict for number in (index, index + 1))
     return "same level, but the vendor's term for it changes" if answer_for_programs(before) == answer_for_programs(after) else ""
 
 
-def now(course: Course, day: str) -> str:
+def now(course: IssuerTimeline, day: str) -> str:
     """Describe the level on the date treated as "now", or return "" if it is out of range."""
     span = course.on(day)
     if span is None:
@@ -83,22 +91,22 @@ def silent(timeline: Timeline) -> str:
     return f"no document from {', '.join(names)} covers this deployment on any date"
 
 
-def last_known(course: Course) -> str:
+def last_known(course: IssuerTimeline) -> str:
     """Describe the last date on which a vendor's relevant rules are known to change."""
     if course.last is None:
         return f"no relevant rule starts or ends in the requested period; {MAY_CHANGE}"
     return f"no changes are known after {day_in_words(course.last)}; {MAY_CHANGE}"
 
 
-def describe_changes(turn: Turn) -> tuple[ChangeText, ...]:
+def describe_changes(turn: VerdictChange) -> tuple[ChangeText, ...]:
     """Group the causes of a change by their events."""
-    grouped: dict[tuple[Event, ...], list[Cause]] = {}
+    grouped: dict[tuple[PolicyEvent, ...], list[ChangeCause]] = {}
     for cause in turn.causes:
         grouped.setdefault(cause.events, []).append(cause)
     return tuple(_change_text(events, causes, turn.day) for events, causes in grouped.items())
 
 
-def _change_text(events: Sequence[Event], causes: Sequence[Cause], day: str) -> ChangeText:
+def _change_text(events: Sequence[PolicyEvent], causes: Sequence[ChangeCause], day: str) -> ChangeText:
     first = causes[0]
     texts = tuple(happened(event, day) for event in events)
     clauses = tuple(describe_outcome_change(cause) for cause in causes)
@@ -106,21 +114,21 @@ def _change_text(events: Sequence[Event], causes: Sequence[Cause], day: str) -> 
     if table_citation is None and len(causes) > 1:
         # If a document introduced several clauses, quoting only one would mislead, and the event already names the document.
         return ChangeText(texts, quote="", place="", clauses=clauses)
-    quote, place = table_citation or cited(first.clause, first.pack)
+    quote, place = table_citation or cite_clause(first.clause, first.pack)
     if any(event.what == "document" for event in events):
         # The event gives the document's date.
         place = f"{first.clause.citation.document}, {first.clause.citation.section}"
     return ChangeText(texts, quote, place, clauses)
 
 
-def _find_table_citation(events: Sequence[Event]) -> Cited | None:
+def _find_table_citation(events: Sequence[PolicyEvent]) -> CitationText | None:
     for event in events:
         if event.citation is not None and event.document is not None:
             return describe_citation(event.citation, event.document, event.document.confidence)
     return None
 
 
-def happened(event: Event, day: str) -> str:
+def happened(event: PolicyEvent, day: str) -> str:
     """Describe an event. `day` is the first date on which it has an effect, and may be in the future."""
     since, before = day_in_words(day), day_in_words(add_days(day, -1))
     name = printable(event.name)
@@ -129,7 +137,7 @@ def happened(event: Event, day: str) -> str:
         known = f"was published on {since}" if event.document.published == day else f"is used from {since} (exact publication date unknown)"
         kind = {"published": known, "begins": f"is in effect from {since}", "ends": f"is in effect until {before}"}[event.kind]
         confidence = CONFIDENCE_WORDS[event.document.confidence]
-        date = f"{dated(event.document)}{'; ' + confidence if confidence else ''}"
+        date = f"{describe_revision(event.document)}{'; ' + confidence if confidence else ''}"
         return f"document {event.document.id} {kind}: {event.document.title} ({date}){through}"
     kind = {"published": f"was published on {since}", "withdrawn": f"was withdrawn on {since}", "begins": f"is in effect from {since}"}.get(
         event.kind, f"is in effect until {before}"
@@ -142,9 +150,9 @@ def happened(event: Event, day: str) -> str:
     return f"{'rule' if event.what == 'clause' else event.what} {name} {kind}{through}"
 
 
-def describe_outcome_change(cause: Cause) -> str:
+def describe_outcome_change(cause: ChangeCause) -> str:
     """Describe the outcome of a clause before and after a change."""
-    left, leaves = (cause.pack.tier(tier_id).level.word for tier_id in (cause.left, cause.leaves))
+    left, leaves = (cause.pack.tier(tier_id).level.word for tier_id in (cause.old_tier, cause.new_tier))
     return f"{cause.clause.id}: {_outcome(cause.before, left)} before, {_outcome(cause.after, leaves)} now"
 
 

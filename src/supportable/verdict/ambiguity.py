@@ -28,7 +28,7 @@ class AmbiguousFacts(NamedTuple):
     empty: frozenset[str]
 
 
-class Readings(NamedTuple):
+class ClauseReadings(NamedTuple):
     """The unambiguous clauses, both readings of the others, and the tables that they all read."""
 
     alike: tuple[Clause, ...]
@@ -75,10 +75,10 @@ def ambiguous_facts_of(deployment: Deployment, clauses: Iterable[Clause], matric
     return ambiguous_facts(clauses, matrices, values, is_empty)
 
 
-def read_both_ways(clauses: Iterable[Clause], matrices: tuple[Matrix, ...], ambiguous: AmbiguousFacts) -> Readings:
+def read_both_ways(clauses: Iterable[Clause], matrices: tuple[Matrix, ...], ambiguous: AmbiguousFacts) -> ClauseReadings:
     """Sort requirements into those that read the same either way, and the two readings of the others."""
     tables = {matrix.id: matrix for matrix in matrices}
-    lenient_reading, strict_reading = _Reading(tables, ambiguous, lenient=True), _Reading(tables, ambiguous, lenient=False)
+    lenient_reading, strict_reading = _ClauseRewriter(tables, ambiguous, lenient=True), _ClauseRewriter(tables, ambiguous, lenient=False)
     unambiguous, lenient, strict = [], [], []
     for clause in clauses:
         lenient_clause, strict_clause = lenient_reading.clause(clause), strict_reading.clause(clause)
@@ -88,10 +88,10 @@ def read_both_ways(clauses: Iterable[Clause], matrices: tuple[Matrix, ...], ambi
             lenient.append(lenient_clause)
             strict.append(strict_clause)
     all_matrices = (*matrices, *lenient_reading.new_tables.values(), *strict_reading.new_tables.values())
-    return Readings(tuple(unambiguous), tuple(lenient), tuple(strict), all_matrices)
+    return ClauseReadings(tuple(unambiguous), tuple(lenient), tuple(strict), all_matrices)
 
 
-class _Reading:
+class _ClauseRewriter:
     """Rewrites clauses in one reading. The tables that the rewritten clauses refer to collect in `new_tables`, so read that last."""
 
     def __init__(self, tables: Mapping[str, Matrix], ambiguous: AmbiguousFacts, *, lenient: bool) -> None:

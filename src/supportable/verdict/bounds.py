@@ -9,7 +9,7 @@ from supportable.policy.engine.clauses import Pack, Tier
 from supportable.policy.engine.compile import Outcomes
 
 
-class Bounds(NamedTuple):
+class TierBounds(NamedTuple):
     """The best and the worst tier that a verdict can still reach, and whether a requirement surely applies."""
 
     best: Tier
@@ -17,7 +17,7 @@ class Bounds(NamedTuple):
     surely_applies: bool
 
 
-def merged_ends(parts: Sequence[tuple[Pack, Outcomes]]) -> Bounds | None:
+def merge_bounds(parts: Sequence[tuple[Pack, Outcomes]]) -> TierBounds | None:
     """Return the bounds of the verdict by all these packs, or `None` if no requirement can apply."""
     applies = False
     for _, outcomes in parts:
@@ -30,9 +30,9 @@ def merged_ends(parts: Sequence[tuple[Pack, Outcomes]]) -> Bounds | None:
     assert best is not None and worst is not None
     if not applies and all(outcomes.worst_literal == 0 for _, outcomes in parts):
         return None
-    return Bounds(best, worst, bool(applies))
+    return TierBounds(best, worst, bool(applies))
 
 
-def is_decided(bounds: Bounds | None) -> bool:
+def is_decided(bounds: TierBounds | None) -> bool:
     """Return whether no further fact can change the level."""
     return bounds is None or (bounds.surely_applies and bounds.best.level == bounds.worst.level)

@@ -12,10 +12,10 @@ from supportable.facts.deployment import Deployment
 from supportable.policy.engine.clauses import Citation, Clause, Pack, fields_read, matrices_read
 from supportable.policy.engine.documents import Document
 from supportable.verdict.expired_rows import rows_consulted
-from supportable.verdict.moments import Moment
+from supportable.verdict.moments import DatedVerdict
 
 
-class Event(NamedTuple):
+class PolicyEvent(NamedTuple):
     """A change to a document, clause, table row, waiver or contract, with its source.
 
     `kind` is `published`, `withdrawn`, `begins` or `ends`, and `what` is the type of object. `through` is set if it happened to a clause
@@ -32,7 +32,7 @@ class Event(NamedTuple):
     through: str = ""
 
 
-def list_events(clause: Clause, pack: Pack, before: Moment, after: Moment, deployment: Deployment) -> tuple[Event, ...]:
+def list_events(clause: Clause, pack: Pack, before: DatedVerdict, after: DatedVerdict, deployment: Deployment) -> tuple[PolicyEvent, ...]:
     """Return the distinct events of a clause, then those of the clauses that take precedence over it."""
     events = [
         *_policy_events(clause, pack, before, after, deployment),
@@ -46,17 +46,17 @@ def list_events(clause: Clause, pack: Pack, before: Moment, after: Moment, deplo
     return tuple(dict.fromkeys(events))
 
 
-def _policy_events(clause: Clause, pack: Pack, before: Moment, after: Moment, deployment: Deployment) -> Iterator[Event]:
+def _policy_events(clause: Clause, pack: Pack, before: DatedVerdict, after: DatedVerdict, deployment: Deployment) -> Iterator[PolicyEvent]:
     """Yield the events of a clause's document, of the clause itself, and of the rows of its tables."""
     document = pack.document(clause.citation.document)
     if kind := _find_document_change(document, before, after):
-        yield Event(kind, "document", document.id, document, citation=None)
+        yield PolicyEvent(kind, "document", document.id, document, citation=None)
     for kind in _list_date_changes(clause.dates, before, after):
-        yield Event(kind, "clause", clause.id, document, citation=None)
+        yield PolicyEvent(kind, "clause", clause.id, document, citation=None)
     yield from _row_events(clause, pack, before, after, deployment)
 
 
-def _find_document_change(document: Document, before: Moment, after: Moment) -> str | None:
+def _find_document_change(document: Document, before: DatedVerdict, after: DatedVerdict) -> str | None:
     """Return the kind of event that made a document count or stop counting, if either happened."""
     counted_before = document.set_aside(before.as_of, before.known) is None
     counts_after = document.set_aside(after.as_of, after.known) is None
@@ -69,7 +69,7 @@ def _find_document_change(document: Document, before: Moment, after: Moment) -> 
     return "published" if is_newly_known else "begins"
 
 
-def _list_date_changes(dates: ValidityPeriod, before: Moment, after: Moment) -> Iterator[str]:
+def _list_date_changes(dates: ValidityPeriod, before: DatedVerdict, after: DatedVerdict) -> Iterator[str]:
     """Yield the kinds of event that the dates of a clause or row give between two moments."""
     if dates.begun_by(before.as_of) != dates.begun_by(after.as_of):
         yield "begins"
@@ -79,7 +79,7 @@ def _list_date_changes(dates: ValidityPeriod, before: Moment, after: Moment) -> 
         yield "published" if dates.known_on(after.known) else "withdrawn"
 
 
-def _row_events(clause: Clause, pack: Pack, before: Moment, after: Moment, deployment: Deployment) -> Iterator[Event]:
+def _row_events(clause: Clause, pack: Pack, before: DatedVerdict, after: DatedVerdict, deployment: Deployment) -> Iterator[PolicyEvent]:
     table_ids = set(matrices_read(clause))
     tables_read = [table for table in pack.matrices if table.id in table_ids]
     dated_tables = {table.id: table for table in tables_read if table.dated}
@@ -95,7 +95,7 @@ def _row_events(clause: Clause, pack: Pack, before: Moment, after: Moment, deplo
                 continue
             items = tuple(dict.fromkeys(items_by_row[table.id, row.id]))
             for kind in _list_date_changes(row.dates, before, after):
-                yield Event(kind, "row", row.id, document, citation, table=table.id, items=items)
+                yield PolicyEvent(kind, "row", row.id, document, citation, table=table.id, items=items)
 
 
 def _find_items_by_row(clause: Clause, tables: dict[str, Matrix], deployment: Deployment) -> dict[tuple[str, str], list[str]]:
@@ -111,18 +111,18 @@ def _find_items_by_row(clause: Clause, tables: dict[str, Matrix], deployment: De
     return items_by_row
 
 
-def _waiver_events(clause: Clause, before: Moment, after: Moment) -> Iterator[Event]:
+def _waiver_events(clause: Clause, before: DatedVerdict, after: DatedVerdict) -> Iterator[PolicyEvent]:
     old_statuses = [status for status in before.waivers if status.waiver.clause == clause.id]
     new_statuses = [status for status in after.waivers if status.waiver.clause == clause.id]
     for old, new in zip(old_statuses, new_statuses, strict=True):
         if old.counts != new.counts:
             kind = "begins" if new.counts else "ends"
-            yield Event(kind, "waiver", new.waiver.reference, document=None, citation=None)
+            yield PolicyEvent(kind, "waiver", new.waiver.reference, document=None, citation=None)
 
 
-def _contract_events(clause: Clause, pack: Pack, before: Moment, after: Moment) -> Iterator[Event]:
+def _contract_events(clause: Clause, pack: Pack, before: DatedVerdict, after: DatedVerdict) -> Iterator[PolicyEvent]:
     ended_before = before.verdict.deployment.listing(CONTRACTS).ended
     for contract in after.verdict.deployment.listing(CONTRACTS).ended:
         if contract not in ended_before and CONTRACTS in fields_read(clause, pack.matrices):
             party = str(contract.values.get("contracts.party", contract.name))
-            yield Event("ends", "contract", party, document=None, citation=None)
+            yield PolicyEvent("ends", "contract", party, document=None, citation=None)

@@ -36,7 +36,7 @@ class DecidingFacts(NamedTuple):
         return not self.left_open
 
 
-def domains(
+def make_value_lookup(
     clauses: Iterable[tuple[Clause, tuple[Matrix, ...]]], deployment: Deployment
 ) -> Callable[[FactRef], tuple[Value | Absence, ...]]:
     """Return a function that gives the values to try for a fact: one of each class that these clauses and their matrices tell apart."""
@@ -119,7 +119,7 @@ def _one_of_each_class(values: list[Value | Absence], tests: list[Is | Order | P
     return tuple(by_results.values())
 
 
-def assigned(deployment: Deployment, assignment: Assignment) -> tuple[Values, dict[str, tuple[tuple[Values, ...], bool]]]:
+def apply_assignment(deployment: Deployment, assignment: Assignment) -> tuple[Values, dict[str, tuple[tuple[Values, ...], bool]]]:
     """Return the values and listings of the deployment with the assigned facts filled in, in the form that compiled packs read."""
     # The facts of the deployment itself are under `None`.
     values_by_item: dict[str | None, Values] = {}

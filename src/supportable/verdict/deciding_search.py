@@ -39,7 +39,7 @@ class _OutOfBudget(Exception):
     pass
 
 
-class Search:
+class DecidingSearch:
     """Searches for a smallest set of `unknown` facts that decides the verdict for every choice of values.
 
     `domain` returns the values to try for a fact, and `readers` the numbers of the clauses that read it. `look` makes a probe. It must be

@@ -23,7 +23,7 @@ class ExpiredRow(NamedTuple):
     item: str | None
 
 
-def endings(clause: Clause, matrices: tuple[Matrix, ...], deployment: Deployment) -> tuple[ExpiredRow, ...]:
+def find_expired_rows(clause: Clause, matrices: tuple[Matrix, ...], deployment: Deployment) -> tuple[ExpiredRow, ...]:
     """Return the distinct expired rows that match this deployment in the tables of a clause's `requires`."""
     if clause.requires is None:
         return ()

@@ -9,7 +9,7 @@ from supportable.evidence.names import issuer_called, issuer_name
 from supportable.policy.engine.compile import Compiled
 
 
-def of_issuers(compiled: Iterable[Compiled], issuers: Sequence[str]) -> list[Compiled]:
+def select_issuers(compiled: Iterable[Compiled], issuers: Sequence[str]) -> list[Compiled]:
     """Return the packs of some issuers, each given by its id or its display name."""
     packs = list(compiled)
     issuer_ids = [candidate.pack.issuer for candidate in packs]

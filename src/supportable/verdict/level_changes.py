@@ -13,10 +13,10 @@ from supportable.facts.truth import Truth
 from supportable.policy.engine.clauses import Clause, Level, Pack
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS
 from supportable.policy.engine.evaluate import evaluate
-from supportable.verdict.dated_events import Event, list_events
+from supportable.verdict.dated_events import PolicyEvent, list_events
 from supportable.verdict.expired_rows import rows_consulted as rows_consulted
 from supportable.verdict.judge import OUTCOME_BY_CODE, Verdict
-from supportable.verdict.moments import Moment
+from supportable.verdict.moments import DatedVerdict
 
 NO_CAP = 3
 """One more than the best level: the cap of a clause that does not count against a deployment."""
@@ -25,7 +25,7 @@ _ClauseKey = tuple[str, str]
 """The ids of a pack and of one of its clauses."""
 
 
-class Cause(NamedTuple):
+class ChangeCause(NamedTuple):
     """A clause behind a change: its outcome before and after, and what happened to it.
 
     An outcome is that of a finding, or `not there` if the clause is not in force. Each tier is the one that applies if the clause fails.
@@ -34,10 +34,10 @@ class Cause(NamedTuple):
     clause: Clause
     pack: Pack
     before: str
-    left: str
+    old_tier: str
     after: str
-    leaves: str
-    events: tuple[Event, ...]
+    new_tier: str
+    events: tuple[PolicyEvent, ...]
 
 
 class _Cap(NamedTuple):
@@ -53,7 +53,7 @@ class _Cap(NamedTuple):
         return self.best != NO_CAP or self.worst != NO_CAP
 
 
-def causes(before: Moment, after: Moment, deployment: Deployment) -> tuple[Cause, ...]:
+def find_change_causes(before: DatedVerdict, after: DatedVerdict, deployment: Deployment) -> tuple[ChangeCause, ...]:
     """Return the clauses behind a change, in the order of the packs."""
     all_causes = []
     responsible = _find_responsible(before, after)
@@ -66,7 +66,9 @@ def causes(before: Moment, after: Moment, deployment: Deployment) -> tuple[Cause
             old_outcome, old_tier = _outcome_and_tier(clause, old_requirements)
             new_outcome, new_tier = _outcome_and_tier(clause, new_requirements)
             events = list_events(clause, pack, before, after, deployment)
-            all_causes.append(Cause(clause, pack, before=old_outcome, left=old_tier, after=new_outcome, leaves=new_tier, events=events))
+            all_causes.append(
+                ChangeCause(clause, pack, before=old_outcome, old_tier=old_tier, after=new_outcome, new_tier=new_tier, events=events)
+            )
     return tuple(all_causes)
 
 
@@ -78,7 +80,7 @@ def _outcome_and_tier(clause: Clause, requirements: dict[str, tuple[Clause, int]
     return OUTCOME_BY_CODE[code], in_effect.caps or ""
 
 
-def _find_responsible(before: Moment, after: Moment) -> set[_ClauseKey]:
+def _find_responsible(before: DatedVerdict, after: DatedVerdict) -> set[_ClauseKey]:
     """Return the clauses behind a change, by the first of three explanations that finds any."""
     old_caps, new_caps = _find_caps(before), _find_caps(after)
 
@@ -105,7 +107,7 @@ def _find_responsible(before: Moment, after: Moment) -> set[_ClauseKey]:
     return setting_a_tier or changed
 
 
-def _find_caps(moment: Moment) -> dict[_ClauseKey, _Cap]:
+def _find_caps(moment: DatedVerdict) -> dict[_ClauseKey, _Cap]:
     """Return the cap of each requirement that may apply."""
     caps = {}
     for state in moment.packs:
@@ -142,7 +144,7 @@ def _tier_ids(verdict: Verdict) -> set[str]:
     return {tier.id for tier in (verdict.best_tier, verdict.worst_tier) if tier is not None}
 
 
-def _find_surely_applying(moment: Moment) -> set[_ClauseKey]:
+def _find_surely_applying(moment: DatedVerdict) -> set[_ClauseKey]:
     keys = set()
     for state in moment.packs:
         matrices = {matrix.id: matrix for matrix in state.pack.matrices}

@@ -20,7 +20,7 @@ class PackState(NamedTuple):
         return {clause.id: (clause, code) for clause, code in pairs if clause.kind == "requirement"}
 
 
-class Moment(NamedTuple):
+class DatedVerdict(NamedTuple):
     """An issuer's verdict for the day `as_of`, by the documents that were published until `known`."""
 
     as_of: str

@@ -37,7 +37,7 @@ EACH_DAY = "each-day"
 """In place of a publication cut-off: check each date against the documents published by then."""
 
 
-class PackDays:
+class PackHistory:
     """One pack over time. `whole` is the pack as written, and `base` is compiled for some day.
 
     Only documents that were published until the day `known` count; with `EACH_DAY`, those published until the day that is judged.

@@ -22,12 +22,12 @@ from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, listings_of
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import Verdict
-from supportable.verdict.level_changes import Cause, causes
-from supportable.verdict.moments import Moment, PackState
+from supportable.verdict.level_changes import ChangeCause, find_change_causes
+from supportable.verdict.moments import DatedVerdict, PackState
 from supportable.verdict.pack_history import EACH_DAY as EACH_DAY
-from supportable.verdict.pack_history import PackDays
+from supportable.verdict.pack_history import PackHistory
 from supportable.verdict.pack_runs import PackRun, run_pack
-from supportable.verdict.waivers import status_of, waive
+from supportable.verdict.waivers import check_waivers, waive
 
 
 class DateScope(NamedTuple):
@@ -50,7 +50,7 @@ class DateScope(NamedTuple):
         return (self.since or day) <= day <= (self.until or day)
 
 
-class Span(NamedTuple):
+class VerdictSpan(NamedTuple):
     """A period with one verdict; `first` or `last` is `None` if the range is open at that end."""
 
     first: str | None
@@ -58,14 +58,14 @@ class Span(NamedTuple):
     verdict: Verdict
 
 
-class Turn(NamedTuple):
+class VerdictChange(NamedTuple):
     """The first date of a new verdict, and the clauses that cause it."""
 
     day: str
-    causes: tuple[Cause, ...]
+    causes: tuple[ChangeCause, ...]
 
 
-class Course(NamedTuple):
+class IssuerTimeline(NamedTuple):
     """One issuer's verdicts over time, with a change between each two spans.
 
     `first` and `last` are the first and last relevant dates within the range, or `None` if there
@@ -73,8 +73,8 @@ class Course(NamedTuple):
     """
 
     issuer: str
-    spans: tuple[Span, ...]
-    turns: tuple[Turn, ...]
+    spans: tuple[VerdictSpan, ...]
+    turns: tuple[VerdictChange, ...]
     first: str | None
     last: str | None
     clauses: int
@@ -85,7 +85,7 @@ class Course(NamedTuple):
         """Whether the issuer says anything on any day."""
         return any(span.verdict.applies for span in self.spans)
 
-    def on(self, day: str) -> Span | None:
+    def on(self, day: str) -> VerdictSpan | None:
         """Return the span that contains a date, or `None` outside the requested range."""
         for span in self.spans:
             has_begun = span.first is None or span.first <= day
@@ -103,7 +103,7 @@ class Timeline(NamedTuple):
 
     deployment: Deployment
     scope: DateScope
-    courses: tuple[Course, ...]
+    courses: tuple[IssuerTimeline, ...]
     first: str | None
     last: str | None
     read: tuple[tuple[str, str], ...] = ()
@@ -111,13 +111,13 @@ class Timeline(NamedTuple):
     waivers: tuple[Waiver, ...] = ()
 
 
-def timeline_by(deployment: Deployment, packs: Sequence[PackDays], scope: DateScope, waivers: Sequence[Waiver]) -> Timeline:
+def make_timeline(deployment: Deployment, packs: Sequence[PackHistory], scope: DateScope, waivers: Sequence[Waiver]) -> Timeline:
     """Return the verdicts on a deployment over time, one history per issuer, in pack order."""
-    packs_by_issuer: dict[str, list[PackDays]] = {}
+    packs_by_issuer: dict[str, list[PackHistory]] = {}
     for pack in packs:
         packs_by_issuer.setdefault(pack.whole.issuer, []).append(pack)
     courses = tuple(
-        _IssuerHistory(issuer, own_packs, deployment, scope, waivers).make_course() for issuer, own_packs in packs_by_issuer.items()
+        _TimelineBuilder(issuer, own_packs, deployment, scope, waivers).make_course() for issuer, own_packs in packs_by_issuer.items()
     )
     # An issuer that never says anything about this deployment does not widen the chart.
     covering = [course for course in courses if course.is_covered]
@@ -133,10 +133,12 @@ def timeline_by(deployment: Deployment, packs: Sequence[PackDays], scope: DateSc
     )
 
 
-class _IssuerHistory:
+class _TimelineBuilder:
     """Judges a deployment by the packs of one issuer, on each day that may change the verdict."""
 
-    def __init__(self, issuer: str, packs: Sequence[PackDays], deployment: Deployment, scope: DateScope, waivers: Sequence[Waiver]) -> None:
+    def __init__(
+        self, issuer: str, packs: Sequence[PackHistory], deployment: Deployment, scope: DateScope, waivers: Sequence[Waiver]
+    ) -> None:
         self.issuer = issuer
         self.packs = packs
         self.deployment = deployment
@@ -148,7 +150,7 @@ class _IssuerHistory:
         self.waivers = tuple(waiver for waiver in waivers if waiver.clause in clause_ids)
         self._runs: dict[tuple[Compiled, int], PackRun] = {}
 
-    def make_course(self) -> Course:
+    def make_course(self) -> IssuerTimeline:
         moments = [self._judge_on(day) for day in self._list_days_to_judge()]
         spans, turns = self._merge_into_spans(moments)
         dates = [day for day in self._list_relevant_days(moments) if self.scope.has(day)]
@@ -156,7 +158,7 @@ class _IssuerHistory:
         clauses: list[Clause] = []
         for pack in self.packs:
             clauses += pack.ever_in_force(self.scope.since or "", self.scope.until)
-        return Course(
+        return IssuerTimeline(
             issuer=self.issuer,
             spans=tuple(spans),
             turns=tuple(turns),
@@ -178,20 +180,20 @@ class _IssuerHistory:
         later = sorted(day for day in change_days if day > start)
         return [start, *filter(self.scope.has, later)]
 
-    def _judge_on(self, day: str) -> Moment:
+    def _judge_on(self, day: str) -> DatedVerdict:
         """Return the issuer's verdict on a date, with the outcome of each pack's clauses."""
         known = self.scope.known_on(day)
         deployment = with_active_contracts(self.deployment, day)
         runs = [self._run_once(pack.on(day), deployment) for pack in self.packs]
         in_force = [run.compiled.pack for run in runs] if self.waivers else []
         query = PolicyQuery(as_of=day, known=known)
-        statuses = status_of(self.waivers, in_force, self.deployment.name, query)
+        statuses = check_waivers(self.waivers, in_force, self.deployment.name, query)
         verdict = Verdict(self.issuer, deployment, runs, statuses)
         states = []
         for pack, run in zip(self.packs, runs, strict=True):
             waived = waive(run.compiled, statuses).pack
             states.append(PackState(whole=pack.whole, pack=waived, codes=tuple(run.outcomes.outcomes)))
-        return Moment(as_of=day, known=known, verdict=verdict, packs=tuple(states), waivers=statuses)
+        return DatedVerdict(as_of=day, known=known, verdict=verdict, packs=tuple(states), waivers=statuses)
 
     def _run_once(self, compiled: Compiled, deployment: Deployment) -> PackRun:
         """Run a pack, or reuse the run of an earlier day with the same clauses and facts."""
@@ -203,24 +205,24 @@ class _IssuerHistory:
             self._runs[key] = PackRun(compiled, outcomes, errors)
         return self._runs[key]
 
-    def _merge_into_spans(self, moments: Sequence[Moment]) -> tuple[list[Span], list[Turn]]:
+    def _merge_into_spans(self, moments: Sequence[DatedVerdict]) -> tuple[list[VerdictSpan], list[VerdictChange]]:
         """Merge adjacent moments with the same result, and explain each change between them."""
-        spans: list[Span] = []
-        turns: list[Turn] = []
+        spans: list[VerdictSpan] = []
+        turns: list[VerdictChange] = []
         first = moments[0].as_of if self.scope.since is not None else None
         for before, after in pairwise(moments):
             if state_of(before.verdict) == state_of(after.verdict):
                 continue
             last = add_days(after.as_of, -1)
-            spans.append(Span(first, last, before.verdict))
+            spans.append(VerdictSpan(first, last, before.verdict))
             # The earlier verdict still held on the eve of the change, so compare with that day.
             eve = before._replace(as_of=last, known=self.scope.known_on(last))
-            turns.append(Turn(after.as_of, causes(eve, after, self.deployment)))
+            turns.append(VerdictChange(after.as_of, find_change_causes(eve, after, self.deployment)))
             first = after.as_of
-        spans.append(Span(first, self.scope.until, moments[-1].verdict))
+        spans.append(VerdictSpan(first, self.scope.until, moments[-1].verdict))
         return spans, turns
 
-    def _list_relevant_days(self, moments: Sequence[Moment]) -> Iterator[str]:
+    def _list_relevant_days(self, moments: Sequence[DatedVerdict]) -> Iterator[str]:
         """Yield the days on which a waiver, or a requirement that may apply, changes."""
         for number, pack in enumerate(self.packs):
             if not pack.days:

@@ -15,9 +15,9 @@ from supportable.facts.fields import LISTINGS
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.compile import CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Compiled, Listings, Outcomes, compile_pack, listings_of
 from supportable.verdict.ambiguity import ambiguous_facts_of, read_both_ways
-from supportable.verdict.bounds import Bounds, is_decided, merged_ends
-from supportable.verdict.deciding import Assignment, FactRef, assigned, domains
-from supportable.verdict.deciding_search import Probe, Search
+from supportable.verdict.bounds import TierBounds, is_decided, merge_bounds
+from supportable.verdict.deciding import Assignment, FactRef, apply_assignment, make_value_lookup
+from supportable.verdict.deciding_search import DecidingSearch, Probe
 from supportable.verdict.explain import Explainer
 
 ITEMS_FREE = 4
@@ -77,7 +77,7 @@ class _Runner:
             key = (number, *map(assignment.get, fact_refs))
             run = self._known_runs.get(key)
             if run is None:
-                facts = facts or assigned(self._deployment, assignment)
+                facts = facts or apply_assignment(self._deployment, assignment)
                 run = self._known_runs[key] = self._remainders[number].run(*facts)
             runs.append(run)
         return runs
@@ -100,11 +100,11 @@ def _merge_bounds(first: Outcomes, other: Outcomes) -> Outcomes:
     )
 
 
-Remainders = dict[tuple[object, ...], _Parts]
+UndecidedCache = dict[tuple[object, ...], _Parts]
 """A cache of compiled undecided clauses, by pack, clauses and ambiguous facts. The deployments of a fleet share it."""
 
 
-def _find_remainder(compiled: Compiled, deployment: Deployment, cache: Remainders) -> _Remainder:
+def _find_remainder(compiled: Compiled, deployment: Deployment, cache: UndecidedCache) -> _Remainder:
     """Run a pack, and compile the requirements that stay undecided."""
     pack = compiled.pack
     settled = compiled.run(deployment.values, listings_of(deployment))
@@ -125,7 +125,7 @@ def _find_remainder(compiled: Compiled, deployment: Deployment, cache: Remainder
     )
 
 
-def search_for(deployment: Deployment, packs: list[Compiled], cache: Remainders | None = None) -> Search:
+def make_deciding_search(deployment: Deployment, packs: list[Compiled], cache: UndecidedCache | None = None) -> DecidingSearch:
     """Return the search for the deciding facts, using the packs of one issuer.
 
     Pass the same `cache` when searching for many deployments.
@@ -146,7 +146,7 @@ def search_for(deployment: Deployment, packs: list[Compiled], cache: Remainders 
         field, _ = fact_ref
         return frozenset(clauses_by_field.get(field, ()))
 
-    search = Search(missing, domains(undecided, padded), probe, find_clauses_reading, ambiguous)
+    search = DecidingSearch(missing, make_value_lookup(undecided, padded), probe, find_clauses_reading, ambiguous)
     # With many items, each probe costs more.
     items = sum(len(listing.items) for listing in padded.listings.values())
     search.tests_at_most = max(TESTS_MIN, search.tests_at_most * ITEMS_FREE // max(items, ITEMS_FREE))
@@ -176,9 +176,9 @@ def _index_clauses_by_field(remainders: Sequence[_Remainder]) -> dict[str, set[i
 
 def _judge_runs(remainders: Sequence[_Remainder], runs: Sequence[_Run], *, has_two_readings: bool) -> Probe:
     """Return the result of a probe. It is decided if both readings are, even if they give different levels."""
-    lenient = strict = merged_ends([(run.pack, run.lenient) for run in runs])
+    lenient = strict = merge_bounds([(run.pack, run.lenient) for run in runs])
     if has_two_readings:
-        strict = merged_ends([(run.pack, run.strict) for run in runs])
+        strict = merge_bounds([(run.pack, run.strict) for run in runs])
     if not (is_decided(lenient) and is_decided(strict)):
         return _describe_undecided(runs)
     levels_differ = (lenient and lenient.best.level) != (strict and strict.best.level)
@@ -198,7 +198,7 @@ def _describe_undecided(runs: Sequence[_Run]) -> Probe:
     return Probe(decided=False, settled=(*applying, *best_tiers, *harmless), unknown=frozenset(harmless + may_fail), left_open=())
 
 
-def _find_left_open(remainders: Sequence[_Remainder], runs: Sequence[_Run], lenient_bounds: Bounds | None) -> Iterator[str]:
+def _find_left_open(remainders: Sequence[_Remainder], runs: Sequence[_Run], lenient_bounds: TierBounds | None) -> Iterator[str]:
     """Yield the ids of the clauses whose two readings differ, and whose failure would lower the level of the lenient reading."""
     for remainder, run in zip(remainders, runs, strict=True):
         ambiguous = remainder.parts.lenient.pack.clauses

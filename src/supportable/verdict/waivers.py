@@ -26,7 +26,7 @@ class WaiverStatus(NamedTuple):
     """The same for the short answer."""
 
 
-def status_of(waivers: Collection[Waiver], packs: Sequence[Pack], deployment: str, question: PolicyQuery) -> tuple[WaiverStatus, ...]:
+def check_waivers(waivers: Collection[Waiver], packs: Sequence[Pack], deployment: str, question: PolicyQuery) -> tuple[WaiverStatus, ...]:
     """Return the status of each waiver for the deployment with this name."""
     if not waivers:
         return ()

@@ -17,7 +17,7 @@ from supportable.policy.engine.clauses import Basis, Citation, Clause, Pack, Tie
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document
 from supportable.policy.engine.evaluate import FactUsed
-from supportable.verdict.expired_rows import endings
+from supportable.verdict.expired_rows import find_expired_rows
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.nearest_rows import NearRow, near_rows
 from supportable.verdict.waivers import WaiverStatus
@@ -35,14 +35,14 @@ CONFIDENCE_WORDS = {
 }
 
 
-def named(read: FactUsed) -> str:
+def name_fact(read: FactUsed) -> str:
     """Return the name of a fact: the field, and the item it belongs to."""
     if read.field in LISTINGS:
         return f"number of {read.field}" if isinstance(read.fact, Known) else f"the complete list of {read.field}"
     return read.field if read.item is None else f"{read.field} of {printable(read.item)}"
 
 
-def dated(document: Document) -> str:
+def describe_revision(document: Document) -> str:
     """Describe a document's revision, its date of publication, and the last day on which it was current."""
     is_bare_number = document.revision[:1].isdigit() and document.revision != document.published
     revision = f"revision {document.revision}" if is_bare_number else document.revision
@@ -51,26 +51,26 @@ def dated(document: Document) -> str:
     return revision if document.current_on in revision else f"{revision}, as of {document.current_on}"
 
 
-class Cited(NamedTuple):
+class CitationText(NamedTuple):
     """A citation in words: `quote` is empty where no literal words of the document are available."""
 
     quote: str
     place: str
 
 
-def cited(clause: Clause, pack: Pack) -> Cited:
+def cite_clause(clause: Clause, pack: Pack) -> CitationText:
     """Return the citation of a clause."""
     return describe_citation(clause.citation, pack.document(clause.citation.document), clause.confidence)
 
 
-def describe_citation(citation: Citation, document: Document, confidence: str) -> Cited:
+def describe_citation(citation: Citation, document: Document, confidence: str) -> CitationText:
     """Return the citation of a clause or a table, with how far its document was read."""
     extent = CONFIDENCE_WORDS[confidence]
-    place = f"{document.id}, {citation.section} ({dated(document)}{'; ' + extent if extent else ''})"
-    return Cited("" if citation.words.startswith("[") else citation.words, place)
+    place = f"{document.id}, {citation.section} ({describe_revision(document)}{'; ' + extent if extent else ''})"
+    return CitationText("" if citation.words.startswith("[") else citation.words, place)
 
 
-def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, ...]:
+def describe_table_rows(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, ...]:
     """Describe the expired and nearly matching table rows for a failed finding, grouping the items of each row.
 
     With `if_it_applies`, describe only the expired rows, also for a finding that would fail if it applied.
@@ -78,7 +78,7 @@ def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, 
     if (finding.outcome != "false" and not if_it_applies) or finding.error:
         return ()
     arguments = finding.clause, finding.pack.matrices, finding.explainer.deployment
-    rows = [(f"row {row.row} of the table {row.matrix} ended on {row.until}", row.item) for row in endings(*arguments)]
+    rows = [(f"row {row.row} of the table {row.matrix} ended on {row.until}", row.item) for row in find_expired_rows(*arguments)]
     rows += [] if if_it_applies else [(_describe_near_row(row), row.item) for row in near_rows(*arguments)]
     items: dict[str, list[str]] = {}
     for text, item in rows:
@@ -110,7 +110,7 @@ def relevant_findings(verdict: Verdict) -> Iterator[Finding]:
     return (finding for finding in verdict.opened_findings if not finding.clause.components or kinds & set(finding.clause.components))
 
 
-def duties(verdict: Verdict) -> Iterator[Duty]:
+def list_applying_duties(verdict: Verdict) -> Iterator[Duty]:
     """Yield the duties and responsibilities that apply, in the order of the packs."""
     for finding in relevant_findings(verdict):
         clause = finding.clause
@@ -123,7 +123,7 @@ def duties(verdict: Verdict) -> Iterator[Duty]:
             yield Duty(clause.party, f"is responsible for {clause.layer}", finding)
 
 
-def answer(verdict: Verdict) -> str:
+def describe_strict_level(verdict: Verdict) -> str:
     """Return the strict level in capitals, or why there is none."""
     return answer_for_programs(verdict) if verdict.applies and verdict.level is not None else describe_status(verdict)
 
@@ -165,7 +165,7 @@ def describe_status(verdict: Verdict) -> str:
     return f"undecided: {counted(len(verdict.open), 'rule')} to check" + waived
 
 
-def without_waivers(verdict: Verdict) -> str:
+def describe_unwaived(verdict: Verdict) -> str:
     """Return what the verdict is without the waivers that changed it, in words; empty where none did."""
     unwaived = verdict.without_waivers
     if unwaived is None:
@@ -173,7 +173,7 @@ def without_waivers(verdict: Verdict) -> str:
     return f"without waivers {describe_status(unwaived)} ({unwaived.label})"
 
 
-def waiver_needed(waiver_status: WaiverStatus, verdicts: Iterable[Verdict]) -> str:
+def describe_waiver_status(waiver_status: WaiverStatus, verdicts: Iterable[Verdict]) -> str:
     """Describe a waiver's status: valid and needed, not needed, or why it is not valid."""
     if not waiver_status.counts:
         return f"does not count: {waiver_status.why}"
@@ -182,7 +182,7 @@ def waiver_needed(waiver_status: WaiverStatus, verdicts: Iterable[Verdict]) -> s
     return "counts" if needed else "not needed now: the rule is met or does not apply"
 
 
-class Tally(NamedTuple):
+class OutcomeCounts(NamedTuple):
     """The number of a verdict's clauses with each outcome."""
 
     true: int
@@ -191,10 +191,10 @@ class Tally(NamedTuple):
     not_applicable: int
 
 
-def tally(verdict: Verdict) -> Tally:
+def count_findings(verdict: Verdict) -> OutcomeCounts:
     """Count the findings by outcome."""
     outcomes = [finding.outcome for finding in verdict.opened_findings]
-    counts = Tally(*(outcomes.count(outcome) for outcome in ("true", "false", "unknown", "not-applicable")))
+    counts = OutcomeCounts(*(outcomes.count(outcome) for outcome in ("true", "false", "unknown", "not-applicable")))
     return counts._replace(not_applicable=counts.not_applicable + sum(pack.clauses for pack in verdict.skipped_packs))
 
 

@@ -18,7 +18,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.report.content import fact_lines
 from supportable.report.markdown import code, prose
 from supportable.verdict.judge import Finding
-from supportable.verdict.words import cited, rows_beside
+from supportable.verdict.words import cite_clause, describe_table_rows
 
 _SOURCES_MAX = 6
 
@@ -59,7 +59,7 @@ def render(finding: Finding, problems: Sequence[Problem], deployment: Deployment
         "## Our configuration",
         "",
         " ".join(["Our configuration does not meet this rule.", *problem_texts]),
-        *(f"\n- {prose(row)}" for row in rows_beside(finding)),
+        *(f"\n- {prose(row)}" for row in describe_table_rows(finding)),
         *_fact_lines(finding),
         "",
         "## Our request",
@@ -85,7 +85,7 @@ def render(finding: Finding, problems: Sequence[Problem], deployment: Deployment
 def _clause_lines(finding: Finding) -> Iterator[str]:
     clause, pack = finding.clause, finding.pack
     document = pack.document(clause.citation.document)
-    quote, place = cited(clause, pack)
+    quote, place = cite_clause(clause, pack)
     yield f"> {prose(quote)}" if quote else prose(printable(clause.says))
     yield ""
     yield f"- document: {prose(document.title)}"

@@ -22,7 +22,7 @@ from supportable.pages.words import and_more, counted, days_in_words, printable,
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.report.content import fact_lines, gaps
-from supportable.verdict.words import answer, cited
+from supportable.verdict.words import cite_clause, describe_strict_level
 from supportable.waivers.readings import BlockingRule, VendorBlockers, list_verdicts_at_level
 from supportable.waivers.words import reading_words
 
@@ -125,7 +125,7 @@ def _smallest_set_lines(vendor: VendorBlockers, width: int) -> Iterator[str]:
 
 def _vendor_lines(vendor: VendorBlockers, width: int) -> Iterator[str]:
     why = _count_blocking(len(vendor.blocking))
-    yield from wrap_lines(f"{issuer_name(vendor.verdict.issuer)}: {answer(vendor.verdict)} - {why}", width, 0, 2)
+    yield from wrap_lines(f"{issuer_name(vendor.verdict.issuer)}: {describe_strict_level(vendor.verdict)} - {why}", width, 0, 2)
     for blocker in vendor.blocking:
         yield from _change_lines(blocker, width)
     yield from _smallest_set_lines(vendor, width)
@@ -140,7 +140,7 @@ def _change_lines(blocker: BlockingRule, width: int) -> Iterator[str]:
     yield from wrap_lines(
         f"{finding.clause.id} limits the level to {blocker.tier.level.word} ({printable(blocker.tier.label)})", width, 2, 4
     )
-    quote, place = cited(finding.clause, finding.pack)
+    quote, place = cite_clause(finding.clause, finding.pack)
     yield from wrap_lines(f'"{quote}"' if quote else printable(finding.clause.says), width, 4, 5)
     yield from wrap_lines(place, width, 4, 4)
     for fact in fact_lines(finding.facts):

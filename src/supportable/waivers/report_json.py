@@ -16,7 +16,7 @@ from supportable.pages.words import printable
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding
-from supportable.verdict.words import answer_for_programs, cited
+from supportable.verdict.words import answer_for_programs, cite_clause
 from supportable.waivers.readings import BlockingRule, RuleChange, VendorBlockers, list_verdicts_at_level
 from supportable.waivers.words import edit_words, reading_words
 
@@ -72,7 +72,7 @@ def _unchecked_json(finding: Finding) -> dict[str, Any]:
 
 
 def _clause_json(finding: Finding) -> dict[str, Any]:
-    quote, place = cited(finding.clause, finding.pack)
+    quote, place = cite_clause(finding.clause, finding.pack)
     return {"clause": finding.clause.id, "says": printable(finding.clause.says), "quote": quote or None, "place": place}
 
 

@@ -13,7 +13,7 @@ from supportable.fleet.engines.issuers import IssuerJudge
 from supportable.fleet.engines.patterns import describe_slots, item_names
 from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.judge import judge
-from supportable.verdict.undecided import search_for
+from supportable.verdict.undecided import make_deciding_search
 
 
 def _judged(pack, fleet):
@@ -31,7 +31,7 @@ def test_single_deciding_facts_match_the_search_for_each_row(pack, fleet):
     undecided = [deployment for deployment in fleet if (found := judge(deployment, [compiled])[0]).applies and not found.decided]
     expected: Counter[str] = Counter()
     for deployment in undecided:
-        search = search_for(deployment, [compiled])
+        search = make_deciding_search(deployment, [compiled])
         # That there is any item at all can settle everything; then no field is what decides.
         if not search.decides(()):
             expected.update({field for field, _ in search.unknown if search.decides_alone(field)})

@@ -24,7 +24,7 @@ from supportable.plan.search.search_space import Requirements, SearchSpace
 from supportable.policy.engine.clauses import Level, Pack, select
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, compile_pack
 from supportable.verdict.judge import Verdict
-from supportable.verdict.pack_history import PackDays
+from supportable.verdict.pack_history import PackHistory
 from supportable.verdict.pack_runs import PackRun, judge_by_reference
 
 WORK = {
@@ -269,7 +269,7 @@ def test_the_last_day_at_the_level_matches_evaluating_each_date(pack, release, a
     later = sorted(day for base in DAYS for days in (-1, 0, 1) for day in [add_days(base, days)] if day > as_of)
     first = next((day for day in later if not met(day)), None)
 
-    dated = PackDays(pack, compile_pack(select(pack, (), as_of, known)), None, known)
+    dated = PackHistory(pack, compile_pack(select(pack, (), as_of, known)), None, known)
     assert ExpiryFinder(requirement_set, [dated], as_of).last(deployment).day == (add_days(first, -1) if first is not None else None)
 
 

@@ -32,7 +32,7 @@ from supportable.policy.engine.clauses import Level, select
 from supportable.policy.engine.compile import compile_pack
 from supportable.policy.question import PolicyQuery
 from supportable.upgrades.outdated import outdated_by_upgrade
-from supportable.verdict.pack_history import PackDays
+from supportable.verdict.pack_history import PackHistory
 
 pytestmark = pytest.mark.quick
 
@@ -45,7 +45,7 @@ COMING_RULE = rule(FENCING, True, caps="some", dates=ValidityPeriod(since="2029-
 def finder(*rules, level=Level.FULL, documents=()):
     pack = judgements.pack("acme", (LIFE_CYCLE, *rules), documents)._replace(matrices=(Matrix("ends", (OS_RELEASE,), ROWS, UNKNOWN),))
     today = compile_pack(select(pack, (), DAY, DAY))
-    return ExpiryFinder(Requirements([today], level), [PackDays(pack, today, None, DAY)], DAY)
+    return ExpiryFinder(Requirements([today], level), [PackHistory(pack, today, None, DAY)], DAY)
 
 
 def running(*releases, **values):

@@ -19,7 +19,7 @@ from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES
 from supportable.policy.engine.evaluate import evaluate
 from supportable.verdict.pack_runs import judge_by_reference
-from supportable.verdict.undecided import merged_ends
+from supportable.verdict.undecided import merge_bounds
 
 SEEDS = range(300)
 
@@ -99,7 +99,7 @@ def at_the_level(space, deployment):
     requirement_set, ends = space.requirement_set, {}
     for issuer in requirement_set.issuers:
         judged = [pack.pack for pack in requirement_set.packs if pack.pack.issuer == issuer]
-        ends[issuer] = merged_ends([(pack, judge_by_reference(pack, deployment)[0]) for pack in judged])
+        ends[issuer] = merge_bounds([(pack, judge_by_reference(pack, deployment)[0]) for pack in judged])
     speaking = [issuer for issuer, end in ends.items() if end is not None and end[2]]
     enough = all(issuer in speaking for issuer in requirement_set.named) if requirement_set.named else bool(speaking)
     return enough and all(end is None or end[1].level >= requirement_set.level for end in ends.values())

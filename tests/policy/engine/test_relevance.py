@@ -14,7 +14,7 @@ from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, compile_
 from supportable.policy.engine.relevance import heads_of
 from supportable.verdict.judge import judge
 from supportable.verdict.pack_runs import judge_by_reference
-from supportable.verdict.words import tally
+from supportable.verdict.words import count_findings
 
 
 def skipped_or_compiled(pack, deployment, opened: list[str]) -> Compiled:
@@ -65,7 +65,7 @@ def test_a_verdict_is_the_same_whether_or_not_packs_are_skipped(many, deployment
     for name in ("applies", "surely_applies", "decided", "worst_tier", "best_tier", "label", "deciding", "contradictions", "set_aside"):
         assert getattr(lazy, name) == getattr(plain, name), name
     assert set(lazy.cited) == set(plain.cited)
-    assert tally(lazy) == tally(plain)
+    assert count_findings(lazy) == count_findings(plain)
     assert not opened
     for kind in ("failed", "open", "findings"):
         results = [

@@ -16,7 +16,7 @@ from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.engine.templates import placeholders_of
-from supportable.verdict.expired_rows import endings, rows_about
+from supportable.verdict.expired_rows import find_expired_rows, rows_about
 
 _SUBJECT, _END = "Support for ", "[ on {end}]"
 """The fixed parts of a life cycle's template `failed`, as `policy import-dates` writes it into built-in packs and those of users."""
@@ -77,7 +77,7 @@ def _find_last_day(tables: list[Matrix], deployment: Deployment) -> str:
 def _ends_all_support(day: str, lifted_clause: Clause, pack: Pack, deployment: Deployment) -> bool:
     """Return whether a later phase of the life cycle ended on that day, as for RHEL 6. Its own rule then names the day."""
     phases = [clause for clause in pack.clauses if clause.move and clause.id != lifted_clause.id]
-    return any(row.until == day for clause in phases for row in endings(clause, pack.matrices, deployment))
+    return any(row.until == day for clause in phases for row in find_expired_rows(clause, pack.matrices, deployment))
 
 
 def _table_as_of(day: str, table: Matrix) -> Matrix:

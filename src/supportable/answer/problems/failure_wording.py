@@ -24,7 +24,7 @@ from supportable.policy.engine.evaluate import FactUsed
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.engine.templates import placeholders_of
 from supportable.policy.tables.causes import Cause, find_cause, list_causes
-from supportable.verdict.expired_rows import ExpiredRow, endings, rows_about
+from supportable.verdict.expired_rows import ExpiredRow, find_expired_rows, rows_about
 from supportable.verdict.explain import Explainer
 
 _RELEASE_PLACEHOLDER = re.compile(r"\{workload\.release\}(?:\[[^]]*\])*")
@@ -127,7 +127,7 @@ def _fails_alone(clause: Clause, pack: Pack, group: Deployment) -> bool:
 
 def _word_group(clause: Clause, pack: Pack, group: Deployment, reads: tuple[FactUsed, ...]) -> FailureWording:
     """Fill a clause's sentence and fix for one group of nodes."""
-    expired_rows = endings(clause, pack.matrices, group)
+    expired_rows = find_expired_rows(clause, pack.matrices, group)
     ended = _last_day(clause, pack, group)
     last_rows = [row for row in expired_rows if row.until == ended]
     planned_end = _find_planned_end(last_rows, pack)
@@ -173,7 +173,7 @@ def _last_day(clause: Clause, pack: Pack, deployment: Deployment) -> str | None:
     """Return the date on which support for these nodes ended, if the clause's tables give one."""
     lapsing_tables = {matrix.id for matrix in pack.matrices if matrix.lapses}
     days: dict[tuple[str, str | None], list[str]] = {}
-    for row in endings(clause, pack.matrices, deployment):
+    for row in find_expired_rows(clause, pack.matrices, deployment):
         days.setdefault((row.matrix, row.item), []).append(row.until)
     # For one node, the earliest matching row ends support; if rows lapse, the latest does.
     ends = [max(dates) if matrix in lapsing_tables else min(dates) for (matrix, _), dates in days.items()]

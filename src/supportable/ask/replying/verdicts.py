@@ -52,7 +52,7 @@ from supportable.language.phrases import MOST_NODES, WHICH
 from supportable.pages.words import day_in_words, joined
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
-from supportable.verdict.issuers import of_issuers
+from supportable.verdict.issuers import select_issuers
 
 ASIDE_MAX = 50
 """The maximum length at which an ignored part of the question is quoted."""
@@ -115,7 +115,7 @@ def _ask_the_named_vendor(overall: Decision, systems: Sequence[System], parsed: 
     """Return the decision of the vendor that a question addresses, with a note, where that of all vendors would mislead."""
 
     def decide_for(vendor: str) -> Decision:
-        return _decide_systems(systems, parsed, Engine(of_issuers(engine.packs, (vendor,)), engine.question))
+        return _decide_systems(systems, parsed, Engine(select_issuers(engine.packs, (vendor,)), engine.question))
 
     has_shared_gap = overall.status == NOT_COVERED and len(overall.involved) > 1
     if has_shared_gap and (vendor := _find_addressed_vendor(parsed.text, overall.involved)):

@@ -20,7 +20,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
-from supportable.verdict.deciding import FactRef, domains
+from supportable.verdict.deciding import FactRef, make_value_lookup
 
 BOXES_MAX = 20_000
 """The most pieces that a row is cut into when subtracting other rows."""
@@ -36,7 +36,7 @@ class Grid:
     """The sample values of each column of a table, and the box of each row."""
 
     def __init__(self, matrix: Matrix) -> None:
-        domain = domains([(clause_of(InMatrix(matrix.id)), (matrix,))], Deployment("table"))
+        domain = make_value_lookup([(clause_of(InMatrix(matrix.id)), (matrix,))], Deployment("table"))
         self.matrix = matrix
         self.values: list[tuple[Value | Absence, ...]] = [domain((column, None)) for column in matrix.columns]
         self.boxes = {row.id: self._box(row) for row in matrix.rows}

@@ -18,7 +18,7 @@ from supportable.facts.scopes import KnownValues, fits
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.tables.products import impossible_combinations
-from supportable.verdict.deciding import domains
+from supportable.verdict.deciding import make_value_lookup
 from supportable.verdict.judge import judge
 
 NEEDED = ("workload.product", "cluster.service")
@@ -56,7 +56,7 @@ def values_to_try(clauses: Iterable[tuple[Clause, Pack]]) -> dict[str, tuple[Val
         for field_name in fields_read(clause, matrices):
             if field_name not in LISTINGS:
                 clause_counts[field_name] = clause_counts.get(field_name, 0) + 1
-    values_of = domains(scopes, Deployment("witness"))
+    values_of = make_value_lookup(scopes, Deployment("witness"))
     values: dict[str, tuple[Value | Absence, ...]] = {}
     for field_name in NEEDED:
         values[field_name] = tuple(value for value in values_of((field_name, None)) if value is not ABSENT)

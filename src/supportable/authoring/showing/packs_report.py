@@ -26,7 +26,7 @@ from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.topics import all_topic_clauses, ruling_of
 from supportable.search.entries import rule_sentence
-from supportable.verdict.words import CONFIDENCE_WORDS, cited
+from supportable.verdict.words import CONFIDENCE_WORDS, cite_clause
 
 
 def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str]) -> str:
@@ -69,7 +69,7 @@ def _section(heading: str, paragraphs: Iterable[str], width: int) -> list[str]:
 
 def _source_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
     document = pack.document(clause.citation.document)
-    quote, place = cited(clause, pack)
+    quote, place = cite_clause(clause, pack)
     pinned_copy = f" at {document.pinned}" if document.pinned else ""
     age = source_age_in_words(document.last_current, document.final)
     paragraphs = [place, f"{document.title}; {document.address}", f"{age}; read on {document.retrieved}{pinned_copy}"]

@@ -16,7 +16,7 @@ from supportable.evidence.names import issuer_name
 from supportable.pages.words import wrap_lines
 from supportable.policy.engine.clauses import Clause, Pack, select
 from supportable.search.entries import rule_sentence
-from supportable.verdict.words import CONFIDENCE_WORDS, dated
+from supportable.verdict.words import CONFIDENCE_WORDS, describe_revision
 
 
 def find_clauses(packs: Iterable[Pack], name: str) -> list[tuple[Clause, Pack]]:
@@ -37,7 +37,7 @@ def render(clauses: Sequence[tuple[Clause, Pack]], width: int, dates: tuple[str,
     """Return the clauses with their tables, by section and in the order of the pack."""
     first, pack = clauses[0]
     document = pack.document(first.citation.document)
-    source_note = "; ".join(filter(None, (issuer_name(pack.issuer), dated(document), CONFIDENCE_WORDS[document.confidence])))
+    source_note = "; ".join(filter(None, (issuer_name(pack.issuer), describe_revision(document), CONFIDENCE_WORDS[document.confidence])))
     lines = [*wrap_lines(f"{document.id}: {document.title}", width, 0, 2), document.address]
     lines += wrap_lines(f"{source_note}. The rules are in our words.", width)
     sections: dict[str, list[str]] = {}

@@ -22,7 +22,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.policy.engine.clauses import Citation, Clause, Pack
 from supportable.policy.engine.compile import CODE_TRUE, CODE_UNKNOWN, compile_pack
 from supportable.policy.engine.evaluate import Evaluation, evaluate
-from supportable.verdict.deciding import Assignment, FactRef, domains
+from supportable.verdict.deciding import Assignment, FactRef, make_value_lookup
 
 TRIES_MAX = 2_000
 """The most partial combinations of facts that one search tries."""
@@ -123,7 +123,7 @@ class WitnessQuery:
         self._run = compile_pack(
             Pack(id="", issuer="", subject="", revision="", tiers=(), documents=(), clauses=clauses, matrices=tables)
         ).run
-        self._domain = domains([(clause, tables) for clause in clauses], Deployment("witness"))
+        self._domain = make_value_lookup([(clause, tables) for clause in clauses], Deployment("witness"))
         self._sizes = _sizes_of(self.conditions)
         self._table_results: dict[tuple[object, ...], Evaluation] = {}
         # The state of the running search, which `search` resets.

@@ -39,7 +39,7 @@ from supportable.evidence.names import issuer_name
 from supportable.facts.truth import TRUE
 from supportable.pages.words import source_age_in_words
 from supportable.policy.engine.clauses import BINDING_MODALITIES
-from supportable.verdict.words import CONFIDENCE_WORDS, cited, dated
+from supportable.verdict.words import CONFIDENCE_WORDS, cite_clause, describe_revision
 
 EXPECTATIONS_MAX = 4
 
@@ -85,10 +85,10 @@ def cited_rule(duty: DutyStatus, situation: Situation) -> CitedRule:
     return CitedRule(
         rule=clause.id,
         text=text,
-        quotation=cited(clause, pack).quote,
+        quotation=cite_clause(clause, pack).quote,
         document=document.title,
         address=address_of(document),
-        revision="; ".join(filter(None, (dated(document), CONFIDENCE_WORDS[clause.confidence]))),
+        revision="; ".join(filter(None, (describe_revision(document), CONFIDENCE_WORDS[clause.confidence]))),
         our_reading=clause.our_reading,
         note=replaced_note(clause, pack) or undecided or too_new or second_hand,
         source_age=source_age_in_words(document.last_current[:4], document.final),

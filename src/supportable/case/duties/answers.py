@@ -38,7 +38,7 @@ from supportable.policy.engine.topics import for_topics
 from supportable.policy.question import PolicyQuery
 from supportable.redaction.text import redact_with_accounts
 from supportable.verdict.judge import Verdict, judge
-from supportable.verdict.waivers import status_of
+from supportable.verdict.waivers import check_waivers
 
 _STACK_KEYS = ("layer", "product", "vendor", "status", "tone", "found", "condition")
 """The stored key of each field of `RowText`, in the same order."""
@@ -151,7 +151,7 @@ def _make_answer(deployment: Deployment, packs: Sequence[Compiled], question: Po
 
 
 def _judge(deployment: Deployment, packs: Sequence[Compiled], question: PolicyQuery, waivers: Sequence[Waiver]) -> Judgement:
-    waiver_statuses = status_of(waivers, [compiled.pack for compiled in for_topics(packs, deployment)], deployment.name, question)
+    waiver_statuses = check_waivers(waivers, [compiled.pack for compiled in for_topics(packs, deployment)], deployment.name, question)
     return make_judgement(deployment, packs, as_of=question.as_of, known=question.known, waivers=waiver_statuses)
 
 

@@ -22,7 +22,7 @@ from supportable.case.log.timeline import DatedEvent
 from supportable.case.short_texts import CUT, first_words
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import day_in_words
-from supportable.verdict.words import cited
+from supportable.verdict.words import cite_clause
 
 
 class Limits(NamedTuple):
@@ -142,7 +142,7 @@ class Draft(ABC):
         if self.rule is None or (pack := self.case.sources.get(self.rule.clause.id)) is None:
             return None
         document = pack.document(self.rule.clause.citation.document)
-        quotation = cited(self.rule.clause, pack).quote
+        quotation = cite_clause(self.rule.clause, pack).quote
         return Source(first_words(document.title, self.limits.policy), address_of(document), first_words(quotation, 15), self.rule.replaced)
 
     def citation(self) -> Iterator[Part]:

@@ -29,7 +29,7 @@ from supportable.facts.component import CLUSTER_SERVICE, component_from
 from supportable.pages.status import LABELS
 from supportable.pages.words import counted, printable, wrap_lines
 from supportable.verdict.judge import Verdict
-from supportable.verdict.words import answer, cited
+from supportable.verdict.words import cite_clause, describe_strict_level
 
 _DEMANDS_ABOUT_A_COMPONENT = ("remove", "remove-before-help", "reproduce", "refuse")
 
@@ -73,7 +73,7 @@ _ATTRIBUTION_SUFFIXES = {"unrelated": ", ruled out", "suspected": ", suspected",
 def answer_lines(stored_answer: Mapping[str, Any] | None, verdict: Verdict, width: int) -> Iterator[str]:
     """Yield the answer of `check`, and that of the case's vendor if it differs. Without a stored answer, yield the strict verdict."""
     if stored_answer is None:
-        yield from wrap_lines(f"{issuer_name(verdict.issuer)}: {answer(verdict)} ({verdict.label})", width, 0, 2)
+        yield from wrap_lines(f"{issuer_name(verdict.issuer)}: {describe_strict_level(verdict)} ({verdict.label})", width, 0, 2)
         return
     for text in (overall_of(stored_answer).headline, vendor_line(stored_answer, verdict.issuer)):
         yield from wrap_lines(printable(text), width, 0, 2)
@@ -154,7 +154,7 @@ def now_lines(case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str
         clauses |= {(duty.clause.modality, duty.clause.act): duty.clause for duty in current_duties if duty.is_quoted}
         for clause in clauses.values():
             yield from wrap_lines(duty_sentence(clause, issuer, case.component), width, 0, 2)
-            quote = cited(clause, packs[clause.id]).quote if clause.id in packs else ""
+            quote = cite_clause(clause, packs[clause.id]).quote if clause.id in packs else ""
             if quote not in quotes_shown:
                 quotes_shown.add(quote)
                 yield from wrap_lines(f'"{quote}"', width, 2, 3)

@@ -61,7 +61,7 @@ from supportable.report.content import tone_of
 from supportable.report.html import scale
 from supportable.trials.decision import Decision, Plan
 from supportable.verdict.judge import Verdict
-from supportable.verdict.words import Cited, answer, cited, dated
+from supportable.verdict.words import CitationText, cite_clause, describe_revision, describe_strict_level
 
 # The keys of `PartyDuties.by_status`, each with its heading.
 PLACES = (("now", "Now"), ("unclear", "Possibly now"), ("not_yet", "Not yet"), ("done", "Done"), ("ended", "Ended"))
@@ -108,10 +108,10 @@ class Report:
     def _page(self, template: str, packs: Mapping[str, Pack], component: Component = CLUSTER_SERVICE, **values: Any) -> str:
         """Fill a template. `packs` has the pack of each clause, by the id of the clause."""
 
-        def quoted(clause: Clause) -> Cited:
+        def quoted(clause: Clause) -> CitationText:
             if clause.id in packs:
-                return cited(clause, packs[clause.id])
-            return Cited("", f"{clause.citation.document}, {clause.citation.section}")
+                return cite_clause(clause, packs[clause.id])
+            return CitationText("", f"{clause.citation.document}, {clause.citation.section}")
 
         def label_stage(name: str) -> Any:
             """Only the page of a rehearsal uses this; `shown` is its diagram."""
@@ -133,7 +133,7 @@ class Report:
             "doubt_words": doubt_words,
             "modality": MODAL.__getitem__,
             "quoted": quoted,
-            "dated": dated,
+            "dated": describe_revision,
             "address": address_of,
             "unmet_conditions": unmet_conditions,
             "ended_by": ended_by,
@@ -143,7 +143,7 @@ class Report:
             "finding": describe_finding,
             "few_trials": remark_on_few_trials,
             "goal": goal_words,
-            "answer": answer,
+            "answer": describe_strict_level,
             "tone": tone_of,
             "overall": overall_of,
             "stack": stack_of,

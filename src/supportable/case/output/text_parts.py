@@ -10,13 +10,13 @@ from supportable.case.output import brief
 from supportable.case.words import TimeFormatter
 from supportable.pages.words import printable, wrap_lines
 from supportable.policy.engine.clauses import Clause, Pack
-from supportable.verdict.words import cited
+from supportable.verdict.words import cite_clause
 
 
 def quotation_lines(clause: Clause, packs: Mapping[str, Pack], width: int, indent: int, text: str = "") -> Iterator[str]:
     """Yield the vendor's words for a clause, and their place. Without a quotation, yield our summary unless `text` already has it."""
     if clause.id in packs:
-        quote, place = cited(clause, packs[clause.id])
+        quote, place = cite_clause(clause, packs[clause.id])
         if quote or clause.says not in text:
             yield from wrap_lines(f'"{quote}"' if quote else clause.says, width, indent, indent + 1)
         yield from wrap_lines(f"{place}; {clause.id}", width, indent, indent + 2)

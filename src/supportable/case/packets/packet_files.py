@@ -30,7 +30,7 @@ from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.truth import TRUE
 from supportable.pages.words import counted, printable, shortened
 from supportable.report.content import fact_lines, outline
-from supportable.verdict.words import answer
+from supportable.verdict.words import describe_strict_level
 
 TO_FILL = (
     "documentId",
@@ -89,7 +89,7 @@ def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
     """Return a TSANet Connect collaboration request. Fields that the case does not know are empty, for the sender to complete."""
     case = packet.case
     stored_answer, reply = latest_evidence(case.log).get("answer"), case.ledger.replied
-    level = stored_answer["status"].replace("-", " ").upper() if stored_answer else answer(case.verdict)
+    level = stored_answer["status"].replace("-", " ").upper() if stored_answer else describe_strict_level(case.verdict)
     summary = f"{case.opening['title']} ({case.opening['issuer']}: {level})"
     lines = [f"Issue: {case.opening['title']}"]
     if case.component != CLUSTER_SERVICE:

@@ -37,8 +37,8 @@ from supportable.fleet.snapshots import join
 from supportable.policy.engine.clauses import Pack, conditions_read, fields_read
 from supportable.policy.engine.compile import Compiled
 from supportable.verdict.ambiguity import ambiguous_facts, read_both_ways
-from supportable.verdict.deciding import domains
-from supportable.verdict.undecided import Remainders, search_for
+from supportable.verdict.deciding import make_value_lookup
+from supportable.verdict.undecided import UndecidedCache, make_deciding_search
 
 PATTERNS_AT_MOST = 100_000
 """The number of patterns for which an example row is stored. Further undecided rows get `NOT_STORED`."""
@@ -105,7 +105,7 @@ class UndecidedPatterns:
         conditions = [condition for clause in clauses for condition in conditions_read(clause, pack.matrices)]
         self.same = tuple(dict.fromkeys(condition.field for condition in conditions if isinstance(condition, Same)))
         """The fields of which a clause asks whether all items agree."""
-        self.domain = domains([(clause, pack.matrices) for clause in clauses], deployment_of("", {}, {}))
+        self.domain = make_value_lookup([(clause, pack.matrices) for clause in clauses], deployment_of("", {}, {}))
         """Gives the values of a field that are worth trying."""
 
         self.numbers: dict[bytes, int] = {}
@@ -235,7 +235,7 @@ class UndecidedPatterns:
             return SingleDecidingFields(rows_by_field, 0)
         examples, rows_by_pattern = Rows(self.rows(), self.listings, self.fields), np.array(self.counts)
         # A cache of compiled clauses, which the searches of all patterns share.
-        remainders: Remainders = {}
+        remainders: UndecidedCache = {}
         is_settled = self._make_settled_test(examples)
         # Without a field, `filled` only gives an unknown item to each listing that has no known ones. That alone can decide a clause
         # about every node, and such a pattern is credited to no field.
@@ -284,24 +284,24 @@ class UndecidedPatterns:
 
         return is_settled
 
-    def _decides_alone(self, number: int, field: str, remainders: Remainders) -> bool:
+    def _decides_alone(self, number: int, field: str, remainders: UndecidedCache) -> bool:
         deployment = deployment_of_row(row_at(self._examples, number))
-        return search_for(deployment, self.packs, remainders).decides_alone(field)
+        return make_deciding_search(deployment, self.packs, remainders).decides_alone(field)
 
     def search(self, at_most: int) -> dict[int, Slots]:
         """Find deciding facts for the `at_most` most frequent patterns; each can take a few tenths of a second."""
         patterns = list(self.numbers)
         # Break ties by pattern, so that the choice does not depend on row order.
         most_frequent = sorted(range(len(patterns)), key=lambda number: (-self.counts[number], patterns[number]))[:at_most]
-        remainders: Remainders = {}
+        remainders: UndecidedCache = {}
         facts_by_pattern = {number: self._find_deciding_facts(number, remainders) for number in most_frequent}
         return {number: fact_refs for number, fact_refs in facts_by_pattern.items() if fact_refs is not None}
 
-    def _find_deciding_facts(self, number: int, remainders: Remainders) -> Slots | None:
+    def _find_deciding_facts(self, number: int, remainders: UndecidedCache) -> Slots | None:
         """Return the facts that decide one pattern, or `None` if the search takes too long."""
         row = row_at(self._examples, number)
         names_by_listing = item_names(row, self.listings)
-        search = search_for(deployment_of_row(row), self.packs, remainders)
+        search = make_deciding_search(deployment_of_row(row), self.packs, remainders)
         search.tests_at_most = TESTS_AT_MOST
         deciding = search.run()
         if not deciding.smallest:

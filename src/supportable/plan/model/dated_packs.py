@@ -12,7 +12,7 @@ from supportable.policy.engine.topics import compiled_with_topics, with_topics
 from supportable.policy.folders.pack_files import pack_folders
 from supportable.policy.load import compiled_packs, narrowed
 from supportable.policy.question import PolicyQuery
-from supportable.verdict.pack_history import PackDays
+from supportable.verdict.pack_history import PackHistory
 
 
 class PacksByDay:
@@ -27,16 +27,16 @@ class PacksByDay:
         if question.documents:
             documents = set(question.documents)
             self._folders = [folder for folder in self._folders if any(doc.id in documents for doc in self._cache.whole(folder).documents)]
-        self._dated: dict[int, PackDays] = {}
+        self._dated: dict[int, PackHistory] = {}
 
-    def dated(self, issuers: Collection[str] | None = None) -> Iterator[PackDays]:
+    def dated(self, issuers: Collection[str] | None = None) -> Iterator[PackHistory]:
         """Yield the packs of these issuers, or of all."""
         for position, compiled in enumerate(self.today):
             if issuers is None or compiled.pack.issuer in issuers:
                 if position not in self._dated:
                     full_pack = self._cache.whole(self._folders[position])
                     (selected_pack,) = narrowed([full_pack], [doc.id for doc in full_pack.documents if doc.id in self.question.documents])
-                    self._dated[position] = PackDays(
+                    self._dated[position] = PackHistory(
                         with_topics(selected_pack, self._topics), self._load_even_if_skipped(position), None, self.question.known
                     )
                 yield self._dated[position]

@@ -27,7 +27,7 @@ from supportable.plan.search.search_space import YOU, Requirement
 from supportable.plan.search.steps import Alternative, Plan, Step, StepKind
 from supportable.timeline.words import state
 from supportable.verdict.judge import Verdict
-from supportable.verdict.words import answer, cited
+from supportable.verdict.words import cite_clause, describe_strict_level
 
 _LATER_MAX = 3
 _WORST_FIRST = ("unsupported", "limited", "undecided", "full", "silent")
@@ -180,7 +180,7 @@ def _model_note(model: Model) -> str:
 
 
 def _level_lines(verdicts: Sequence[Verdict]) -> tuple[str, ...]:
-    return tuple(f"{verdict.issuer}: {answer(verdict)}" for verdict in verdicts if verdict.applies)
+    return tuple(f"{verdict.issuer}: {describe_strict_level(verdict)}" for verdict in verdicts if verdict.applies)
 
 
 def _levels_by_issuer(before: Sequence[Verdict], after: Sequence[Verdict]) -> Iterator[BeforeAndAfter]:
@@ -188,8 +188,8 @@ def _levels_by_issuer(before: Sequence[Verdict], after: Sequence[Verdict]) -> It
         if verdict.applies or verdict_after.applies:
             yield BeforeAndAfter(
                 issuer=verdict.issuer,
-                now=answer(verdict),
-                after=answer(verdict_after),
+                now=describe_strict_level(verdict),
+                after=describe_strict_level(verdict_after),
                 now_state=state(verdict),
                 after_state=state(verdict_after),
             )
@@ -362,7 +362,7 @@ def requirement_lines_of(requirement: Requirement) -> RequirementLines:
     if not clause.citation.document:
         name = clause.id if pack.id == YOU else f"rule {clause.id} of the cost model"
         return RequirementLines(issuer="", clause=name, quote="", says=clause.says, place="")
-    place = cited(clause, pack)
+    place = cite_clause(clause, pack)
     return RequirementLines(issuer=pack.issuer, clause=clause.id, quote=place.quote, says=printable(clause.says), place=place.place)
 
 

@@ -33,7 +33,7 @@ from supportable.plan.search.steps import Alternative, Step
 from supportable.policy.engine.clauses import Level
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Verdict
-from supportable.verdict.words import answer_for_programs, cited
+from supportable.verdict.words import answer_for_programs, cite_clause
 
 SCHEMA = "supportable/plan/1"
 
@@ -287,7 +287,7 @@ def _requirement(rule: Requirement) -> Json:
     """Return a clause with its quotation and location, or a rule of the cost model."""
     if not rule.clause.citation.document:
         return {"rule": rule.clause.id, "says": rule.clause.says}
-    place = cited(rule.clause, rule.pack)
+    place = cite_clause(rule.clause, rule.pack)
     return {
         "issuer": rule.pack.issuer,
         "clause": rule.clause.id,

@@ -24,7 +24,7 @@ from supportable.plan.search.search_space import Requirement, Requirements
 from supportable.policy.engine.clauses import Pack, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, NOT_APPLICABLE, Listings, Outcomes, listings_of
 from supportable.policy.tables.products import minor_release_rules, release_fields
-from supportable.verdict.pack_history import PackDays
+from supportable.verdict.pack_history import PackHistory
 
 RELEASES = (WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR_VERSION)
 CACHED_MAX = 10_000
@@ -49,7 +49,7 @@ class ExpiryFinder:
     Only a definite failure counts, not a requirement that becomes unknown.
     """
 
-    def __init__(self, requirement_set: Requirements, packs: Iterable[PackDays], as_of: str) -> None:
+    def __init__(self, requirement_set: Requirements, packs: Iterable[PackHistory], as_of: str) -> None:
         self.requirement_set, self.as_of = requirement_set, as_of
         pack_ids = {compiled.pack.id for compiled in requirement_set.packs}
         self._packs = [pack for pack in packs if pack.whole.id in pack_ids]
@@ -74,7 +74,7 @@ class ExpiryFinder:
 
     def _find_last_day(self, deployment: Deployment, only: Collection[str] | None, assumed: frozenset[str]) -> LastDay:
         listings = listings_of(deployment)
-        packs_by_day: dict[str, list[tuple[PackDays, Outcomes]]] = {}
+        packs_by_day: dict[str, list[tuple[PackHistory, Outcomes]]] = {}
         for change_dates in self._change_dates:
             today = change_dates.pack.on(self.as_of).run(deployment.values, listings)
             for day in change_dates.days(deployment, today):
@@ -96,7 +96,7 @@ class ExpiryFinder:
                 return LastDay(add_days(day, -1))
         return LastDay(None)
 
-    def _list_newly_unmet(self, dated: PackDays, day: str, today: Outcomes, outcomes_on_day: Outcomes) -> Iterator[Requirement]:
+    def _list_newly_unmet(self, dated: PackHistory, day: str, today: Outcomes, outcomes_on_day: Outcomes) -> Iterator[Requirement]:
         """Yield the requirements that fail on a date but not today."""
         before, pack = dated.on(self.as_of).pack, dated.on(day).pack
         if before.clauses is pack.clauses and today.outcomes == outcomes_on_day.outcomes:
@@ -120,7 +120,7 @@ class ExpiryFinder:
 class _ChangeDates:
     """The dates after `as_of` on which a pack's verdict may change."""
 
-    def __init__(self, pack: PackDays, as_of: str) -> None:
+    def __init__(self, pack: PackHistory, as_of: str) -> None:
         self.pack, self._as_of = pack, as_of
         today = pack.on(as_of).pack
         of_clauses = [dates for _, _, dates in pack.calendar.clauses]
@@ -187,7 +187,7 @@ def _find_tables_in_applies(pack: Pack) -> set[str]:
     return {part.matrix for part in conditions if isinstance(part, InMatrix)}
 
 
-def _find_tables_of_dated_clauses(pack: PackDays, today: Pack) -> set[str]:
+def _find_tables_of_dated_clauses(pack: PackHistory, today: Pack) -> set[str]:
     """Return the tables of the clauses that may start to apply: by their own dates, their document's, or those that they yield to."""
     with_dates = {name for name, _, _ in pack.calendar.clauses}
     in_effect = {clause.id for clause in today.clauses}

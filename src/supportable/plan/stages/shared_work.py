@@ -30,7 +30,7 @@ from supportable.plan.schedule.target_search import RequirementsByDate
 from supportable.plan.stages.request import Request
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.question import PolicyQuery
-from supportable.verdict.waivers import WaiverStatus, status_of, waive
+from supportable.verdict.waivers import WaiverStatus, check_waivers, waive
 
 
 class SharedWork:
@@ -96,7 +96,7 @@ class SharedWork:
         if not self._waivers:
             return ()
         query_on_day = self.question if day == self.question.as_of else self.question._replace(as_of=day, now="")
-        return status_of(self._waivers, [compiled.pack for compiled in self.packs.on(day)], self._name, query_on_day)
+        return check_waivers(self._waivers, [compiled.pack for compiled in self.packs.on(day)], self._name, query_on_day)
 
     def judge(self, deployment: Deployment) -> Judgement:
         """Judge a deployment on the date of the plan."""

@@ -25,7 +25,7 @@ from supportable.facts.contracts import with_active_contracts
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import for_topics
 from supportable.policy.question import PolicyQuery
-from supportable.verdict.waivers import WaiverStatus, status_of
+from supportable.verdict.waivers import WaiverStatus, check_waivers
 
 
 class QuickCheck(NamedTuple):
@@ -43,7 +43,7 @@ def check_quickly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuer
     """
     deployment = with_active_contracts(reading.deployment, query.as_of)
     packs = for_topics(packs, deployment)
-    waivers = status_of(reading.waivers, [compiled.pack for compiled in packs], deployment.name, query)
+    waivers = check_waivers(reading.waivers, [compiled.pack for compiled in packs], deployment.name, query)
     # Verdicts group the packs by vendor, and the answer follows that order.
     issuers = dict.fromkeys(compiled.pack.issuer for compiled in packs)
     places = {issuer: place for place, issuer in enumerate(issuers)}
