@@ -28,7 +28,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.timeline import make
 from supportable.timeline.answers import period_key
 from supportable.timeline.period_text import describe_periods
-from supportable.timeline.pictures import picture
+from supportable.timeline.pictures import draw_issuer_chart
 from supportable.timeline.stack_bars import stack_bars
 from supportable.verdict.spans import EACH_DAY, state_of
 
@@ -142,7 +142,7 @@ def test_the_page_is_self_contained_and_has_every_change():
     for course in (course for course in found.strict.courses if course.is_covered):
         assert all(f'<time datetime="{turn.day}">' in html for turn in course.turns)
     for course in found.strict.courses:
-        drawn = picture(course, found.strict)
+        drawn = draw_issuer_chart(course, found.strict)
         assert drawn is not None
         edges = [(float(band.x.rstrip("%")), float(band.width.rstrip("%"))) for band in drawn.bands]
         assert edges[0][0] == 0 and edges[-1][0] + edges[-1][1] >= 100

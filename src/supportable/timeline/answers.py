@@ -24,7 +24,7 @@ from supportable.verdict.spans import DateScope, Timeline, make_timeline, waiver
 from supportable.verdict.waivers import check_waivers
 
 
-class Period(NamedTuple):
+class AnswerPeriod(NamedTuple):
     """Consecutive dates with the same status and problems. `first` and `last` are `None` for an open end."""
 
     first: str | None
@@ -36,7 +36,7 @@ class Period(NamedTuple):
         return (self.first or day) <= day <= (self.last or day)
 
 
-class OverTime:
+class AnswerTimeline:
     """The data for a timeline report. `today` is the result of `check`; it has no answer if limited to certain documents."""
 
     def __init__(self, reading: Reading, packs: Sequence[PackHistory], scope: DateScope, today: Judgement) -> None:
@@ -58,18 +58,18 @@ class OverTime:
         return applies_today or has_programs or any(course.is_covered for course in self.strict.courses)
 
     @cached_property
-    def periods(self) -> tuple[Period, ...]:
+    def periods(self) -> tuple[AnswerPeriod, ...]:
         """The periods of the whole requested range, or none if no document ever applies."""
         return self._make_periods(self.scope.since)
 
     @cached_property
-    def coming(self) -> tuple[Period, ...]:
+    def coming(self) -> tuple[AnswerPeriod, ...]:
         """The periods from today on. All periods if a start date was given or the range excludes today."""
         if self.scope.since is not None or not self.scope.has(self.scope.as_of):
             return self.periods
         return self._make_periods(self.scope.as_of)
 
-    def answers_during(self, periods: Sequence[Period]) -> list[tuple[str | None, Answer]]:
+    def answers_during(self, periods: Sequence[AnswerPeriod]) -> list[tuple[str | None, Answer]]:
         """Return the answer from each date on which it can change. A row of the stack can change while the period stays the same."""
         first, last = periods[0].first, periods[-1].last
         start = first or self._day_before_all()
@@ -84,18 +84,18 @@ class OverTime:
         last = until or NO_DATE
         return sorted(day for day in self._change_days if start < day <= last)
 
-    def _make_periods(self, first: str | None) -> tuple[Period, ...]:
+    def _make_periods(self, first: str | None) -> tuple[AnswerPeriod, ...]:
         if self.today.answer is None or not self.is_covered:
             return ()
         until = self.scope.until
         start = first or self._day_before_all()
         finished = []
-        current = Period(first, until, self._answer_on(start))
+        current = AnswerPeriod(first, until, self._answer_on(start))
         for day in self._list_days_after(start, until):
             answer = self._answer_on(day)
             if period_key(current.answer) != period_key(answer):
                 finished.append(current._replace(last=add_days(day, -1)))
-                current = Period(day, until, answer)
+                current = AnswerPeriod(day, until, answer)
             elif day == self.scope.as_of:
                 # The period that contains today shows the very answer of `check`.
                 current = current._replace(answer=answer)

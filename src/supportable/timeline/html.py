@@ -13,19 +13,28 @@ from supportable.evidence.output.formatting import summarise_files_read
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
 from supportable.pages.words import day_in_words
-from supportable.timeline.answers import OverTime
+from supportable.timeline.answers import AnswerTimeline
 from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
-from supportable.timeline.pictures import LANES, picture
+from supportable.timeline.pictures import LANES, draw_issuer_chart
 from supportable.timeline.stack_bars import stack_bars
 from supportable.timeline.text import describe_basis
-from supportable.timeline.words import days, describe_changes, heading, last_known, now, remark, silent, state
+from supportable.timeline.words import (
+    describe_changes,
+    describe_heading,
+    describe_last_change,
+    describe_same_level,
+    describe_silent_vendors,
+    describe_span_days,
+    describe_today,
+    name_state,
+)
 from supportable.verdict.spans import IssuerTimeline
 from supportable.verdict.words import describe_strict_level
 
 CLAUSES_SHOWN = 6
 
 
-def render(over_time: OverTime, *, full: bool = False, past: bool = False) -> str:
+def render(over_time: AnswerTimeline, *, full: bool = False, past: bool = False) -> str:
     """Return the page. Past periods are collapsed unless `past` is set, and the vendors' levels unless `full` is."""
     timeline, today = over_time.strict, over_time.scope.as_of
     periods = over_time.periods if past else over_time.coming
@@ -47,9 +56,9 @@ def render(over_time: OverTime, *, full: bool = False, past: bool = False) -> st
         bars=bars,
         dates=describe_dates(over_time),
         footing=FOOTNOTE,
-        title=heading(timeline),
-        silent=silent(timeline),
-        picture=picture,
+        title=describe_heading(timeline),
+        silent=describe_silent_vendors(timeline),
+        picture=draw_issuer_chart,
         lanes=lane_labels,
         edges=lane_edges,
         read=summarise_files_read(timeline.read),
@@ -66,22 +75,22 @@ def _tone_of(state_name: str) -> str:
 
 def _states(course: IssuerTimeline) -> list[str]:
     """Return the states that occur in a vendor's timeline, best first."""
-    occurring = {state(span.verdict) for span in course.spans}
+    occurring = {name_state(span.verdict) for span in course.spans}
     return [word for word in (*LANES, "undecided", "silent") if word in occurring]
 
 
 # The template calls these by name.
 _TIMELINE_FILTERS: Mapping[str, Callable[..., Any]] = {
-    "days": days,
+    "days": describe_span_days,
     "vendor": issuer_name,
     "tone_of": _tone_of,
     "answer": describe_strict_level,
-    "now": now,
+    "now": describe_today,
     "happenings": describe_changes,
     "day": day_in_words,
-    "remark": remark,
+    "remark": describe_same_level,
     "judged": describe_basis,
-    "last_known": last_known,
-    "tone": lambda verdict: _tone_of(state(verdict)),
+    "last_known": describe_last_change,
+    "tone": lambda verdict: _tone_of(name_state(verdict)),
     "states": _states,
 }

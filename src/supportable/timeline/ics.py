@@ -7,14 +7,14 @@ from collections.abc import Iterator
 from supportable.evidence.names import issuer_name
 from supportable.pages.calendar import Calendar, Entry, write_calendar
 from supportable.pages.words import printable
-from supportable.timeline.answers import OverTime
+from supportable.timeline.answers import AnswerTimeline
 from supportable.timeline.period_text import describe_periods
-from supportable.timeline.words import MAY_CHANGE, describe_changes, heading, last_known, level
+from supportable.timeline.words import MAY_CHANGE, describe_changes, describe_heading, describe_last_change, describe_level
 from supportable.verdict.spans import IssuerTimeline, Timeline
 from supportable.verdict.words import describe_strict_level
 
 
-def render(over_time: OverTime, *, full: bool = False) -> str:
+def render(over_time: AnswerTimeline, *, full: bool = False) -> str:
     """Return the calendar. Without changes it has one journal entry that says so."""
     name, scope = over_time.reading.deployment.name, over_time.scope
 
@@ -29,7 +29,7 @@ def render(over_time: OverTime, *, full: bool = False) -> str:
     return write_calendar(calendar, [entry(*change) for change in changes], if_empty=note)
 
 
-def _list_answer_changes(over_time: OverTime) -> Iterator[tuple[str, str, list[str]]]:
+def _list_answer_changes(over_time: AnswerTimeline) -> Iterator[tuple[str, str, list[str]]]:
     for period in describe_periods(over_time.periods, over_time.scope.as_of)[1:]:
         assert period.first is not None
         news = [text for text, _ in period.news]
@@ -43,13 +43,13 @@ def _list_level_changes(timeline: Timeline) -> Iterator[tuple[str, str, list[str
         summary = "; ".join(
             f"{issuer_name(course.issuer)}: {describe_strict_level(course.spans[index + 1].verdict)}" for course, index in turning
         )
-        yield day, summary, [heading(timeline), *(line for course, index in turning for line in _description(course, index))]
+        yield day, summary, [describe_heading(timeline), *(line for course, index in turning for line in _description(course, index))]
 
 
 def _description(course: IssuerTimeline, index: int) -> Iterator[str]:
-    yield f"{issuer_name(course.issuer)}: {level(course.spans[index].verdict)}"
-    yield f"  then: {level(course.spans[index + 1].verdict)}"
+    yield f"{issuer_name(course.issuer)}: {describe_level(course.spans[index].verdict)}"
+    yield f"  then: {describe_level(course.spans[index + 1].verdict)}"
     for change_text in describe_changes(course.turns[index]):
         yield from (f"  {event}" for event in change_text.happened)
         yield from (f"    {clause}" for clause in change_text.clauses)
-    yield f"  {last_known(course)}"
+    yield f"  {describe_last_change(course)}"

@@ -9,7 +9,7 @@ import json
 from typing import Any
 
 from supportable.policy.engine.documents import Document
-from supportable.timeline.answers import OverTime, Period
+from supportable.timeline.answers import AnswerPeriod, AnswerTimeline
 from supportable.verdict.dated_events import PolicyEvent
 from supportable.verdict.judge import Verdict
 from supportable.verdict.level_changes import ChangeCause
@@ -18,7 +18,7 @@ from supportable.verdict.spans import IssuerTimeline, VerdictSpan
 SCHEMA = "supportable/timeline/1"
 
 
-def render(over_time: OverTime) -> str:
+def render(over_time: AnswerTimeline) -> str:
     """Return the timeline as one JSON document."""
     timeline = over_time.strict
     document = {
@@ -36,7 +36,7 @@ def render(over_time: OverTime) -> str:
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
-def _period(period: Period) -> dict[str, Any]:
+def _period(period: AnswerPeriod) -> dict[str, Any]:
     answer = period.answer
     problems = [
         {"issuer": problem.issuer, "clause": problem.clause, "text": problem.text, "unless": problem.unless} for problem in answer.findings

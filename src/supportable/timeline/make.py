@@ -14,7 +14,7 @@ from supportable.instances import keep_worst_instance
 from supportable.policy.engine.topics import topics_of, with_topics
 from supportable.policy.load import compiled_packs, whole_packs
 from supportable.policy.question import PolicyQuery
-from supportable.timeline.answers import OverTime
+from supportable.timeline.answers import AnswerTimeline
 from supportable.verdict.pack_history import EACH_DAY, PackHistory
 from supportable.verdict.spans import DateScope
 
@@ -23,7 +23,7 @@ FORMATS = ("text", "json", "html", "ics")
 
 def timeline_of(
     paths: Sequence[Path | str] | Reading, question: PolicyQuery, *, since: str | None = None, until: str | None = None
-) -> OverTime:
+) -> AnswerTimeline:
     """Return the timeline for paths or for evidence that is already read, optionally limited to a date range."""
     all_packs = whole_packs(question.packs, question.documents, question.cache)
     scope = DateScope(as_of=question.as_of, known=question.known, since=since, until=until)
@@ -39,10 +39,10 @@ def timeline_of(
     # If the operating system is left open too, there are no nodes by which to find dates in the packs' tables. All dates count then.
     about = open_deployment if open_deployment.nodes or not deployment.nodes else None
     packs = [PackHistory(with_topics(pack, topics), base, about, scope.known) for pack, base in zip(all_packs, compiled, strict=True)]
-    return OverTime(reading, packs, scope, judgement)
+    return AnswerTimeline(reading, packs, scope, judgement)
 
 
-def render(over_time: OverTime, form: str, width: int = 80, *, full: bool = False, past: bool = False) -> str:
+def render(over_time: AnswerTimeline, form: str, width: int = 80, *, full: bool = False, past: bool = False) -> str:
     """Render a timeline in one of `FORMATS`. Text and calendar show vendors' levels only with `full`, or if there are no answers.
 
     Text and HTML start today, unless `past` or `full` is set or the policy data is `each-day`.

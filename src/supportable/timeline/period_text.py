@@ -18,7 +18,7 @@ from supportable.pages.status import FILLS, LABELS, shown_status
 from supportable.pages.words import day_in_words, days_in_words, printable
 from supportable.policy.tables.products import minor_release_rules
 from supportable.policy.tables.release_dates import GRACE_DAYS
-from supportable.timeline.answers import OverTime, Period
+from supportable.timeline.answers import AnswerPeriod, AnswerTimeline
 from supportable.verdict.spans import EACH_DAY
 
 FOOTNOTE = "Each period is the result of `check` for today's configuration, with the usual assumptions. Vendors may change their dates."
@@ -53,7 +53,7 @@ class _News(NamedTuple):
     is_change: bool = True
 
 
-def describe_dates(over_time: OverTime) -> str:
+def describe_dates(over_time: AnswerTimeline) -> str:
     """Describe the date treated as "now" and the date of the policy data."""
     scope = over_time.scope
     if scope.known == EACH_DAY:
@@ -61,7 +61,7 @@ def describe_dates(over_time: OverTime) -> str:
     return days_in_words(scope.as_of, scope.known)
 
 
-def describe_periods(periods: Sequence[Period], today: str) -> list[PeriodText]:
+def describe_periods(periods: Sequence[AnswerPeriod], today: str) -> list[PeriodText]:
     """Describe consecutive periods."""
     described = []
     before = None
@@ -83,7 +83,7 @@ def describe_periods(periods: Sequence[Period], today: str) -> list[PeriodText]:
     return described
 
 
-def _describe_days(period: Period) -> str:
+def _describe_days(period: AnswerPeriod) -> str:
     first, last = (day and day_in_words(day) for day in (period.first, period.last))
     if first and last:
         return first if first == last else f"{first} to {last}"
@@ -119,7 +119,7 @@ def _deciding_problems(answer: Answer) -> list[Problem]:
     return [problem for problem in certain if problem.status == answer.status]
 
 
-def _describe_in_tense(problem: Problem, period: Period, today: str) -> str:
+def _describe_in_tense(problem: Problem, period: AnswerPeriod, today: str) -> str:
     """Return a problem's text as seen from today. Packs word an end of support in the past, because `check` reports it only afterwards."""
     if period.first is None or period.first <= today:
         return problem.text
@@ -131,7 +131,7 @@ def _describe_in_tense(problem: Problem, period: Period, today: str) -> str:
     return text
 
 
-def _list_news(period: Period, before: Answer | None, today: str) -> Iterator[_News]:
+def _list_news(period: AnswerPeriod, before: Answer | None, today: str) -> Iterator[_News]:
     """Yield the reason for the status, even if it is not new, then other new problems, then those that ended."""
     old_by_text = {problem.text: problem for problem in before.findings} if before is not None else {}
     with_new_reason = _find_issuers_with_new_reason(period.answer, old_by_text)
@@ -157,7 +157,7 @@ def _find_issuers_with_new_reason(answer: Answer, old_by_text: Mapping[str, Prob
     return issuers
 
 
-def _describe_unchanged_reasons(period: Period, with_new_reason: set[str], today: str) -> list[_News]:
+def _describe_unchanged_reasons(period: AnswerPeriod, with_new_reason: set[str], today: str) -> list[_News]:
     """Repeat the first deciding problem of each vendor without a new one, so that every vendor in the status has a reason."""
     unchanged = [problem for problem in _deciding_problems(period.answer) if problem.issuer not in with_new_reason]
     first_by_issuer = {problem.issuer: problem for problem in reversed(unchanged)}
@@ -165,7 +165,7 @@ def _describe_unchanged_reasons(period: Period, with_new_reason: set[str], today
     return [_News(f"Still applies: {text}", is_change=False) for text in dict.fromkeys(texts)]
 
 
-def _describe_new_problems(period: Period, old_by_text: Mapping[str, Problem], today: str) -> Iterator[_News]:
+def _describe_new_problems(period: AnswerPeriod, old_by_text: Mapping[str, Problem], today: str) -> Iterator[_News]:
     """Yield the problems that are new, or that gained or lost an exception for extended support. The deciding ones come first."""
     deciding = _deciding_problems(period.answer)
     new_deciding = [problem for problem in deciding if problem.text not in old_by_text]
@@ -185,7 +185,7 @@ def _describe_new_problems(period: Period, old_by_text: Mapping[str, Problem], t
             yield _News(f"Extended support no longer covers this: {shown}", problem.document)
 
 
-def _describe_ended_problems(period: Period, old_by_text: Mapping[str, Problem], today: str) -> list[_News]:
+def _describe_ended_problems(period: AnswerPeriod, old_by_text: Mapping[str, Problem], today: str) -> list[_News]:
     """Return the problems of the period before whose rule no longer fails. A waiver excuses a problem, but does not end it."""
     answer = period.answer
     failing = {problem.clause for problem in answer.findings}

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from supportable.facts.dates import add_days, next_date
 from supportable.pages.pictures import Label, axis, percent, written
-from supportable.timeline.words import state
+from supportable.timeline.words import name_state
 from supportable.verdict.judge import Verdict
 from supportable.verdict.spans import IssuerTimeline, Timeline
 
@@ -40,7 +40,7 @@ class Mark(NamedTuple):
     rare: int
 
 
-class Picture(NamedTuple):
+class TimelineChart(NamedTuple):
     """The bands, change markers and axis, and the positions of "now" and the last known date (empty if out of range)."""
 
     bands: tuple[Band, ...]
@@ -59,12 +59,14 @@ class Stretch(NamedTuple):
     lanes: tuple[str, ...] = LANES
 
 
-def picture(course: IssuerTimeline, timeline: Timeline) -> Picture | None:
+def draw_issuer_chart(course: IssuerTimeline, timeline: Timeline) -> TimelineChart | None:
     """Return the chart for one vendor, or `None` if there are no dates to show."""
     if timeline.first is None or timeline.last is None:
         return None
-    stretches = [Stretch(first=span.first, last=span.last, state=state(span.verdict), lanes=_lanes(span.verdict)) for span in course.spans]
-    return drawn(stretches, timeline, course.last)
+    stretches = [
+        Stretch(first=span.first, last=span.last, state=name_state(span.verdict), lanes=_lanes(span.verdict)) for span in course.spans
+    ]
+    return draw_chart(stretches, timeline, course.last)
 
 
 def _lanes(verdict: Verdict) -> tuple[str, ...]:
@@ -73,7 +75,7 @@ def _lanes(verdict: Verdict) -> tuple[str, ...]:
     return verdict.best.word, verdict.worst.word
 
 
-def drawn(stretches: Sequence[Stretch], timeline: Timeline, last_known: str | None = None) -> Picture:
+def draw_chart(stretches: Sequence[Stretch], timeline: Timeline, last_known: str | None = None) -> TimelineChart:
     """Return the chart of consecutive stretches, over the dates of a timeline."""
     first, last = _date_range(timeline)
     start = date.fromisoformat(first)
@@ -93,7 +95,7 @@ def drawn(stretches: Sequence[Stretch], timeline: Timeline, last_known: str | No
                 bands.append(_band(stretch, left, right, is_after_last_known))
     marks = _place_marks([position_of(stretch.first or first) for stretch in stretches[1:]])
     now = written(position_of(timeline.scope.as_of)) if first <= timeline.scope.as_of <= last else ""
-    return Picture(
+    return TimelineChart(
         bands=tuple(bands),
         marks=tuple(marks),
         days=axis(first, last),

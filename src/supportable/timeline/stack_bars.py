@@ -15,8 +15,8 @@ from supportable.answer.status import NOT_COVERED
 from supportable.facts.dates import add_days
 from supportable.pages.status import FILLS, shown_status
 from supportable.pages.words import day_in_words
-from supportable.timeline.answers import OverTime, Period
-from supportable.timeline.pictures import Picture, Stretch, drawn
+from supportable.timeline.answers import AnswerPeriod, AnswerTimeline
+from supportable.timeline.pictures import Stretch, TimelineChart, draw_chart
 
 _SHORTEST_DAYS = 365
 """The axis of a timeline in which nothing changes."""
@@ -56,17 +56,17 @@ class RowBar(NamedTuple):
 
     part: RowText
     spans: Sequence[RowSpan]
-    picture: Picture
+    picture: TimelineChart
 
 
 class StackBars(NamedTuple):
     """The bars of the rows, and that of the system's status."""
 
     rows: Sequence[RowBar]
-    whole: Picture
+    whole: TimelineChart
 
 
-def stack_bars(over_time: OverTime, periods: Sequence[Period]) -> StackBars:
+def stack_bars(over_time: AnswerTimeline, periods: Sequence[AnswerPeriod]) -> StackBars:
     """Return the bars for the dates of some periods."""
     today = over_time.today.answer
     assert today is not None
@@ -79,11 +79,11 @@ def stack_bars(over_time: OverTime, periods: Sequence[Period]) -> StackBars:
     last = max(days) if len(days) > 1 else add_days(max(days), _SHORTEST_DAYS)
     axis = over_time.strict._replace(scope=over_time.scope._replace(since=periods[0].first), first=min(days), last=last)
     rows = [
-        RowBar(part, spans, drawn([Stretch(span.first, span.last, span.fill) for span in spans], axis))
+        RowBar(part, spans, draw_chart([Stretch(span.first, span.last, span.fill) for span in spans], axis))
         for part, spans in zip(describe_stack(today), spans_by_row, strict=True)
     ]
     system_stretches = [Stretch(period.first, period.last, FILLS[shown_status(period.answer)]) for period in periods]
-    return StackBars(rows, drawn(system_stretches, axis))
+    return StackBars(rows, draw_chart(system_stretches, axis))
 
 
 def _without_early_rows(answer: Answer, today: Answer) -> Answer:

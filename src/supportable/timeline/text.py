@@ -10,15 +10,24 @@ from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import summarise_files_read
 from supportable.facts.fact import UnreadFile
 from supportable.pages.words import counted, day_in_words, printable, wrap_lines
-from supportable.timeline.answers import OverTime
+from supportable.timeline.answers import AnswerTimeline
 from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
-from supportable.timeline.words import days, describe_changes, heading, last_known, level, now, remark, silent
+from supportable.timeline.words import (
+    describe_changes,
+    describe_heading,
+    describe_last_change,
+    describe_level,
+    describe_same_level,
+    describe_silent_vendors,
+    describe_span_days,
+    describe_today,
+)
 from supportable.verdict.spans import IssuerTimeline, Timeline, VerdictChange
 
 CLAUSES_SHOWN = 6
 
 
-def render(over_time: OverTime, width: int = 80, *, full: bool = False, past: bool = False) -> str:
+def render(over_time: AnswerTimeline, width: int = 80, *, full: bool = False, past: bool = False) -> str:
     """Return the report, from today on unless the `past` is asked for."""
     periods, answer = over_time.periods if past else over_time.coming, over_time.today.answer
     if not periods or answer is None:
@@ -43,13 +52,13 @@ def _unread(files: Sequence[UnreadFile], width: int) -> list[str]:
 
 
 def _describe_vendor_levels(timeline: Timeline, width: int) -> str:
-    lines = wrap_lines(heading(timeline), width, 0, 2)
+    lines = wrap_lines(describe_heading(timeline), width, 0, 2)
     covering = [course for course in timeline.courses if course.is_covered]
     lines += [""]
     for course in covering:
-        answer = now(course, timeline.scope.as_of)
+        answer = describe_today(course, timeline.scope.as_of)
         lines += wrap_lines(f"{issuer_name(course.issuer)}: {answer}", width, 0, 2) if answer else []
-    lines += wrap_lines(silent(timeline), width, 0, 2)
+    lines += wrap_lines(describe_silent_vendors(timeline), width, 0, 2)
     for course in covering:
         lines += ["", f"Timeline for {issuer_name(course.issuer)}", *_course(course, width)]
     lines += [*_unread(timeline.unread, width), ""]
@@ -68,10 +77,10 @@ def describe_basis(course: IssuerTimeline) -> str:
 
 def _course(course: IssuerTimeline, width: int) -> Iterator[str]:
     for number, span in enumerate(course.spans):
-        yield from wrap_lines(f"{days(span)}: {level(span.verdict)}", width, 2, 4)
+        yield from wrap_lines(f"{describe_span_days(span)}: {describe_level(span.verdict)}", width, 2, 4)
         if number < len(course.turns):
-            yield from _turn(course.turns[number], remark(course, number), width)
-    yield from wrap_lines(last_known(course), width, 2, 4)
+            yield from _turn(course.turns[number], describe_same_level(course, number), width)
+    yield from wrap_lines(describe_last_change(course), width, 2, 4)
 
 
 def _turn(turn: VerdictChange, note: str, width: int) -> Iterator[str]:

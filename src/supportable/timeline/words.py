@@ -37,7 +37,7 @@ class ChangeText(NamedTuple):
     clauses: tuple[str, ...]
 
 
-def heading(timeline: Timeline) -> str:
+def describe_heading(timeline: Timeline) -> str:
     """Return the title, with the date of the policy data."""
     name = printable(timeline.deployment.name)
     if timeline.scope.known == EACH_DAY:
@@ -45,7 +45,7 @@ def heading(timeline: Timeline) -> str:
     return f"{name} over time, policies known on {day_in_words(timeline.scope.known)}"
 
 
-def days(span: VerdictSpan) -> str:
+def describe_span_days(span: VerdictSpan) -> str:
     """Describe the dates of a span."""
     if span.first is None:
         return "on all dates" if span.last is None else f"before {day_in_words(add_days(span.last, 1))}"
@@ -53,7 +53,7 @@ def days(span: VerdictSpan) -> str:
     return f"from {first}" if span.last is None else f"from {first} to {day_in_words(span.last)}"
 
 
-def level(verdict: Verdict) -> str:
+def describe_level(verdict: Verdict) -> str:
     """Describe the level of a span, with the vendor's term for it."""
     if not verdict.applies:
         return "not covered by any rule here"
@@ -61,29 +61,29 @@ def level(verdict: Verdict) -> str:
     return f"{describe_strict_level(verdict)} - {label}"
 
 
-def state(verdict: Verdict) -> str:
+def name_state(verdict: Verdict) -> str:
     """Return the state of a span as pictures and programs name it: a level, "undecided" or "silent"."""
     if not verdict.applies:
         return "silent"
     return verdict.level.word if verdict.level is not None else "undecided"
 
 
-def remark(course: IssuerTimeline, index: int) -> str:
+def describe_same_level(course: IssuerTimeline, index: int) -> str:
     """Return a note for a change that leaves the level the same, or else ""."""
     before, after = (course.spans[number].verdict for number in (index, index + 1))
     return "same level, but the vendor's term for it changes" if answer_for_programs(before) == answer_for_programs(after) else ""
 
 
-def now(course: IssuerTimeline, day: str) -> str:
+def describe_today(course: IssuerTimeline, day: str) -> str:
     """Describe the level on the date treated as "now", or return "" if it is out of range."""
     span = course.on(day)
     if span is None:
         return ""
     later = "" if span.last is None or span is course.spans[-1] else f"; it changes on {day_in_words(add_days(span.last, 1))}"
-    return f"on {day_in_words(day)}, {level(span.verdict)}{later}"
+    return f"on {day_in_words(day)}, {describe_level(span.verdict)}{later}"
 
 
-def silent(timeline: Timeline) -> str:
+def describe_silent_vendors(timeline: Timeline) -> str:
     """Name the vendors whose documents never cover the deployment, or return ""."""
     names = [issuer_name(course.issuer) for course in timeline.courses if not course.is_covered]
     if not names:
@@ -91,7 +91,7 @@ def silent(timeline: Timeline) -> str:
     return f"no document from {', '.join(names)} covers this deployment on any date"
 
 
-def last_known(course: IssuerTimeline) -> str:
+def describe_last_change(course: IssuerTimeline) -> str:
     """Describe the last date on which a vendor's relevant rules are known to change."""
     if course.last is None:
         return f"no relevant rule starts or ends in the requested period; {MAY_CHANGE}"
@@ -108,7 +108,7 @@ def describe_changes(turn: VerdictChange) -> tuple[ChangeText, ...]:
 
 def _change_text(events: Sequence[PolicyEvent], causes: Sequence[ChangeCause], day: str) -> ChangeText:
     first = causes[0]
-    texts = tuple(happened(event, day) for event in events)
+    texts = tuple(describe_event(event, day) for event in events)
     clauses = tuple(describe_outcome_change(cause) for cause in causes)
     table_citation = _find_table_citation(events)
     if table_citation is None and len(causes) > 1:
@@ -128,7 +128,7 @@ def _find_table_citation(events: Sequence[PolicyEvent]) -> CitationText | None:
     return None
 
 
-def happened(event: PolicyEvent, day: str) -> str:
+def describe_event(event: PolicyEvent, day: str) -> str:
     """Describe an event. `day` is the first date on which it has an effect, and may be in the future."""
     since, before = day_in_words(day), day_in_words(add_days(day, -1))
     name = printable(event.name)

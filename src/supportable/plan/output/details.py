@@ -25,7 +25,7 @@ from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.obstacles import FEATURE_STAYS, Blocked, Obstacle
 from supportable.plan.search.search_space import YOU, Requirement
 from supportable.plan.search.steps import Alternative, Plan, Step, StepKind
-from supportable.timeline.words import state
+from supportable.timeline.words import name_state
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import cite_clause, describe_strict_level
 
@@ -190,8 +190,8 @@ def _levels_by_issuer(before: Sequence[Verdict], after: Sequence[Verdict]) -> It
                 issuer=verdict.issuer,
                 now=describe_strict_level(verdict),
                 after=describe_strict_level(verdict_after),
-                now_state=state(verdict),
-                after_state=state(verdict_after),
+                now_state=name_state(verdict),
+                after_state=name_state(verdict_after),
             )
 
 
