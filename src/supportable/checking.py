@@ -44,7 +44,7 @@ def check_reading(
     A caller that keeps its own `packs` or index passes them, so that they are not loaded again.
     """
     # The evidence, and the packs in effect on the dates of the query.
-    reading = interpreted(reading)
+    reading = interpret_remarks(reading)
     if packs is None:
         packs = _load_packs(reading, query)
 
@@ -80,7 +80,7 @@ def check(paths: Paths, *, as_of: str, known: str, cache: Path | None = None, is
         return check_reading(read_evidence(paths), query, issuers=issuers)
 
 
-def interpreted(reading: Reading) -> Reading:
+def interpret_remarks(reading: Reading) -> Reading:
     """Return a reading in which lines of prose are replaced by the releases that they mention."""
     if not reading.asides.remarks:
         return reading

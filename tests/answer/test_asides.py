@@ -7,7 +7,7 @@ import pytest
 from evidence_samples import PATRONI_LIST, PCS_STATUS, WSREP
 from supportable.advisor import Advice, Advisor
 from supportable.answer.evaluation.evaluator import SharedCache
-from supportable.checking import interpreted
+from supportable.checking import interpret_remarks
 from supportable.evidence.read import read_files
 from supportable.serve.renewing.quick_check import check_quickly
 from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
@@ -58,7 +58,7 @@ def test_nothing_is_offered_that_is_denied_disputed_or_contradicted(advisor: Adv
 def test_the_console_stores_the_values_and_not_the_line(advisor: Advisor):
     """Its answer is the same."""
     text = "OS: Ubuntu 22.04, login hunter2\nSQL: SQL Server 2017\n"
-    stored = knowledge_to_json(Knowledge(interpreted(read_files({"a.txt": text.encode()}))))
+    stored = knowledge_to_json(Knowledge(interpret_remarks(read_files({"a.txt": text.encode()}))))
     question = advisor.question(DAY, DAY)
     answer = check_quickly(knowledge_from_json(stored).reading, advisor.packs(question), question, SharedCache()).answer
 

@@ -25,7 +25,7 @@ from supportable.ask.demands.questions import demand_asked
 from supportable.ask.demands.whole_text import read_asked_demand
 from supportable.ask.system_description import reading_of_words
 from supportable.change.asked import asked_change, cluster_asked
-from supportable.checking import interpreted
+from supportable.checking import interpret_remarks
 from supportable.errors import ErrorDetail, SupportableError, UsageError
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.plain_values import Answers
@@ -82,7 +82,7 @@ class Subject(NamedTuple):
         numbered = {str(number): system for number, system in enumerate(self.systems, 1)}
         if name not in numbered:
             raise UsageError("the files have changed", hint="check them again")
-        return _subject_with_words(advisor, interpreted(numbered[name]), self.words, self.as_of)
+        return _subject_with_words(advisor, interpret_remarks(numbered[name]), self.words, self.as_of)
 
     def advice(self, advisor: Advisor, answers: Answers, rule: str = "") -> Advice:
         """Return the answer, given the user's answers to its questions."""
@@ -205,7 +205,7 @@ def _read(files: Sequence[File]) -> Reading:
             hint = "remove it; if it is a folder, add its files or a zip of it; if it has changed, add it again"
             raise UsageError(f"`{file.name}` cannot be read", hint=hint)
         contents.append((file.name, data))
-    return interpreted(read_files(contents, bytes_max=UNPACKED_MAX))
+    return interpret_remarks(read_files(contents, bytes_max=UNPACKED_MAX))
 
 
 def _require_facts(reading: Reading, *, accept_mentions: bool = True) -> Reading:

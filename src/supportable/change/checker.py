@@ -14,7 +14,7 @@ from supportable.answer.make import complete_decision, judge_strictly
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.change.parts import Reason
-from supportable.checking import interpreted
+from supportable.checking import interpret_remarks
 from supportable.evidence.names.keys import label
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
@@ -90,6 +90,6 @@ class Checker:
         return Checked(judgement, assessment, decide(assessment, as_of=judgement.as_of))
 
     def _assess(self, deployment: Deployment) -> tuple[Reading, Judgement, RuleEvaluation]:
-        reading = interpreted(self.reading._replace(deployment=deployment))
+        reading = interpret_remarks(self.reading._replace(deployment=deployment))
         judgement = judge_strictly(reading, self.packs_for(self.question, deployment), self.question, self.issuers)
         return reading, judgement, assessment_of(judgement, self._cache)

@@ -34,7 +34,7 @@ EXIT_CODES = {Effect.BETTER: MET, Effect.SAME: MET, Effect.WORSE: NOT_MET, Effec
 def run(options: argparse.Namespace, question: PolicyQuery, outputs: Sequence[tuple[str, Path]]) -> int:
     """Print the comparison, write the requested files, and return the exit code."""
     _refuse_other_options(options, [options.format, *(form for form, _ in outputs)])
-    comparison = _compare(checking.interpreted(read_evidence(options.paths)), options.change, options, question)
+    comparison = _compare(checking.interpret_remarks(read_evidence(options.paths)), options.change, options, question)
     for form, path in outputs:
         save_text(path, _report(comparison, form, full=options.full))
     _print(comparison, options)

@@ -6,7 +6,7 @@ import pytest
 
 from evidence_samples import PATRONI_LIST
 from supportable import Advisor
-from supportable.checking import interpreted
+from supportable.checking import interpret_remarks
 from supportable.evidence.read import read_files
 from supportable.evidence.updating import with_reading
 from supportable.report.rendering import render
@@ -109,6 +109,6 @@ def test_confirming_one_line_takes_no_other_away():
     ],
 )
 def test_a_part_of_a_product_is_not_offered_as_the_application(text, release):
-    mentioned = interpreted(read_files({"list.txt": text})).asides.mentioned
+    mentioned = interpret_remarks(read_files({"list.txt": text})).asides.mentioned
 
     assert {entry.field: entry.value for entry in mentioned}.get(RELEASE) == release

@@ -19,7 +19,7 @@ from supportable.answer.make import with_extras
 from supportable.answer.notes.evidence import evidence_notes
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
-from supportable.checking import interpreted
+from supportable.checking import interpret_remarks
 from supportable.evidence.read import Reading
 from supportable.facts.contracts import with_active_contracts
 from supportable.policy.engine.compile import Compiled
@@ -56,5 +56,5 @@ def check_quickly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuer
     decision = decision._replace(evidence=evidence_notes(decision, reading.deployment, reading.unread, reading.silent))
     if decision.problems:
         decision = decision._replace(next_steps=find_next_steps(decision, assessment, waivers))
-    decision = with_extras(decision, interpreted(reading).asides, deployment, context_for)
+    decision = with_extras(decision, interpret_remarks(reading).asides, deployment, context_for)
     return QuickCheck(put_into_words(decision), assessment, waivers)

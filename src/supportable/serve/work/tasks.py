@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from supportable.answer.make import answer_of
-from supportable.checking import check_reading, interpreted
+from supportable.checking import check_reading, interpret_remarks
 from supportable.errors import ContradictionError, SupportableError, UsageError
 from supportable.evidence.opening.stray_inventories import how_to_check
 from supportable.evidence.plain_values import deployment_from
@@ -45,7 +45,7 @@ def read_uploads(files: Sequence[tuple[str, Path | bytes]], query: PolicyQuery) 
     reading = read_files(contents, name=UNNAMED, bytes_max=UNPACKED_MAX)
     if not has_facts(reading.deployment):
         refuse_several_systems(reading)
-    return knowledge_to_json(Knowledge(interpreted(keep_worst_instance(reading, query))))
+    return knowledge_to_json(Knowledge(interpret_remarks(keep_worst_instance(reading, query))))
 
 
 def refuse_several_systems(reading: Reading) -> None:
