@@ -81,7 +81,7 @@ def faulty_copies(seed: int, requirement_set: Requirements, model: Model, nodes:
     drawn = Planner(SearchSpace(requirement_set, with_placeholders(deployment_for(seed, requirement_set, nodes, 0.05)), model))
     found = maxsat.cheapest(drawn)
     if found.choice is not None:
-        good = Planner(SearchSpace(requirement_set, drawn.space.deployment_with(found.choice, drawn.reset_slots(found.choice)), model))
+        good = Planner(SearchSpace(requirement_set, drawn.space.deployment_with(found.choice, drawn.reset_fact_refs(found.choice)), model))
         while (faulty := _with_faults(random, good)) is not None:
             yield faulty
 
@@ -90,7 +90,7 @@ def _with_faults(random: Random, good: Planner) -> Deployment | None:
     requirement_set, model = good.space.requirement_set, good.space.model
     facts: dict[FactRef, Value | Absence] = {}
     unknown: set[FactRef] = set()
-    slots = good.space.slots_of(field for field in requirement_set.fields if field not in STAYS[:1])
+    slots = good.space.fact_refs_of(field for field in requirement_set.fields if field not in STAYS[:1])
     for number in range(1, 60):
         slot = random.choice(slots)
         made = _fact(random, requirement_set, slot[0], 0.2)

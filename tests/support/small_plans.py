@@ -33,7 +33,7 @@ def space_of(seed: int) -> SearchSpace:
 
 def slots_of(space: SearchSpace):
     """Return every slot that is relevant in a search space."""
-    return space.slots_of(dict.fromkeys([*LISTINGS, *space.requirement_set.fields]))
+    return space.fact_refs_of(dict.fromkeys([*LISTINGS, *space.requirement_set.fields]))
 
 
 class _Draw(Random):
@@ -59,7 +59,7 @@ class _Draw(Random):
         number, out, slots = 1, set(), list(slots_of(space))
         self.shuffle(slots)
         for slot in slots:
-            ways = 1 + len(space.options(slot)) + (len(space.options(slot, True)) if space.resetters(slot) else 0)
+            ways = 1 + len(space.options(slot)) + (len(space.options(slot, True)) if space.facts_that_reset(slot) else 0)
             if space.options(slot) and number * ways > CHOICES_MAX:
                 out.add((slot, CHECKED))
             else:

@@ -29,7 +29,7 @@ from supportable.plan.make import Planning
 from supportable.plan.output.offer_words import offer_words
 from supportable.plan.output.summary import PlanSummary, summary_of
 from supportable.plan.schedule.due_dates import Deadline, earliest
-from supportable.plan.schedule.phases import slots_of
+from supportable.plan.schedule.phases import fact_refs_set_by
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.search import Choice
 from supportable.plan.search.steps import Alternative, StepKind
@@ -287,10 +287,10 @@ def _collect_changes(solution: Alternative) -> PlannedChanges:
     for step in solution.steps:
         # Such a step is no work of its own: it gives a value to a fact that another step resets.
         if step.kind is StepKind.CHOOSE:
-            side_effects += slots_of(step)
+            side_effects += fact_refs_set_by(step)
             continue
         value = step.values[0] if step.kind is StepKind.CHANGE else None
         change = Change(step.kind, step.field, value)
-        facts_by_change[change] = facts_by_change.get(change, ()) + slots_of(step)
+        facts_by_change[change] = facts_by_change.get(change, ()) + fact_refs_set_by(step)
         clauses[change] = clauses.get(change, ()) + tuple(requirement.clause.id for requirement in step.needed)
     return PlannedChanges(changes=facts_by_change, clauses=clauses, choice=solution.choice, comes=tuple(side_effects))

@@ -54,7 +54,7 @@ def spaces(draw):
     model = MODEL._replace(rules=draw(st.sampled_from([(), (rule,)])))
     space = SearchSpace(Requirements([compile_pack(pack)], Level.FULL, (), model.rules), deployment, model, certain=draw(st.booleans()))
     fields = [move.field for move in MOVES]
-    slots = list(space.slots_of(draw(st.lists(st.sampled_from(fields), unique=True, max_size=5))))
+    slots = list(space.fact_refs_of(draw(st.lists(st.sampled_from(fields), unique=True, max_size=5))))
     return space, {slot: draw(st.sampled_from(VALUES[slot[0]])) for slot in slots}
 
 

@@ -59,7 +59,7 @@ def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(full_supp
             assert search.at_least <= solver.cost
         for found in (solver,) if search.choice == solver.choice else (search, solver):
             if found.choice is not None:
-                after = judge(planner.space.deployment_with(found.choice, planner.reset_slots(found.choice)), full_support.packs)
+                after = judge(planner.space.deployment_with(found.choice, planner.reset_fact_refs(found.choice)), full_support.packs)
                 assert planner.cost(found.choice) == found.cost, seed
                 assert any(verdict.surely_applies for verdict in after), seed
                 assert all(verdict.worst is Level.FULL for verdict in after if verdict.applies), seed

@@ -31,7 +31,7 @@ def resetters(space, slot):
         return []
     found = []
     for move in space.model.moves.values():
-        for source in space.slots_of([move.field]) if field in move.resets and move.field in space.requirement_set.fields else ():
+        for source in space.fact_refs_of([move.field]) if field in move.resets and move.field in space.requirement_set.fields else ():
             together = FIELDS[move.field].listing == FIELDS[field].listing
             if (
                 (source[1] == owner or not together)
@@ -124,7 +124,7 @@ def test_nothing_is_unmet_if_and_only_if_the_level_is_reached(everything):
     for seed, every in enumerate(everything):
         space, broken = every.space, broken_rules(every.space, every.space.deployment)
         for _, choice, left in Random(seed).sample(every.choices, min(10, len(every.choices))):
-            after = space.deployment_with(choice, every.planner.reset_slots(choice))
+            after = space.deployment_with(choice, every.planner.reset_fact_refs(choice))
             assert (not left) == (at_the_level(space, after) and broken_rules(space, after) <= broken), seed
 
 
@@ -138,7 +138,7 @@ def test_the_cheapest_choice_matches_exhaustive_search(everything, way):
         assert found.cost == every.cheapest, seed
         if found.choice is not None:
             assert every.cost(found.choice) == every.planner.cost(found.choice) == found.cost, seed
-            after = every.space.deployment_with(found.choice, every.planner.reset_slots(found.choice))
+            after = every.space.deployment_with(found.choice, every.planner.reset_fact_refs(found.choice))
             assert at_the_level(every.space, after), seed
             assert broken_rules(every.space, after) <= broken_rules(every.space, every.space.deployment), seed
 

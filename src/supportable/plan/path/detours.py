@@ -163,7 +163,7 @@ def _list_temporary_tasks(tasks: Tasks, number: int) -> Iterable[Task]:
 
 def _temporary_stops(tasks: Tasks, field: str) -> list[_Stop]:
     """Return the best values to which a field can be updated for the time being, wherever its present value is known."""
-    fact_refs = [fact_ref for fact_ref in tasks.space.slots_of([field]) if tasks.base_value(fact_ref) is not None]
+    fact_refs = [fact_ref for fact_ref in tasks.space.fact_refs_of([field]) if tasks.base_value(fact_ref) is not None]
     on_nodes = FIELDS[field].listing == "nodes"
     stops = []
     for value in tasks.space.requirement_set.values(field):

@@ -218,7 +218,7 @@ class Tasks:
         if move is None:
             return {}
         values = {}
-        for other in self.space.slots_of(move.resets):
+        for other in self.space.fact_refs_of(move.resets):
             if other != fact_ref and self._resets(fact_ref, other) and not self._has_own_work(other):
                 values[other] = self.choice.get(other)
         return values

@@ -89,15 +89,15 @@ def _as_named_in(contents: Contents, new: Values) -> Values:
 def _affects(fact_ref: FactRef, statement: Statement) -> bool:
     """Whether a statement has a fact, or is free text in the place of the fact's group."""
     field, owner = fact_ref
-    return fact_ref in statement.slots or (field.startswith(f"{statement.name}.") and statement.node in (None, owner))
+    return fact_ref in statement.fact_refs or (field.startswith(f"{statement.name}.") and statement.node in (None, owner))
 
 
 def _rewrite_statement(located: LocatedFile, statement: Statement, wanted: Values) -> list[Edit]:
     """Return the edits after which a statement has the wanted values of its own field or group, and says nothing else."""
     name, span = statement.name, statement.value
     own_values: dict[str, Value | Absence] = {}
-    for field in dict.fromkeys(field for field, _ in statement.slots):
-        value = _common_value([(field, owner) for other, owner in statement.slots if other == field], wanted)
+    for field in dict.fromkeys(field for field, _ in statement.fact_refs):
+        value = _common_value([(field, owner) for other, owner in statement.fact_refs if other == field], wanted)
         if value is not None and (field == name or field.startswith(f"{name}.")):
             own_values[field] = value
     if name in own_values and span.kind == "scalar":

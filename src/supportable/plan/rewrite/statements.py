@@ -39,7 +39,7 @@ class Statement(NamedTuple):
     name: str
     node: str | None
     value: Span
-    slots: tuple[FactRef, ...] = ()
+    fact_refs: tuple[FactRef, ...] = ()
 
 
 def contents_of(located: LocatedFile) -> Contents:
@@ -66,7 +66,7 @@ def statements_of(located: LocatedFile, contents: Contents) -> Iterator[Statemen
         last_line = located.place(statement.value._replace(start=statement.value.end)).line or 0
         nearby = [observation for observation in contents.observations if first_line <= (observation.source.line or 0) <= last_line]
         fact_refs = tuple((observation.field, observation.item) for observation in nearby if _is_source_of(statement, observation))
-        yield statement._replace(slots=fact_refs)
+        yield statement._replace(fact_refs=fact_refs)
 
 
 def _list_statements(table: Span, prefix: str, node: str | None) -> Iterator[Statement]:

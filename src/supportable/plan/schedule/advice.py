@@ -25,7 +25,7 @@ from supportable.plan.schedule.due_dates import Deadline, deadline_of, earliest,
 from supportable.plan.schedule.hazards import Hazard, find_hazards
 from supportable.plan.schedule.migration import MIGRATION_FIELDS, list_migration_steps
 from supportable.plan.schedule.offers import Offer, offers_of
-from supportable.plan.schedule.partial_work import slots_of
+from supportable.plan.schedule.partial_work import fact_refs_set_by
 from supportable.plan.schedule.route import NO_ROUTE, ON_NEW_MACHINES, Route
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.schedule.target_search import TargetResult
@@ -283,12 +283,12 @@ def phases_for(result: TargetResult, evaluator: ResultEvaluator, route: Route = 
 
 def as_advised(solution: Alternative, advice: Advice) -> Alternative:
     """Return the solution with its steps sorted into the order of the advice."""
-    fact_refs = [fact_ref for scheduled in _steps_of(advice.phases) for fact_ref in slots_of(scheduled.step)]
+    fact_refs = [fact_ref for scheduled in _steps_of(advice.phases) for fact_ref in fact_refs_set_by(scheduled.step)]
     positions = {fact_ref: position for position, fact_ref in enumerate(fact_refs)}
 
     def rank(step: Step) -> tuple[bool, int]:
         # Checks come first, and steps that the advice leaves out come last.
-        position = positions.get(slots_of(step)[0], len(fact_refs))
+        position = positions.get(fact_refs_set_by(step)[0], len(fact_refs))
         return step.kind is not StepKind.CHECK, position
 
     return solution._replace(steps=tuple(sorted(solution.steps, key=rank)))

@@ -14,7 +14,7 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.fields import FIELDS
 from supportable.plan.schedule.node_states import NodeStates
-from supportable.plan.schedule.partial_work import new_value, slots_of
+from supportable.plan.schedule.partial_work import fact_refs_set_by, new_value
 from supportable.plan.search.search_space import SearchSpace
 from supportable.plan.search.steps import Alternative, Step, StepKind
 from supportable.policy.tables.release_dates import numbers_in
@@ -24,12 +24,12 @@ from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later
 
 def list_chosen_with(step: Step, solution: Alternative, space: SearchSpace) -> list[Step]:
     """Return the choices for the fields that a step resets."""
-    changed_facts = set(slots_of(step))
+    changed_facts = set(fact_refs_set_by(step))
     choices = []
     for other in solution.steps:
         if other.kind is not StepKind.CHOOSE or is_left_open(other, solution):
             continue
-        if any(not changed_facts.isdisjoint(space.resetters(fact_ref)) for fact_ref in slots_of(other)):
+        if any(not changed_facts.isdisjoint(space.facts_that_reset(fact_ref)) for fact_ref in fact_refs_set_by(other)):
             choices.append(other)
     return choices
 
@@ -44,7 +44,7 @@ def list_changed_along(step: Step, solution: Alternative, space: SearchSpace, no
         nodes_have_it = all(view.get(choice_step.field) == value for view in nodes.views_of(choice_step.items))
         if nodes_have_it and carries_over(choice_step.field, step.field):
             continue  # It came with an intermediate release.
-        replaces_known_value = any(space.current_value(fact_ref) not in (None, value) for fact_ref in slots_of(choice_step))
+        replaces_known_value = any(space.current_value(fact_ref) not in (None, value) for fact_ref in fact_refs_set_by(choice_step))
         if choice_step.field in RELEASE_FIELD_OF or replaces_known_value:
             along.append(choice_step)
     return along
@@ -55,7 +55,9 @@ def is_relied_on(choice_step: Step, space: SearchSpace) -> bool:
     is_yes_for_each_node = bool(choice_step.items) and new_value(choice_step) is True
     if is_yes_for_each_node or choice_step.field == NODE_WORKLOAD_RELEASE:
         return False  # That only restates what the work achieves.
-    return any(space.current_value(fact_ref) is None and fact_ref not in space.exceptions.usual for fact_ref in slots_of(choice_step))
+    return any(
+        space.current_value(fact_ref) is None and fact_ref not in space.exceptions.usual for fact_ref in fact_refs_set_by(choice_step)
+    )
 
 
 def is_left_open(step: Step, solution: Alternative) -> bool:

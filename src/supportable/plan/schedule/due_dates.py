@@ -75,7 +75,7 @@ def _describe_end(end: EndDate, choice: Choice, planner: Planner, *, as_in_answe
     """Put an end into words. `as_in_answer` prefers the answer's words for a life cycle to those of its pack."""
     if end.kind in (EndKind.OFFER, EndKind.WAIVER):
         return Deadline(end.day, end.text)
-    deployment = planner.space.deployment_with(choice, planner.reset_slots(choice))
+    deployment = planner.space.deployment_with(choice, planner.reset_fact_refs(choice))
     deployment = deployment.with_nodes(node for node in deployment.nodes if end.concerns([node.name]))
     if update := _name_ending_update(end.rule.clause, end.rule.pack, deployment):
         return Deadline(end.day, describe_release_end(update))
@@ -91,7 +91,7 @@ def _find_unlisted_end(
     if evaluator.days is None:
         return None
     space = planner.space
-    deployment = space.deployment_with(choice, planner.reset_slots(choice))
+    deployment = space.deployment_with(choice, planner.reset_fact_refs(choice))
     # A choice may exchange one assumed release for another.
     assumed = {fact_ref[0] for fact_ref, value in choice.items() if fact_ref in space.exceptions.usual and value is not ABSENT}
     last_day = evaluator.days.last(deployment, clauses, assumed.intersection(fields_of_releases()))

@@ -26,13 +26,13 @@ def find_escapes(result: TargetResult) -> tuple[FactRef, ...]:
     """Return the facts of the software that a plan replaces although it is not the problem, only so that a rule no longer applies."""
     space = result.planner.space
     replaced = result.changed_fields.intersection((*MIGRATION_FIELDS, HYPERVISOR)).difference(space.allow)
-    return space.slots_of(field for field in sorted(replaced) if _only_escapes(field, result))
+    return space.fact_refs_of(field for field in sorted(replaced) if _only_escapes(field, result))
 
 
 def _only_escapes(field: str, result: TargetResult) -> bool:
     space = result.planner.space
     resets = space.model.moves[field].resets
-    rules = result.list_unmet_without(space.slots_of((field, *resets)))
+    rules = result.list_unmet_without(space.fact_refs_of((field, *resets)))
     # The fields that each rule requires, of the rules that would fail without this migration.
     faults = [set(fields_required(rule.clause, rule.pack)) for rule in rules]
     if field == HYPERVISOR:
@@ -62,7 +62,7 @@ def _objects_to_platform(rule: Requirement, platform_fields: Collection[str]) ->
 def _accepted_fields(result: TargetResult) -> set[str]:
     """Return the fields that some rule requires, and finds right, after a plan."""
     space = result.planner.space
-    after = space.deployment_with(result.choice, result.planner.reset_slots(result.choice))
+    after = space.deployment_with(result.choice, result.planner.reset_fact_refs(result.choice))
     accepted: set[str] = set()
     for compiled in space.requirement_set.packs:
         codes = compiled.run(after.values, listings_of(after)).outcomes
@@ -76,7 +76,7 @@ def follow_fixes(search: TargetSearch, result: TargetResult) -> TargetResult:
     """Prefer the settings that the fixes name to cheaper ones with which the rules merely no longer fail. Later searches do so too."""
     excluded_before, with_fixes = search.excluded, result
     while substitute_fields := [field for field in with_fixes.changed_fields if _replaces_a_fix(field, with_fixes)]:
-        fact_refs = with_fixes.planner.space.slots_of(substitute_fields)
+        fact_refs = with_fixes.planner.space.fact_refs_of(substitute_fields)
         search.excluded = search.excluded | {(fact_ref, CHECKED) for fact_ref in fact_refs}
         with_fixes = search.cheapest(inconclusive=result.opened)
     more_work = with_fixes.changed_fields - result.changed_fields
@@ -95,7 +95,7 @@ def _replaces_a_fix(field: str, result: TargetResult) -> bool:
         return False
     if move is None or field in PLATFORMS:
         return False
-    rules = result.list_unmet_without(space.slots_of([field]))
+    rules = result.list_unmet_without(space.fact_refs_of([field]))
     offered = [dict(rule.clause.effects.sets) for rule in rules]
     if move.later:
         # The rule's general fix sets it, but the fix for this system's cause does not.
@@ -144,7 +144,7 @@ def _find_features_at_stake(fact_ref: FactRef, result: TargetResult) -> list[Fac
     if feature_field in required_fields:
         return []  # A rule forbids the feature itself, so turning it off is the fix.
     condition_fields = {field for rule in evaded_rules for field in rule.fields} - required_fields
-    return [other for other in space.slots_of(condition_fields) if _is_used_feature(other, space)]
+    return [other for other in space.fact_refs_of(condition_fields) if _is_used_feature(other, space)]
 
 
 def _is_used_feature(fact_ref: FactRef, space: SearchSpace) -> bool:

@@ -26,7 +26,7 @@ def steps_for_hop(hop: Hop, leading_to: Step, space: SearchSpace) -> list[Step]:
 
 
 def _make_step(field: str, value: Value | Absence, leading_to: Step, space: SearchSpace) -> Step:
-    names = [owner for _, owner in slots_on_nodes(field, leading_to.items, space)]
+    names = [owner for _, owner in fact_refs_on_nodes(field, leading_to.items, space)]
     owners: dict[str | None, Deployment | Item] = {None: space.deployment, **{node.name: node for node in space.deployment.nodes}}
     nodes = tuple(name for name in names if name is not None)
     move = space.model.moves.get(field)
@@ -43,9 +43,9 @@ def _make_step(field: str, value: Value | Absence, leading_to: Step, space: Sear
     )
 
 
-def slots_on_nodes(field: str, items: Sequence[str], space: SearchSpace) -> list[FactRef]:
+def fact_refs_on_nodes(field: str, items: Sequence[str], space: SearchSpace) -> list[FactRef]:
     """Return the facts of a field that work on these nodes reaches."""
-    return [(name, owner) for name, owner in space.slots_of((field,)) if is_reached(owner, items)]
+    return [(name, owner) for name, owner in space.fact_refs_of((field,)) if is_reached(owner, items)]
 
 
 def is_reached(owner: str | None, items: Sequence[str]) -> bool:

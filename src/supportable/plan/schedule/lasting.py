@@ -145,7 +145,7 @@ class _LongTermSearch:
         fact_ref = (EDITION, None)
         edition = best.planner.space.current_value(fact_ref)
         changes_edition = edition is not None and best.choice.get(fact_ref, edition) != edition
-        if not changes_edition or fact_ref not in best.planner.reset_slots(best.choice):
+        if not changes_edition or fact_ref not in best.planner.reset_fact_refs(best.choice):
             return best
         fixed_platforms = self.search.fixed_platforms
         self.search.fixed_platforms = (*fixed_platforms, EDITION)

@@ -112,7 +112,7 @@ class LongestSearch:
         products = [product for field in fields for product in numbered_releases(field)]
         newest = {product.releases[-1].value for product in products if product.releases}
         planned = [
-            plan.choice.get(fact_ref, space.current_value(fact_ref)) for fact_ref in space.slots_of(fields) if space.is_change(fact_ref)
+            plan.choice.get(fact_ref, space.current_value(fact_ref)) for fact_ref in space.fact_refs_of(fields) if space.is_change(fact_ref)
         ]
         if newest.issuperset(planned):
             return frozenset()

@@ -27,7 +27,7 @@ def new_values(steps: Iterable[Step]) -> dict[str, Value | Absence]:
     return {step.field: new_value(step) for step in steps}
 
 
-def slots_of(step: Step) -> tuple[FactRef, ...]:
+def fact_refs_set_by(step: Step) -> tuple[FactRef, ...]:
     """Return the facts that a step sets."""
     return tuple((step.field, owner) for owner, _ in step.old)
 
@@ -41,19 +41,19 @@ def unmet_today(planner: Planner, choice: Choice) -> set[int]:
 
 def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
     """Return the part of a plan's choice that holds once these steps are done."""
-    finished = {fact_ref for step in steps for fact_ref in slots_of(step)}
+    finished = {fact_ref for step in steps for fact_ref in fact_refs_set_by(step)}
     if any(step.field == WORKLOAD_RELEASE for step in steps):
         # The topology is configured as part of installing a new release.
         finished.add((TOPOLOGY, None))
     space = planner.space
-    reset_by_plan = set(planner.reset_slots(choice))
+    reset_by_plan = set(planner.reset_fact_refs(choice))
 
     def holds(fact_ref: FactRef) -> bool:
         if fact_ref in finished:
             return True
         if not space.is_change(fact_ref) and fact_ref not in reset_by_plan:
             return True  # A value that is only checked or assumed holds from the start.
-        return not finished.isdisjoint(space.resetters(fact_ref))
+        return not finished.isdisjoint(space.facts_that_reset(fact_ref))
 
     return _without_needless_assumptions(planner, {fact_ref: value for fact_ref, value in choice.items() if holds(fact_ref)})
 

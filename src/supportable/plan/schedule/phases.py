@@ -26,7 +26,7 @@ from supportable.plan.schedule.migration import (
     list_migration_steps,
 )
 from supportable.plan.schedule.offers import Offer
-from supportable.plan.schedule.partial_work import new_values, part_of, slots_of, unmet_today
+from supportable.plan.schedule.partial_work import fact_refs_set_by, new_values, part_of, unmet_today
 from supportable.plan.schedule.route import Route, main_fact
 from supportable.plan.schedule.step_order import order_steps
 from supportable.plan.search.search import Choice, Planner
@@ -36,7 +36,7 @@ from supportable.policy.engine.evaluate import evaluate
 from supportable.upgrades.parts import Method
 from supportable.upgrades.way import find_upgrade_path
 
-__all__ = ["MIGRATION_FIELDS", "ROLE", "VALIDATION", "DueWork", "phases_of", "slots_of"]
+__all__ = ["MIGRATION_FIELDS", "ROLE", "VALIDATION", "DueWork", "fact_refs_set_by", "phases_of"]
 
 SOON_DAYS = 365
 """If the application and the operating system are both due within this many days, they are replaced in one migration."""
@@ -127,7 +127,7 @@ def _awaits_version(rule: Requirement, planner: Planner, choice: Choice) -> bool
     """
     if VERSION not in rule.fields or rule.clause.requires is None or rule.number in planner.unmet_after({}):
         return False
-    after = planner.space.deployment_with(choice, planner.reset_slots(choice))
+    after = planner.space.deployment_with(choice, planner.reset_fact_refs(choice))
     outcome = evaluate(rule.clause.requires, after, {table.id: table for table in rule.pack.matrices})
     return outcome.truth is UNKNOWN and VERSION not in after.values
 

@@ -39,13 +39,13 @@ def result_of(deployment: Deployment, planner: Planner, choice: Choice, settings
     chosen.update(settings or {})
     if not chosen:
         return deployment
-    reset = [fact_ref for fact_ref in planner.reset_slots(choice) if not _carries_over(fact_ref, space)]
+    reset = [fact_ref for fact_ref in planner.reset_fact_refs(choice) if not _carries_over(fact_ref, space)]
     old_release_facts = _outdated_by_upgrades(chosen, space)
     # To meet a rule that the nodes be alike, the search may keep their old build. It would contradict the new release.
     old_builds = {(field, owner) for field, owner in old_release_facts if field == NODE_BUILD}
     chosen = {fact_ref: value for fact_ref, value in chosen.items() if fact_ref not in old_builds}
     chosen_fields = {field for field, _ in chosen}
-    outdated = [*reset, *old_release_facts, *_causes_of_topics(chosen_fields, space), *space.slots_of(quotients_of(chosen_fields))]
+    outdated = [*reset, *old_release_facts, *_causes_of_topics(chosen_fields, space), *space.fact_refs_of(quotients_of(chosen_fields))]
 
     before = result = fill_missing_nodes(deployment).deployment
     for field, owner in outdated:
@@ -89,7 +89,7 @@ def _outdated_by_upgrades(chosen: Choice, space: SearchSpace) -> list[FactRef]:
         if not owners:
             continue
         fields = outdated_by_upgrade(space.deployment.node_views()[0], [upgraded])
-        for field, owner in space.slots_of(sorted(fields)):
+        for field, owner in space.fact_refs_of(sorted(fields)):
             # The owner `None` is the whole deployment.
             is_affected = None in owners or owner is None or owner in owners
             # That no extended support was bought stays true.
@@ -111,7 +111,7 @@ def _causes_of_topics(chosen_fields: set[str], space: SearchSpace) -> tuple[Fact
             fields = [field for field, _ in rule.when if field not in IDENTIFYING_FIELDS]
             # Only the last condition is the cause. The earlier ones say which systems the rule is for.
             causes += fields[-1:]
-    return space.slots_of(causes)
+    return space.fact_refs_of(causes)
 
 
 def _with_nodes_still_missing(result: Deployment, deployment: Deployment) -> Deployment:
@@ -126,4 +126,4 @@ def _with_nodes_still_missing(result: Deployment, deployment: Deployment) -> Dep
 
 def _carries_over(fact_ref: FactRef, space: SearchSpace) -> bool:
     """Return whether a fact outlives the upgrades that let the search choose it anew, as the edition does."""
-    return all(carries_over(fact_ref[0], field) for field, _ in space.resetters(fact_ref))
+    return all(carries_over(fact_ref[0], field) for field, _ in space.facts_that_reset(fact_ref))

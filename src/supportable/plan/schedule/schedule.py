@@ -19,10 +19,10 @@ from supportable.facts.field_names import (
 from supportable.facts.scopes import KnownValues, fits
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.companions import is_left_open, is_relied_on, list_changed_along, list_chosen_with
-from supportable.plan.schedule.hop_steps import is_reached, price_of, slots_on_nodes, steps_for_hop
+from supportable.plan.schedule.hop_steps import fact_refs_on_nodes, is_reached, price_of, steps_for_hop
 from supportable.plan.schedule.migration import migrates_application
 from supportable.plan.schedule.node_states import states_before_plan
-from supportable.plan.schedule.partial_work import new_value, new_values, part_of, slots_of, unmet_today
+from supportable.plan.schedule.partial_work import fact_refs_set_by, new_value, new_values, part_of, unmet_today
 from supportable.plan.schedule.result import result_of
 from supportable.plan.schedule.route import Route
 from supportable.plan.schedule.scheduled_step import ScheduledStep
@@ -74,7 +74,7 @@ class Schedule:
         """Return the deployment at this point."""
         # Values that the plan only expects from a check must still be asked for.
         open_steps = [step for step in self.solution.steps if is_left_open(step, self.solution)]
-        open_fact_refs = {fact_ref for step in open_steps for fact_ref in slots_of(step)}
+        open_fact_refs = {fact_ref for step in open_steps for fact_ref in fact_refs_set_by(step)}
         chosen = {fact_ref: value for fact_ref, value in self.choice().items() if fact_ref not in open_fact_refs}
         result = result_of(self.answers.read, self.planner, chosen, self._settings)
         upgrades_application = any(field in NODE_LEVEL_FIELDS for field, _ in chosen)
@@ -142,14 +142,14 @@ class Schedule:
         facts = self.facts(main_step.items)
         keepable = [field for field in self._fields_reset_by(main_step) if carries_over(field, main_step.field)]
         kept_fields = [field for field in keepable if field in facts]
-        kept_fact_refs = [fact_ref for field in kept_fields for fact_ref in slots_on_nodes(field, step.items, space)]
+        kept_fact_refs = [fact_ref for field in kept_fields for fact_ref in fact_refs_on_nodes(field, step.items, space)]
         kept_values = {fact_ref: facts[fact_ref[0]] for fact_ref in kept_fact_refs if fact_ref not in space.exceptions.usual}
-        hop_values = {fact_ref: new_value(part) for part in (main_step, *along) for fact_ref in slots_of(part)}
+        hop_values = {fact_ref: new_value(part) for part in (main_step, *along) for fact_ref in fact_refs_set_by(part)}
         self._interim_values = {**self._interim_without(main_step), **kept_values, **hop_values}
 
         # The intermediate release may already need what was chosen for the last one, such as its edition.
         for chosen in self._chosen_with(step):
-            early = dict.fromkeys(slots_of(chosen), new_value(chosen))
+            early = dict.fromkeys(fact_refs_set_by(chosen), new_value(chosen))
             if chosen.field not in kept_fields:
                 continue
             so_far = self.choice()

@@ -149,13 +149,13 @@ class TargetSearch:
         nodes = self.baseline.deployment.node_views()
         for field in (OS_RELEASE, WORKLOAD_RELEASE, *PLATFORMS, *host_fields()):
             unreachable = list_unreachable(nodes, field)
-            for fact_ref in filter(space.is_change, space.slots_of((field,))):
+            for fact_ref in filter(space.is_change, space.fact_refs_of((field,))):
                 self.excluded |= {(fact_ref, release) for release in unreachable if release != space.current_value(fact_ref)}
 
     def exclude_changes(self, field: str) -> None:
         """Keep later searches from changing a field where its value is known."""
         space = self.planner(day=None, inconclusive=frozenset()).space
-        self.excluded |= {(fact_ref, CHECKED) for fact_ref in space.slots_of((field,)) if space.is_change(fact_ref)}
+        self.excluded |= {(fact_ref, CHECKED) for fact_ref in space.fact_refs_of((field,)) if space.is_change(fact_ref)}
 
     def cheapest(self, day: str | None = None, inconclusive: frozenset[str] = frozenset(), ending: Ending = NOTHING_ENDS) -> TargetResult:
         """Return the cheapest plan that reaches the level today and, if given, on `day`."""

@@ -29,10 +29,10 @@ from supportable.policy.tables.defaults import AS_REQUIRED, Default, defaults
 from supportable.policy.tables.products import cluster_service
 from supportable.verdict.deciding import FactRef
 
-DefaultSlots = dict[str, list[tuple[FactRef, tuple[Default, ...]]]]
+DefaultsByField = dict[str, list[tuple[FactRef, tuple[Default, ...]]]]
 """For each field, the facts without a stated value, each with the defaults that apply now or after a change."""
 
-SlotValues = dict[FactRef, tuple[Value | Absence, ...]]
+ValuesByFact = dict[FactRef, tuple[Value | Absence, ...]]
 
 RELEASES = (WORKLOAD_RELEASE, OS_RELEASE)
 """The fields that plans change most often. After such a change, the new release's defaults apply."""
@@ -50,13 +50,13 @@ class _Owner(NamedTuple):
     view: Values
 
 
-def find_default_slots(deployment: Deployment) -> DefaultSlots:
+def find_defaults_by_field(deployment: Deployment) -> DefaultsByField:
     """Return the facts whose value is missing, assumed or derived, with the defaults that may apply to each."""
     service = cluster_service(deployment.values.get(SERVICE))
     changing_fields = RELEASES if service.kept_by_plans else (*RELEASES, SERVICE)
     nodes = [_Owner(node.name, kind_of_node(node), node.facts, {**deployment.values, **node.values}) for node in deployment.nodes]
     whole_deployment = _Owner(name=None, kind=None, facts=deployment.facts, view=deployment.values)
-    defaults_by_field: DefaultSlots = {}
+    defaults_by_field: DefaultsByField = {}
     for field, field_defaults in _defaults_ignoring(changing_fields).items():
         owners = nodes if FIELDS[field].listing == "nodes" else [whole_deployment]
         by_kind: dict[object, tuple[Default, ...]] = {}
@@ -119,10 +119,10 @@ def _derived_fields() -> frozenset[str]:
 
 
 def find_usual_values(
-    deployment: Deployment, defaults_by_field: DefaultSlots, unassumed: Collection[str], requirement_set: Requirements
-) -> SlotValues:
+    deployment: Deployment, defaults_by_field: DefaultsByField, unassumed: Collection[str], requirement_set: Requirements
+) -> ValuesByFact:
     """Return all usual values of each fact that has a default now or after a change."""
-    values_by_fact_ref: SlotValues = {}
+    values_by_fact_ref: ValuesByFact = {}
     for field, fact_refs in defaults_by_field.items():
         if not requirement_set.reads(field) or field in unassumed:
             continue
@@ -169,9 +169,9 @@ def _has_unusual_switch(default: Default, values: Values) -> bool:
     return any(values[field] not in default.usual(field) for field in switches)
 
 
-def find_doubted_slots(deployment: Deployment, doubted: Collection[str], requirement_set: Requirements) -> SlotValues:
+def find_doubted_facts(deployment: Deployment, doubted: Collection[str], requirement_set: Requirements) -> ValuesByFact:
     """Return the unknown facts of the `doubted` fields, each with the usual values that a plan may set."""
-    values_by_fact_ref: SlotValues = {}
+    values_by_fact_ref: ValuesByFact = {}
     if not doubted:
         return values_by_fact_ref
     for default in defaults():

@@ -43,10 +43,10 @@ from supportable.plan.model.cost_model import Model
 from supportable.plan.model.option_values import Allowed
 from supportable.plan.model.successors import on_successor, with_newest_software
 from supportable.plan.search.assumed_slots import (
-    DefaultSlots,
-    find_default_slots,
+    DefaultsByField,
+    find_defaults_by_field,
+    find_doubted_facts,
     find_doubted_fields,
-    find_doubted_slots,
     find_usual_values,
     kind_of_node,
 )
@@ -82,7 +82,7 @@ class Baseline(NamedTuple):
     unassumed: frozenset[str]
     doubted: frozenset[str]
     first: tuple[str, ...]
-    default_slots: DefaultSlots
+    defaults_by_field: DefaultsByField
     successor: Baseline | None = None
     updated: Deployment | None = None
     """`deployment` with the newest release of its cluster software, if a plan can update that."""
@@ -130,7 +130,7 @@ def baseline_of(
         unassumed=with_defaults.unsolved.union(wanted, doubted, _find_derived_faults(assessment)),
         doubted=doubted,
         first=_missing_identity(known, context),
-        default_slots=find_default_slots(expanded),
+        defaults_by_field=find_defaults_by_field(expanded),
         successor=successor,
         updated=with_newest_software(expanded, model),
     )
@@ -226,12 +226,12 @@ def exceptions_of(baseline: Baseline, requirement_set: Requirements) -> SearchEx
     may_stay_unknown = _find_allowed_unknowns(baseline, requirement_set, unknown, successor_exceptions.open)
     # A failure may evaluate to unknown, if it occurs with every value of a missing fact. It must be resolved all the same.
     hidden_failures = [requirement for requirement in unknown if requirement.clause.id in failed_ids]
-    usual = find_usual_values(deployment, baseline.default_slots, baseline.unassumed, requirement_set)
+    usual = find_usual_values(deployment, baseline.defaults_by_field, baseline.unassumed, requirement_set)
     return SearchExceptions(
         open=frozenset(may_stay_unknown - _numbers_of(hidden_failures)),
         lifted=frozenset(lifted),
         usual={**successor_exceptions.usual, **usual},
-        doubted=find_doubted_slots(deployment, baseline.doubted, requirement_set),
+        doubted=find_doubted_facts(deployment, baseline.doubted, requirement_set),
         supposed=_find_supposed_values(baseline, hidden_failures),
         fixed=_find_values_from_fixes((*baseline.failures, *_failures_on_oldest_release(baseline)), deployment),
     )

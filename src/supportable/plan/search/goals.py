@@ -86,11 +86,11 @@ YES, NO = Joined(needs_all=True, parts=()), Joined(needs_all=False, parts=())
 """The goals that every choice meets, and that none meets."""
 
 
-def slots_in(goal: Goal) -> Mapping[FactRef, None]:
+def fact_refs_in(goal: Goal) -> Mapping[FactRef, None]:
     """Return the facts of a goal, each once."""
     if isinstance(goal, Leaf):
         return {goal.fact_ref: None}
-    return {fact_ref: None for part in goal.parts for fact_ref in slots_in(part)}
+    return {fact_ref: None for part in goal.parts for fact_ref in fact_refs_in(part)}
 
 
 class Goals:
@@ -206,7 +206,7 @@ class Goals:
         if leaf is None:
             direct = next((option for option in self.space.options(fact_ref) if option.value in accepted), None)
             after_reset = next((option for option in self.space.options_after_reset(fact_ref) if option.value in accepted), None)
-            if after_reset is None and None in accepted and self.space.resetters(fact_ref):
+            if after_reset is None and None in accepted and self.space.facts_that_reset(fact_ref):
                 # The reset itself leaves the fact unknown, at no further cost.
                 after_reset = Option(ABSENT, 0)
             leaf = self._cache[key] = Leaf(fact_ref, accepted, direct, after_reset)

@@ -24,12 +24,12 @@ class LowerBound(NamedTuple):
     """
 
     cost: int
-    slot: FactRef | None
+    fact_ref: FactRef | None
     value: Current = None
-    slots: int = 0
+    fact_bits: int = 0
 
 
-DONE, IMPOSSIBLE = LowerBound(cost=0, slot=None), LowerBound(cost=NEVER, slot=None)
+DONE, IMPOSSIBLE = LowerBound(cost=0, fact_ref=None), LowerBound(cost=NEVER, fact_ref=None)
 
 
 class State:
@@ -52,7 +52,7 @@ class Bounds:
         self.evaluations = 0
         """The number of goals evaluated, as a measure of work done."""
 
-    def slots(self, bits: int) -> Iterable[FactRef]:
+    def fact_refs_in(self, bits: int) -> Iterable[FactRef]:
         """Return the facts in a bit set."""
         while bits:
             lowest_bit = bits & -bits
@@ -83,13 +83,13 @@ class Bounds:
         if direct is not None:
             cost, value = max(0, direct.cost - state.claimed_costs.get(fact_ref, 0)), direct.value
         if after_reset is not None:
-            for resetter in self.space.resetters(fact_ref):
+            for resetter in self.space.facts_that_reset(fact_ref):
                 if resetter not in state.decided:
                     bits |= self._bit(resetter)
                     reset_cost = max(0, self.space.options(resetter)[0].cost - state.claimed_costs.get(resetter, 0))
                     if reset_cost < cost:
                         cost, branch_on, value = reset_cost, resetter, None
-        return IMPOSSIBLE if cost == NEVER else LowerBound(cost=cost, slot=branch_on, value=value, slots=bits)
+        return IMPOSSIBLE if cost == NEVER else LowerBound(cost=cost, fact_ref=branch_on, value=value, fact_bits=bits)
 
     def _bit(self, fact_ref: FactRef) -> int:
         bit = self._bits.get(fact_ref)
@@ -105,10 +105,10 @@ def _bound_of_any(bounds: Iterable[LowerBound]) -> LowerBound:
     for bound in bounds:
         if bound is DONE:
             return DONE
-        fact_refs |= bound.slots
+        fact_refs |= bound.fact_bits
         if bound.cost < best.cost:
             best = bound
-    return best if best.slots == fact_refs else best._replace(slots=fact_refs)
+    return best if best.fact_bits == fact_refs else best._replace(fact_bits=fact_refs)
 
 
 def _bound_of_all(bounds: Iterable[LowerBound]) -> LowerBound:
@@ -124,6 +124,6 @@ def _bound_of_all(bounds: Iterable[LowerBound]) -> LowerBound:
     unmet.sort(key=lambda bound: -bound.cost)
     cost = fact_refs = 0
     for bound in unmet:
-        if not bound.slots & fact_refs:
-            cost, fact_refs = cost + bound.cost, fact_refs | bound.slots
-    return unmet[0]._replace(cost=cost, slots=fact_refs)
+        if not bound.fact_bits & fact_refs:
+            cost, fact_refs = cost + bound.cost, fact_refs | bound.fact_bits
+    return unmet[0]._replace(cost=cost, fact_bits=fact_refs)

@@ -176,7 +176,7 @@ class _Formula:
 
     def _build_states(self, fact_ref: FactRef) -> tuple[_State, ...]:
         current, options = self.space.current_value(fact_ref), self.space.options(fact_ref)
-        resetters = self.space.resetters(fact_ref)
+        resetters = self.space.facts_that_reset(fact_ref)
         if not options and not resetters:
             return (_State(YES, current),)
         direct_states = [_State(self._new_variable(), option.value) for option in options]

@@ -45,7 +45,7 @@ def explain_blocked(space: SearchSpace, requirement: Requirement) -> Blocked:
     """Return a requirement with its obstacles. Items in the same situation share one."""
     fields = [field for field in requirement.fields if field not in LISTINGS]
     by_situation: dict[object, Obstacle] = {}
-    for fact_ref in space.slots_of(fields):
+    for fact_ref in space.fact_refs_of(fields):
         field, current = fact_ref[0], space.current_value(fact_ref)
         why, could_be = _explain_unchangeable(space, fact_ref), tuple(option.value for option in space.options(fact_ref))
         situation = (field, why, could_be, current)

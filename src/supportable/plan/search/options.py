@@ -15,7 +15,7 @@ from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.plan.model.changing import Current
 from supportable.plan.model.cost_model import family, reaches, steps
 from supportable.plan.search.requirements import Option, Requirement, is_number_of_topic
-from supportable.plan.search.slots import Slots
+from supportable.plan.search.slots import SearchFacts
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
 from supportable.upgrades.releases import RELEASE_SPECIFIC, is_later, is_update, release_of
 from supportable.verdict.deciding import FactRef
@@ -31,10 +31,10 @@ class OptionFinder:
     `find_unmet` returns the requirements that the unchanged deployment does not meet. It runs all packs, so it is called only if needed.
     """
 
-    def __init__(self, facts: Slots, fact_ref: FactRef, is_reset: bool, find_unmet: Callable[[], list[Requirement]]) -> None:
-        self.slots = facts
+    def __init__(self, facts: SearchFacts, fact_ref: FactRef, is_reset: bool, find_unmet: Callable[[], list[Requirement]]) -> None:
+        self.facts = facts
         self.requirement_set = facts.requirement_set
-        self.slot = fact_ref
+        self.fact_ref = fact_ref
         self.field, _ = fact_ref
         self.is_reset = is_reset
         self.find_unmet = find_unmet
@@ -45,7 +45,7 @@ class OptionFinder:
 
     def find(self) -> tuple[Option, ...]:
         """Return the options, cheapest first."""
-        is_restricted = self.slot in self.slots.excluded
+        is_restricted = self.fact_ref in self.facts.excluded
         if self.field in LISTINGS:
             # All that a plan can do with a listing is to check that it is complete.
             if self.current is not None or is_restricted:
@@ -62,10 +62,10 @@ class OptionFinder:
         """Return the released values that are worth trying."""
         product_releases = self._list_product_releases()
         values = self._list_named_values() if product_releases is None else product_releases
-        values = list(self.slots.exceptions.doubted.get(self.slot, values))
+        values = list(self.facts.exceptions.doubted.get(self.fact_ref, values))
         if product_releases is None and not self._is_only_checked():
             # A check may find a value that only stands for others, but work must set one that exists.
-            existing = (*self.slots.values_of_items(self.field), *self._list_move_targets(), *self.allowed)
+            existing = (*self.facts.values_of_items(self.field), *self._list_move_targets(), *self.allowed)
             values = [value for value in values if value in existing or not self._is_placeholder(value)]
         if isinstance(self.current, int):
             if is_number_of_topic(self.field):
@@ -76,18 +76,18 @@ class OptionFinder:
         if self.field == WORKLOAD_RELEASE:
             # No node may go back to an earlier release.
             values = [
-                value for value in values if not any(is_later(WORKLOAD_RELEASE, value, release) for release in self.slots.node_releases)
+                value for value in values if not any(is_later(WORKLOAD_RELEASE, value, release) for release in self.facts.node_releases)
             ]
-        left_out = self.slots.not_yet(self.field) | self.slots.avoided(self.slot)
+        left_out = self.facts.not_yet(self.field) | self.facts.avoided(self.fact_ref)
         return [value for value in values if value not in left_out]
 
     def _list_product_releases(self) -> list[Value | Absence] | None:
         """Return the values that exist for the fact's product, or `None` if no pack lists them."""
-        installed = self.slots.product_releases(self.slot)
+        installed = self.facts.product_releases(self.fact_ref)
         products: Sequence[NumberedReleases] = ()
         if self.is_reset:
             # Work that resets a version may change the product, so all are tried. The rules of `with_releases` select the valid ones.
-            if FIELDS[self.field].kind == "version" and self.field not in self.slots.unlisted_fields:
+            if FIELDS[self.field].kind == "version" and self.field not in self.facts.unlisted_fields:
                 products = numbered_releases(self.field)
         elif installed is not None:
             products = (installed,)
@@ -96,11 +96,11 @@ class OptionFinder:
 
         values = [*self.allowed, *self.wanted]
         for product in products:
-            values += [release.value for release in product.releases if release.out <= self.slots.model.day]
+            values += [release.value for release in product.releases if release.out <= self.facts.model.day]
         if installed is not None and not self.is_reset:
             documented = [value for value in self.requirement_set.values(self.field) if not self._is_placeholder(value)]
             values += [value for value in documented if is_update(installed, self.current, value)]
-        for value in self.slots.values_of_items(self.field):
+        for value in self.facts.values_of_items(self.field):
             # Other nodes may have another product's version: one in Azure has that of Hyper-V.
             if any(release_of(product, value) for product in products):
                 values.append(value)
@@ -110,7 +110,7 @@ class OptionFinder:
         """Return the values from the user, the move and the requirements and, if items must match, those of the items."""
         values = [*self.allowed, *self._list_move_targets(), *self.requirement_set.values(self.field)]
         if self.field in self.requirement_set.compared:
-            values += self.slots.values_of_items(self.field)
+            values += self.facts.values_of_items(self.field)
         return list(dict.fromkeys(values))
 
     def _list_move_targets(self) -> tuple[Value | Absence, ...]:
@@ -131,7 +131,7 @@ class OptionFinder:
 
     def _is_only_checked(self) -> bool:
         """Whether the plan looks up the fact's unknown value, rather than setting one."""
-        return not self.is_reset and self.current is None and not self.slots.is_set_by_plan(self.slot)
+        return not self.is_reset and self.current is None and not self.facts.is_set_by_plan(self.fact_ref)
 
     def _is_placeholder(self, value: Value | Absence) -> bool:
         return self.requirement_set.is_placeholder(self.field, value)
@@ -146,10 +146,10 @@ class OptionFinder:
         """Return each value that the fact can get, with its cost."""
         if self.is_reset:
             return [Option(value, 0) for value in self._list_values_after_reset()]
-        if self.slot in self.slots.exceptions.usual:
+        if self.fact_ref in self.facts.exceptions.usual:
             # The current value is only assumed, so another usual value is no work.
-            unreleased = self.slots.not_yet(self.field)
-            other_values = [value for value in self.slots.exceptions.usual[self.slot] if value != self.current]
+            unreleased = self.facts.not_yet(self.field)
+            other_values = [value for value in self.facts.exceptions.usual[self.fact_ref] if value != self.current]
             return [Option(value, 0) for value in other_values if value not in unreleased]
         if self._is_only_checked():
             return self._price_checks()
@@ -160,17 +160,17 @@ class OptionFinder:
         if self.move is None or self.move.to is None:
             return values
         targets: list[Current] = list(self.move.to)
-        if self._survives_reset() and self.field not in self.slots.allow:
+        if self._survives_reset() and self.field not in self.facts.allow:
             targets.append(self.current)
         return [value for value in values if value in targets]
 
     def _price_checks(self) -> list[Option]:
         """Return the values that a check of the unknown fact may find."""
-        supposed = self.slots.exceptions.supposed
+        supposed = self.facts.exceptions.supposed
         if self.field in supposed:
             return [Option(supposed[self.field], self._cost_of_check())]
-        model = self.slots.model
-        families = self.slots.known_families(self.field)
+        model = self.facts.model
+        families = self.facts.known_families(self.field)
         values = self._list_candidates()
         if families:
             values = [value for value in values if family(self.field, value) in families]
@@ -182,18 +182,18 @@ class OptionFinder:
         options = []
         for value in self._list_candidates():
             if value != self.current and reaches(self.move, self.current, value):
-                price = self.slots.price(self.slot, self.current, value)
-                options.append(Option(value, self.slots.model.cost(price)))
+                price = self.facts.price(self.fact_ref, self.current, value)
+                options.append(Option(value, self.facts.model.cost(price)))
         return options
 
     def _cost_of_check(self) -> int:
-        return self.slots.model.cost(self.slots.model.check_price)
+        return self.facts.model.cost(self.facts.model.check_price)
 
     # One value of each class.
 
     def _without_excluded(self, options: list[Option]) -> list[Option]:
         """Drop the options that are in the class of an excluded value."""
-        excluded = self.slots.excluded[self.slot]
+        excluded = self.facts.excluded[self.fact_ref]
         if CHECKED in excluded:
             return []
         excluded_classes = [self._class_of(value) for value in excluded]

@@ -15,7 +15,7 @@ from typing import NamedTuple, Protocol
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.plan.model.changing import Current
-from supportable.plan.search.goals import Goals, slots_in
+from supportable.plan.search.goals import Goals, fact_refs_in
 from supportable.plan.search.lower_bounds import DONE, NEVER, Bounds, LowerBound, State
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, SearchSpace
 from supportable.policy.engine.compile import Listings
@@ -174,7 +174,7 @@ class Planner:
         def is_direct(fact_ref: FactRef) -> bool:
             if not self.space.is_change(fact_ref):
                 return False
-            return not any(resetter in choice and is_direct(resetter) for resetter in self.space.resetters(fact_ref))
+            return not any(resetter in choice and is_direct(resetter) for resetter in self.space.facts_that_reset(fact_ref))
 
         return tuple(filter(is_direct, choice))
 
@@ -190,7 +190,7 @@ class Planner:
         fields_read = {field for requirement in self.space.requirements(unmet) for field in requirement.fields}
         return tuple((field, owner) for field, owner in unknown if field in fields_read)
 
-    def reset_slots(self, choice: Choice) -> list[FactRef]:
+    def reset_fact_refs(self, choice: Choice) -> list[FactRef]:
         """Return the facts that a choice resets."""
         fact_refs: dict[FactRef, None] = {}
         for fact_ref in self.direct_changes(choice):
@@ -202,8 +202,8 @@ class Planner:
         if reset is None:
             field, _ = fact_ref
             move = self.space.model.moves.get(field)
-            fact_refs = self.space.slots_of(move.resets) if move is not None else ()
-            reset = self._resets_by_fact[fact_ref] = tuple(other for other in fact_refs if fact_ref in self.space.resetters(other))
+            fact_refs = self.space.fact_refs_of(move.resets) if move is not None else ()
+            reset = self._resets_by_fact[fact_ref] = tuple(other for other in fact_refs if fact_ref in self.space.facts_that_reset(other))
         return reset
 
     def _list_unmet(self, new_values: Mapping[FactRef, Current], direct_changes: Iterable[FactRef]) -> list[int]:
@@ -261,13 +261,13 @@ class Planner:
                 return None
             self._claim(bound, state.claimed_costs)
 
-        branchable = [bound for bound in bounds.values() if bound.slot is not None]
+        branchable = [bound for bound in bounds.values() if bound.fact_ref is not None]
         branch = max(branchable, key=lambda bound: bound.cost, default=DONE)
         if unmet and not branchable:
             fact_ref = self._find_undecided_fact(unmet, node)
             if fact_ref is None:
                 return None
-            branch = LowerBound(cost=0, slot=fact_ref)
+            branch = LowerBound(cost=0, fact_ref=fact_ref)
         return _NodeEvaluation(unmet_bounds=bounds, bound=sum(bound.cost for bound in bounds.values()), branch=branch)
 
     def _inherit_bounds(self, unmet: Sequence[int], node: _SearchNode) -> tuple[dict[int, LowerBound], list[int]]:
@@ -281,7 +281,7 @@ class Planner:
                 outdated.append(number)
                 continue
             # A zero bound may rise now that other requirements claim less of the cost.
-            may_rise = not bound.cost and (number == NO_POLICY_APPLIES or not bound.slots)
+            may_rise = not bound.cost and (number == NO_POLICY_APPLIES or not bound.fact_bits)
             if may_rise or node.last_decided in self._facts_of_requirement(number):
                 outdated.append(number)
             else:
@@ -291,7 +291,7 @@ class Planner:
     def _claim(self, bound: LowerBound, claimed_costs: dict[FactRef, int]) -> None:
         """Add a bound's cost to `claimed_costs`, for each fact that the bound concerns."""
         if bound.cost:
-            for fact_ref in self.bounds.slots(bound.slots):
+            for fact_ref in self.bounds.fact_refs_in(bound.fact_bits):
                 claimed_costs[fact_ref] = claimed_costs.get(fact_ref, 0) + bound.cost
 
     def _bound_for(self, number: int, state: State) -> LowerBound:
@@ -302,16 +302,16 @@ class Planner:
         if bound is DONE:
             # It holds but may not apply, so another requirement of its issuer must. Other bounds may already include that cost.
             bound = self.bounds.ask(self.goals.harmless(number), state)
-            return bound if bound.cost == NEVER else bound._replace(cost=0, slots=0)
+            return bound if bound.cost == NEVER else bound._replace(cost=0, fact_bits=0)
         return bound
 
     def _facts_of_requirement(self, number: int) -> Mapping[FactRef, None]:
         """Return the facts that could satisfy a requirement, and those that reset them."""
         if number not in self._facts_by_requirement:
             goal = self.goals.covered_by_policy() if number == NO_POLICY_APPLIES else self.goals.requirement(number)
-            fact_refs = slots_in(goal)
+            fact_refs = fact_refs_in(goal)
             self._facts_by_requirement[number] = dict.fromkeys(
-                [*fact_refs, *(resetter for fact_ref in fact_refs for resetter in self.space.resetters(fact_ref))]
+                [*fact_refs, *(resetter for fact_ref in fact_refs for resetter in self.space.facts_that_reset(fact_ref))]
             )
         return self._facts_by_requirement[number]
 
@@ -325,11 +325,11 @@ class Planner:
 
     def is_reset(self, fact_ref: FactRef, direct_changes: Collection[FactRef]) -> bool:
         """Whether one of these changes resets a fact."""
-        return bool(direct_changes) and any(resetter in direct_changes for resetter in self.space.resetters(fact_ref))
+        return bool(direct_changes) and any(resetter in direct_changes for resetter in self.space.facts_that_reset(fact_ref))
 
     def _children(self, node: _SearchNode, evaluation: _NodeEvaluation) -> Sequence[_SearchNode]:
         """Return the nodes with one more fact decided, the most promising last."""
-        target_fact_ref, promising_value = evaluation.branch.slot, evaluation.branch.value
+        target_fact_ref, promising_value = evaluation.branch.fact_ref, evaluation.branch.value
         assert target_fact_ref is not None
         fact_ref = self._find_fact_to_decide(target_fact_ref, node)
         decided = node.decided | {fact_ref}
@@ -365,7 +365,7 @@ class Planner:
     def _find_fact_to_decide(self, fact_ref: FactRef, node: _SearchNode) -> FactRef:
         """Return the fact, or an undecided one that could reset it. That comes first, because a reset changes the options."""
         while not self.is_reset(fact_ref, node.direct_changes):
-            undecided = next((resetter for resetter in self.space.resetters(fact_ref) if resetter not in node.decided), None)
+            undecided = next((resetter for resetter in self.space.facts_that_reset(fact_ref) if resetter not in node.decided), None)
             if undecided is None:
                 break
             fact_ref = undecided

@@ -17,7 +17,7 @@ from supportable.plan.model.changing import Current, changed
 from supportable.plan.model.cost_model import Model, Move
 from supportable.plan.search.options import CHECKED, OptionFinder
 from supportable.plan.search.requirements import YOU, Atom, Option, Requirement, Requirements, is_number_of_topic
-from supportable.plan.search.slots import SearchExceptions, Slots
+from supportable.plan.search.slots import SearchExceptions, SearchFacts
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Listings, Outcomes, listings_of
 from supportable.verdict.deciding import FactRef
 
@@ -27,7 +27,7 @@ NO_POLICY_APPLIES = -1
 """A pseudo requirement number: an issuer that must have an applicable requirement has none."""
 
 
-class SearchSpace(Slots):
+class SearchSpace(SearchFacts):
     """The facts of one deployment, with the options that a search chooses from."""
 
     def __init__(
@@ -116,7 +116,7 @@ class SearchSpace(Slots):
 
     def options_after_reset(self, fact_ref: FactRef) -> tuple[Option, ...]:
         """Return a fact's options after a reset; none if no work resets it."""
-        return self.options(fact_ref, reset=True) if self.resetters(fact_ref) else ()
+        return self.options(fact_ref, reset=True) if self.facts_that_reset(fact_ref) else ()
 
     def states(self, fact_ref: FactRef) -> tuple[Current, ...]:
         """Return every value that a fact can have in a plan, `None` for unknown."""
@@ -124,7 +124,7 @@ class SearchSpace(Slots):
         if states is None:
             after_reset = self.options_after_reset(fact_ref)
             values = [self.current_value(fact_ref), *(option.value for option in (*self.options(fact_ref), *after_reset))]
-            if self.resetters(fact_ref):
+            if self.facts_that_reset(fact_ref):
                 values.append(None)
             states = self._states[fact_ref] = tuple(dict.fromkeys(values))
         return states
@@ -133,7 +133,7 @@ class SearchSpace(Slots):
         """Return the identifying facts that are unknown for every item. A plan never guesses them."""
         unknown: list[FactRef] = []
         for field in self.model.first:
-            fact_refs = self.slots_of((field,))
+            fact_refs = self.fact_refs_of((field,))
             if self.certain or field in self.exceptions.supposed:
                 continue
             is_unknown = all(self.current_value(fact_ref) is None for fact_ref in fact_refs)
@@ -141,7 +141,7 @@ class SearchSpace(Slots):
                 unknown += fact_refs
         return tuple(unknown)
 
-    def resetters(self, fact_ref: FactRef) -> tuple[FactRef, ...]:
+    def facts_that_reset(self, fact_ref: FactRef) -> tuple[FactRef, ...]:
         """Return the facts whose change resets this one."""
         if fact_ref not in self._facts_that_reset:
             self._facts_that_reset[fact_ref] = tuple(self._find_facts_that_reset(fact_ref))
@@ -160,7 +160,7 @@ class SearchSpace(Slots):
                 # Work on one node resets only that node's facts.
                 sources: Sequence[FactRef] = [(move.field, owner)]
             else:
-                sources = self.slots_of((move.field,))
+                sources = self.fact_refs_of((move.field,))
             yield from (source for source in sources if self.is_change(source) and self.options(source))
 
     def deployment_with(self, chosen: Mapping[FactRef, Value | Absence], reset: Iterable[FactRef] = ()) -> Deployment:

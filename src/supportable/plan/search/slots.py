@@ -39,7 +39,7 @@ class SearchExceptions(NamedTuple):
     """The values that the fixes of the failed rules offer. A plan changes these fields to no others."""
 
 
-class Slots:
+class SearchFacts:
     """The facts of one deployment, within the user's limits.
 
     The fields in `keep` must not change, and those in `allow` only to the given values.
@@ -98,7 +98,7 @@ class Slots:
         items = self.deployment.listing(FIELDS[field].listing or "").items
         return next(item.fact(field) for item in items if item.name == owner)
 
-    def slots_of(self, fields: Iterable[str]) -> tuple[FactRef, ...]:
+    def fact_refs_of(self, fields: Iterable[str]) -> tuple[FactRef, ...]:
         """Return the facts of these fields and listings, over all items."""
         fact_refs: list[FactRef] = []
         for field in fields:

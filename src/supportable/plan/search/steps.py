@@ -128,7 +128,7 @@ def plan_of(
     unmet = planner.unmet_after({})
     has_unmet_requirement = any(number != NO_POLICY_APPLIES for number in unmet)
     if first and (must_ask or not has_unmet_requirement):
-        return plan._replace(proven=False, all_listed=False, first=tuple(_list_identity_checks(planner, space.slots_of(first))))
+        return plan._replace(proven=False, all_listed=False, first=tuple(_list_identity_checks(planner, space.fact_refs_of(first))))
     if not unmet:
         return plan._replace(met=True)
     if not issuers and not any(verdict.applies for verdict in now):
@@ -209,7 +209,7 @@ def alternative_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], 
     price = Price()
     for step in steps:
         price = price.plus(step.price)
-    after = space.deployment_with(choice, planner.reset_slots(choice))
+    after = space.deployment_with(choice, planner.reset_fact_refs(choice))
     # A strict verdict needs the minor release, which a plan names only where a rule asks for one.
     minors = {fact_ref: minor for fact_ref, minor in choose_new_minors(choice, space.model.roadmap_day) if fact_ref not in choice}
     verdicts = judge_for(changed(after, minors) if minors else after, packs, issuers)

@@ -91,7 +91,7 @@ def _schedule_catch_up(catch_up: CatchUp, scope: Scope) -> Finishing | None:
     if space.move(main_field) is None:
         return None
     choice = {}
-    for fact_ref in space.slots_of(catch_up.change):
+    for fact_ref in space.fact_refs_of(catch_up.change):
         field, node = fact_ref
         is_done = field == main_field and space.current_value(fact_ref) == catch_up.change[field]
         if node in (None, *catch_up.behind) and not is_done:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.plan.schedule.advice import Order
-from supportable.plan.schedule.partial_work import slots_of
+from supportable.plan.schedule.partial_work import fact_refs_set_by
 from supportable.plan.search.obstacles import KEPT
 from supportable.plan.stages.targets import Targets
 from supportable.upgrades.releases import RELEASE_FIELD_OF
@@ -26,7 +26,7 @@ def exclude_ways_through_kept(order: Order, targets: Targets) -> set[str]:
             )
             if not changed_fields or scheduled.interim:
                 continue
-            target = {(fact_ref, value) for fact_ref in slots_of(scheduled.step) for value in scheduled.step.values}
+            target = {(fact_ref, value) for fact_ref in fact_refs_set_by(scheduled.step) for value in scheduled.step.values}
             if target <= search.excluded:
                 return set()  # It was not the search that chose this step, so another one would change nothing.
             search.excluded = search.excluded | target
