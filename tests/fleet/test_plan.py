@@ -217,7 +217,7 @@ def test_each_row_has_the_plan_that_it_would_get_alone(tmp_path, capsys):
         (tmp_path / "one.yaml").write_text(f"workload: {workload}\ncluster: {{service: {service}}}\nnodes: [{nodes}]\n")
         alone = planning.plan(read_evidence([tmp_path / "one.yaml"]).deployment)
         changes = [f"{step.step.field}={step.step.values[0]}" for phase in alone.advice.phases for step in phase.steps]
-        assert (row["status"], row["cost"]) == (alone.advice.before.status, next((way.cost for way in alone.plan.ways), None))
+        assert (row["status"], row["cost"]) == (alone.advice.before.status, next((way.cost for way in alone.plan.solutions), None))
         assert [change.partition(" of ")[0] for change in row["changes"] or ()] == changes
         assert not changes or (alone.advice.last.status == "supported" and alone.advice.last.until >= found.until)
     due = [(None, ("mail",)), (None, ("old-mail",)), ("2027-01-12", ("orders", "stock")), ("2029-01-09", ("mail",))]

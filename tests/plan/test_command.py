@@ -173,8 +173,8 @@ def test_no_plan_assumes_a_node_has_another_os_family(tmp_path):
     (tmp_path / "thin.yaml").write_text(THIN.replace("name: a", "name: a, os: {release: rhel-8}") + "workload: {product: other}\n")
     made = planned([tmp_path / "thin.yaml"], Request(Level.FULL), PolicyQuery(as_of=DATES[1], known=DATES[3], cache=CACHE)).plan
 
-    assert made.ways
-    assert {way.choice.get(("nodes.os.release", "b"), "rhel-9") for way in made.ways} <= {"rhel-8", "rhel-9", "rhel-10"}
+    assert made.solutions
+    assert {way.choice.get(("nodes.os.release", "b"), "rhel-9") for way in made.solutions} <= {"rhel-8", "rhel-9", "rhel-10"}
 
 
 @pytest.mark.system("makes long plans")
@@ -209,8 +209,8 @@ def test_no_plan_leads_to_a_future_service_pack(day, pack):
         [story / "evidence"], Request(Level.FULL, ("microsoft",), want=want), PolicyQuery(as_of=day, known="2026-11-24", cache=CACHE)
     ).plan
 
-    packs = {way.choice[("nodes.os.service_pack", name)] for way in made.ways for name in ("EXN1", "EXN2")}
-    assert max(packs) <= pack and made.ways
+    packs = {way.choice[("nodes.os.service_pack", name)] for way in made.solutions for name in ("EXN1", "EXN2")}
+    assert max(packs) <= pack and made.solutions
 
 
 def test_wanted_values_do_not_count_as_an_applicable_policy():

@@ -68,7 +68,7 @@ def test_no_plan_names_a_minor_release_that_is_not_out():
     request = make.Request(reasons=False, want={"workload.release": ("oracle-database-26ai",)})
     planned = make.plan([INPUTS / "rac-12-with-product.yaml"], request, advisor().question(DAY, DAY))
 
-    assert planned.plan.ways[0].choice["nodes.os.minor_release", "n1"] == 9
+    assert planned.plan.solutions[0].choice["nodes.os.minor_release", "n1"] == 9
 
 
 def test_no_upgrade_is_planned_to_escape_a_rule(command):

@@ -60,7 +60,7 @@ class Follower:
                 problems={problem.clause: problem.text for problem in advice.before.findings if problem.clause not in life_cycles},
                 steps=[done._replace(after=None, failures=()) for done in advice.steps if not done.optional],
                 announced={hazard.number for hazard in advice.hazards},
-                is_complete=bool(planned.plan.ways),
+                is_complete=bool(planned.plan.solutions),
             )
         return self.outlooks[key]
 

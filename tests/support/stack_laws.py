@@ -164,7 +164,7 @@ def needless_redesigns(run):
     for done, name, field, before, after in list_work_on_nodes(run):
         if field in asked or before.get(field, after[field]) == after[field]:
             continue
-        rules = [rule for rule in done.step.needed if not is_wish(rule.clause)]
+        rules = [rule for rule in done.step.unmet_without if not is_wish(rule.clause)]
         is_redesign = field == done.step.field and field in (HYPERVISOR, TOPOLOGY)
         if is_redesign and not any(_objects_to(field, rule) for rule in rules):
             yield f"no rule requires {after[field]} for {name}"

@@ -100,7 +100,7 @@ def run_commands(advisor: Advisor, path: Path, **options) -> Run:
         is_unsafe=bool(planned.advice.hazards),
         text=" ".join(make.render(planned, "text").split()),
         changes=changes,
-        applied=_apply(advisor, path, planned) if planned.plan.ways else _state_of(answer),
+        applied=_apply(advisor, path, planned) if planned.plan.solutions else _state_of(answer),
         planned=planned,
     )
 

@@ -120,7 +120,7 @@ def run(options: argparse.Namespace) -> int:
         save_text(path, text)
     print_report(report)
     # The plan leaves out a target whose support has ended. The file must not get another release than the one that was asked for.
-    if options.apply_to and planned.plan.ways and not planned.ended_targets:
+    if options.apply_to and planned.plan.solutions and not planned.ended_targets:
         _apply(planned, Path(options.apply_to), options.yes)
     return exit_code(planned.result)
 
@@ -172,7 +172,7 @@ def _apply(planned: Planned, path: Path, without_asking: bool) -> None:
     """Show what the plan changes in a deployment file, and write it if the user agrees."""
     from supportable.plan import apply
 
-    first_way = planned.plan.ways[0]
+    first_way = planned.plan.solutions[0]
     edit = apply.applied(planned, path)
     print_report("\n" + (edit.difference(colour()) or f"`{path}` already has these changes\n"))
     for line in apply.reset_reminders(first_way, planned.plan.deployment):

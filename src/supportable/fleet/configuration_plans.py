@@ -32,7 +32,7 @@ from supportable.plan.schedule.due_dates import Deadline, earliest
 from supportable.plan.schedule.phases import fact_refs_set_by
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.search import Choice
-from supportable.plan.search.steps import Alternative, StepKind
+from supportable.plan.search.steps import Solution, StepKind
 from supportable.verdict.deciding import FactRef
 
 # The outcomes. Reports match these words.
@@ -180,7 +180,7 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
         # A lone machine on Windows Server 2025 is Fine, so the questions that the search would begin with are dropped.
         return ConfigurationPlan(outcome, advice.before.status)
 
-    has_steps = bool(search.ways) and not planned.falls_short
+    has_steps = bool(search.solutions) and not planned.falls_short
     # The steps for a single machine do not depend on cluster software.
     questions = _list_questions(summary, skip_cluster_software=has_steps and bool(advice.machine))
     early_ends = (printable(f"{day_in_words(early_end.day)}: {early_end.because}."),) if early_end else ()
@@ -200,7 +200,7 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
         has_other_work = advice.start.programs and not advice.hazards
         return without_steps._replace(tasks=list_tasks(advice, summary)) if has_other_work else without_steps
 
-    solution = search.ways[0]  # All solutions cost the same.
+    solution = search.solutions[0]  # All solutions cost the same.
     for_people = list_work(advice, summary)
     is_guest = any(task.is_on_hosts_of_guest for task in for_people)
     return without_steps._replace(
@@ -253,7 +253,7 @@ def _find_early_end(planned: Planned, outcome: str) -> Deadline | None:
     """Return the first end before the target that remains after the plan."""
     advice = planned.advice
     ends: list[Deadline | None] = []
-    if planned.plan.ways or planned.plan.met or outcome == NOTHING_TO_DO:
+    if planned.plan.solutions or planned.plan.met or outcome == NOTHING_TO_DO:
         ends.append(advice.expires)  # The first end after all steps.
     if outcome == NOTHING_TO_DO and advice.before.until:
         ends.append(Deadline(advice.before.until, advice.before.ends or ""))
@@ -266,7 +266,7 @@ def _decide_outcome(planned: Planned) -> str:
     search = planned.plan
     if planned.falls_short:
         return _NO_WAY  # A problem remains after the steps, or no safe order is known for them.
-    if search.ways:
+    if search.solutions:
         return _PROVEN if search.proven else _NOT_PROVEN
     if search.first:
         # The search needs a fact first, such as the operating system. But a machine whose releases last, and of which no cluster is
@@ -280,7 +280,7 @@ def _decide_outcome(planned: Planned) -> str:
     return _NO_WAY if search.proven else _NOT_FOUND
 
 
-def _collect_changes(solution: Alternative) -> PlannedChanges:
+def _collect_changes(solution: Solution) -> PlannedChanges:
     facts_by_change: dict[Change, tuple[FactRef, ...]] = {}
     clauses: dict[Change, tuple[str, ...]] = {}
     side_effects: list[FactRef] = []
@@ -292,5 +292,5 @@ def _collect_changes(solution: Alternative) -> PlannedChanges:
         value = step.values[0] if step.kind is StepKind.CHANGE else None
         change = Change(step.kind, step.field, value)
         facts_by_change[change] = facts_by_change.get(change, ()) + fact_refs_set_by(step)
-        clauses[change] = clauses.get(change, ()) + tuple(requirement.clause.id for requirement in step.needed)
+        clauses[change] = clauses.get(change, ()) + tuple(requirement.clause.id for requirement in step.unmet_without)
     return PlannedChanges(changes=facts_by_change, clauses=clauses, choice=solution.choice, comes=tuple(side_effects))

@@ -139,7 +139,7 @@ def _split_off_hosts(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, .
     """Return a task for each upgrade of the hosts, and one for the rest of each phase."""
     host_steps = [scheduled for scheduled in _list_scheduled_steps(advice) if scheduled.hosts]
     is_guest = _is_guest(advice.start)
-    clauses_fixed_on_hosts = {rule.clause.id for scheduled in host_steps for rule in scheduled.step.needed}
+    clauses_fixed_on_hosts = {rule.clause.id for scheduled in host_steps for rule in scheduled.step.unmet_without}
     # These two describe the hosts at the current step of the plan. Each upgrade of the hosts updates them.
     host_release = _name_present_release(host_steps[0], advice.start)
     host_problems = [problem.text for problem in _list_problems_of_hosts(advice.before) if problem.clause in clauses_fixed_on_hosts]

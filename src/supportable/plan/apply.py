@@ -35,7 +35,7 @@ from supportable.plan.rewrite.spelling import with_values
 from supportable.plan.rewrite.statements import contents_of
 from supportable.plan.rewrite.topics import with_topic
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.search.steps import Alternative
+from supportable.plan.search.steps import Solution
 from supportable.policy.engine.topics import unused
 from supportable.verdict.deciding import FactRef
 
@@ -144,7 +144,7 @@ def _drop_lasting_absences(
     return kept
 
 
-def reset_reminders(solution: Alternative, deployment: Deployment) -> list[str]:
+def reset_reminders(solution: Solution, deployment: Deployment) -> list[str]:
     """Return one reminder per stated field that the plan resets without choosing a new value."""
     after = _values_of(solution.after)
     items_by_field: dict[str, list[str]] = {}

@@ -30,7 +30,7 @@ from supportable.plan.output.formats import render as render
 from supportable.plan.schedule.ended_targets import without_ended
 from supportable.plan.schedule.in_place import find_barriers
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.stages.finishing import Finishing, begin_with, change_edition_first, change_settings_first, finish_upgrade
+from supportable.plan.stages.finishing import PreliminaryWork, change_edition_first, change_settings_first, finish_upgrade, prepend_work
 from supportable.plan.stages.horizon import find_nearer_horizon
 from supportable.plan.stages.kept_updates import drop_alternatives_through_kept, exclude_ways_through_kept, find_kept_obstacles
 from supportable.plan.stages.order import check_each_state, put_in_order
@@ -191,9 +191,9 @@ class Planning(SharedWork):
     ) -> Planned:
         """Make one plan, by running the stages in order."""
 
-        def continue_after(preliminary: Finishing) -> Planned:
+        def continue_after(preliminary: PreliminaryWork) -> Planned:
             rest = self._plan(preliminary.phase.result, on_progress, before=None, among_many=among_many, in_place=in_place)
-            return begin_with(preliminary, rest, self.request)
+            return prepend_work(preliminary, rest, self.request)
 
         # The start: the system as `check` sees it, with the same assumptions.
         start = find_start(self, deployment, before, among_many=among_many)

@@ -175,7 +175,7 @@ def test_the_json_is_valid_and_has_every_step(name):
     plan, path = planned(name).plan, planned(name).path
 
     assert [[step["field"] for step in way["steps"]] for way in document["ways"]] == [
-        [step.field for step in way.steps] for way in plan.ways
+        [step.field for step in way.steps] for way in plan.solutions
     ]
     assert [step["field"] for step in document["first"]] == [step.field for step in plan.first]
     assert [duty["clause"] for duty in document["minding"]] == [duty.clause.id for duty in plan.duties]

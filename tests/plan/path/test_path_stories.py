@@ -128,7 +128,7 @@ def test_a_domain_controller_node_is_offline_while_its_role_is_removed():
 def test_there_is_no_rollout_if_no_allowed_change_helps():
     """Uncertified parts cannot be fixed, and Exchange 2007 on Windows Server 2008 has no alternative while its release is kept."""
     made = story("no-way-out", "2008-09-01", keep=("workload.release",))
-    assert made.plan.ways == () and made.plan.proven and made.path is None
+    assert made.plan.solutions == () and made.plan.proven and made.path is None
     assert "kb943984.components-certified" in {blocker.requirement.clause.id for blocker in made.plan.core}
 
 

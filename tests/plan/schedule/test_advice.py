@@ -105,7 +105,7 @@ def test_a_plan_makes_only_required_changes_and_guesses_nothing(planned, part):
         for way in planned(seed).plan.ways:
             for step in way.steps:
                 assert step.kind != "look", (random_deployment(seed), step.field)
-                assert step.kind != "change" or step.needed, (random_deployment(seed), step.field)
+                assert step.kind != "change" or step.unmet_without, (random_deployment(seed), step.field)
                 assert step.kind != "change" or ABSENT not in step.values, (random_deployment(seed), step.field)
                 changes += step.kind == "change"
     assert changes >= part.at_least(SYSTEMS // 2)

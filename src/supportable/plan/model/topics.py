@@ -36,7 +36,7 @@ def with_topic_moves(model: Model, topics: Collection[str], packs: Iterable[Pack
     moves = {topic: _default_move(topic, compared=topic in compared) for topic in sorted(topics) if topic not in model.given}
     # A pack's move may name only the kind of work. It then gets general words for its step.
     moves_with_titles = {
-        topic: move._replace(does=describe_any_cure(topic)) for topic, move in model.moves.items() if topic in topics and not move.does
+        topic: move._replace(does=describe_any_fix(topic)) for topic, move in model.moves.items() if topic in topics and not move.does
     }
     return model._replace(moves={**moves, **model.moves, **moves_with_titles})
 
@@ -79,9 +79,9 @@ def _default_move(topic: str, *, compared: bool) -> Move:
     kind, name = FIELDS[topic].kind, FIELDS[topic].meaning
     if kind == "integer" and compared:
         return Move(topic, WORK, does=f"Change the {name} to {{value}}")
-    return Move(topic, WORK, to=(unused(topic),), does=describe_any_cure(topic))
+    return Move(topic, WORK, to=(unused(topic),), does=describe_any_fix(topic))
 
 
-def describe_any_cure(topic: str) -> str:
+def describe_any_fix(topic: str) -> str:
     """Return the words for work on a topic whose pack has none. The step itself is the fix of the rule that fails."""
     return f'Meet the requirement for "{FIELDS[topic].meaning}"'

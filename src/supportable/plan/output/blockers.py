@@ -34,10 +34,10 @@ class Blocker(NamedTuple):
 def list_blockers(planned: Planned, advice: Advice) -> Iterator[Blocker]:
     """Yield the problems that the steps leave or cause. If there are no steps, yield each requirement that cannot be met."""
     plan = planned.plan
-    if plan.ways:
+    if plan.solutions:
         yield from (Blocker(_with_fix(problem.text, problem.fix)) for problem in planned.remaining_problems)
     yield from (Blocker(describe_hazard(hazard)) for hazard in advice.hazards)
-    if not (plan.ways or plan.first or planned.is_unclear):
+    if not (plan.solutions or plan.first or planned.is_unclear):
         yield from _list_unmet_requirements(planned, advice)
 
 

@@ -24,7 +24,7 @@ from supportable.plan.output.words import done_words, either, expected_values, i
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.obstacles import FEATURE_STAYS, Blocked, Obstacle
 from supportable.plan.search.search_space import YOU, Requirement
-from supportable.plan.search.steps import Alternative, Plan, Step, StepKind
+from supportable.plan.search.steps import Plan, Solution, Step, StepKind
 from supportable.timeline.words import name_state
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import cite_clause, describe_strict_level
@@ -122,7 +122,7 @@ def details_of(planned: Planned) -> PlanDetails:
     plan, model = planned.plan, planned.model
     suffix = f" for {', '.join(plan.issuers)}" if plan.issuers else ""
     as_of, known = day_in_words(planned.as_of), day_in_words(planned.known)
-    solution = plan.ways[0] if plan.ways else None
+    solution = plan.solutions[0] if plan.solutions else None
     steps = solution.steps if solution else plan.first
     verdicts_after = solution.verdicts if solution else plan.now
     if planned.unread_words:
@@ -142,12 +142,12 @@ def details_of(planned: Planned) -> PlanDetails:
         steps=tuple(_describe_step(step, number) for number, step in enumerate(steps, 1)),
         after=_level_lines(verdicts_after),
         cost=_describe_price(solution.price, solution.cost) if solution else "",
-        alternatives=tuple(_list_differences(other, plan.ways[0]) for other in plan.ways[1:]),
+        alternatives=tuple(_list_differences(other, plan.solutions[0]) for other in plan.solutions[1:]),
         unknown_facts_note=_unknown_facts_note(steps),
         duties=tuple(requirement_lines_of(duty) for duty in plan.duties),
         others=_alternatives_note(plan),
         core_reason=_explain_conflict(plan),
-        core=tuple(_describe_blocking(blocker, with_facts=not plan.ways) for blocker in plan.core),
+        core=tuple(_describe_blocking(blocker, with_facts=not plan.solutions) for blocker in plan.core),
         model=_model_note(model),
         unread=tuple((printable(unread.file), printable(unread.reason)) for unread in planned.unread),
     )
@@ -203,8 +203,8 @@ def worst_of(states: Iterable[str]) -> str:
 def _describe_outcome(plan: Plan, certain: bool) -> str:
     if plan.met:
         return f"no change is needed: the support level is already {plan.level.word}"
-    if plan.ways:
-        cost = plan.ways[0].cost
+    if plan.solutions:
+        cost = plan.solutions[0].cost
         if plan.proven:
             return f"the cheapest plan costs {counted(cost, 'point')}"
         return f"this plan costs {counted(cost, 'point')}; a cheaper one may exist, but none costs less than {plan.at_least}"
@@ -227,9 +227,9 @@ def _interim_note(planned: Planned) -> str:
 
 
 def _alternatives_note(plan: Plan) -> str:
-    if not plan.ways or not plan.proven:
+    if not plan.solutions or not plan.proven:
         return ""
-    more = len(plan.ways) - 1
+    more = len(plan.solutions) - 1
     if more:
         note = f"{counted(more, 'alternative')} at the same cost"
         return note if plan.all_listed else f"{note}; there may be more"
@@ -242,7 +242,7 @@ def _explain_conflict(plan: Plan) -> str:
     if not plan.core:
         return ""
     size = "" if plan.core_smallest else " (a smaller set may exist; the search reached its limit)"
-    if plan.ways:
+    if plan.solutions:
         reasons = [obstacle.why for blocked in plan.core for obstacle in blocked.obstacles]
         proviso = " without removing a feature" if FEATURE_STAYS in reasons else ""
         these = "this rule" if len(plan.core) == 1 else f"these {len(plan.core)} rules together"
@@ -251,11 +251,11 @@ def _explain_conflict(plan: Plan) -> str:
     return f"{these}, whatever is changed{size}"
 
 
-def _list_differences(solution: Alternative, first: Alternative) -> tuple[str, ...]:
+def _list_differences(solution: Solution, first: Solution) -> tuple[str, ...]:
     return tuple(_describe_title(step) for step in solution.steps if not _contains_step(first, step))
 
 
-def _contains_step(solution: Alternative, step: Step) -> bool:
+def _contains_step(solution: Solution, step: Step) -> bool:
     for other in solution.steps:
         has_same_subject = (other.kind, other.field, other.items) == (step.kind, step.field, step.items)
         # A check is the same whatever it expects to find.
@@ -284,7 +284,7 @@ def _describe_step(step: Step, number: int) -> StepLines:
         how_to_find=how_to_collect(step.field) if is_question else "",
         cost="included in the step above" if step.kind is StepKind.CHOOSE else _describe_price(step.price, step.cost),
         otherwise=otherwise,
-        required_by=() if step.kind is StepKind.FIRST else tuple(map(requirement_lines_of, step.needed)),
+        required_by=() if step.kind is StepKind.FIRST else tuple(map(requirement_lines_of, step.unmet_without)),
         fixable=step.otherwise is not None,
     )
 
@@ -329,7 +329,7 @@ def _describe_expectation(step: Step) -> str:
 
 def _unmet_by_issuer(step: Step) -> str:
     """Count the unmet clauses that read an identifying field, by issuer. Nearly all do, so their ids would not help."""
-    counts_by_issuer = Counter(requirement.pack.issuer for requirement in step.needed if requirement.pack.issuer)
+    counts_by_issuer = Counter(requirement.pack.issuer for requirement in step.unmet_without if requirement.pack.issuer)
     shares = ", ".join(f"{number} from {issuer}" for issuer, number in counts_by_issuer.items())
     return f"needed by {counted(counts_by_issuer.total(), 'unmet rule')}: {shares}"
 

@@ -46,7 +46,7 @@ _PLAN_FILTERS: Mapping[str, Callable[..., Any]] = {
 def render(planned: Planned) -> str:
     """Return the page."""
     content, summary = details_of(planned), summary_of(planned, on_a_page=True)
-    solutions = planned.plan.ways
+    solutions = planned.plan.solutions
     initial_answer = planned.advice.before
     packs = [compiled.pack for verdict in planned.plan.now for compiled in verdict.packs]
     return page(

@@ -29,7 +29,7 @@ from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.plan.search.obstacles import Obstacle
 from supportable.plan.search.search_space import Requirement
-from supportable.plan.search.steps import Alternative, Step
+from supportable.plan.search.steps import Solution, Step
 from supportable.policy.engine.clauses import Level
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Verdict
@@ -57,10 +57,10 @@ def render(planned: Planned) -> str:
         "met": plan.met and not planned.remaining_problems,
         "proven": plan.proven,
         "all_told": plan.all_listed,
-        "at_least": plan.at_least if plan.ways or plan.met else None,
+        "at_least": plan.at_least if plan.solutions or plan.met else None,
         "now": [_verdict(verdict) for verdict in plan.now if verdict.applies],
         "first": [_step(step) for step in plan.first],
-        "ways": [_solution(solution) for solution in plan.ways],
+        "ways": [_solution(solution) for solution in plan.solutions],
         "minding": [_requirement(duty) for duty in plan.duties],
         "core": [{**_requirement(blocked.requirement), "facts": list(map(_obstacle, blocked.obstacles))} for blocked in plan.core],
         "core_smallest": plan.core_smallest,
@@ -162,7 +162,7 @@ def _verdict(verdict: Verdict) -> Json:
     return {"issuer": verdict.issuer, "answer": answer_for_programs(verdict), "worst": _word(verdict.worst), "best": _word(verdict.best)}
 
 
-def _solution(solution: Alternative) -> Json:
+def _solution(solution: Solution) -> Json:
     return {
         "cost": solution.cost,
         "price": solution.price.by_key(),
@@ -183,7 +183,7 @@ def _step(step: Step) -> Json:
         "cost": step.cost,
         "price": step.price.by_key(),
         "otherwise": step.otherwise.by_key() if step.otherwise is not None else None,
-        "asked_by": [_requirement(needed) for needed in step.needed],
+        "asked_by": [_requirement(needed) for needed in step.unmet_without],
     }
 
 

@@ -43,7 +43,7 @@ def describe_outcome(planned: Planned, advice: Advice, *, on_a_page: bool = Fals
         return "No safe order is known for these steps. Ask the vendor before you start:"
     if plan.met:
         return _describe_reached_target(planned, advice, target)
-    if not plan.ways:
+    if not plan.solutions:
         return _explain_missing_plan(planned, advice, target, on_a_page=on_a_page)
     has_only_later_work = not advice.before.findings and all(phase.by for phase in advice.phases)
     if has_only_later_work and find_unfinished_upgrade(advice.start):
@@ -61,7 +61,7 @@ def _waits_for_answers(planned: Planned, advice: Advice) -> bool:
     plan = planned.plan
     if plan.first:
         return True
-    if plan.met or plan.ways or plan.core:
+    if plan.met or plan.solutions or plan.core:
         return False
     return bool(planned.limits.want) and advice.before.status == OPEN
 

@@ -18,7 +18,7 @@ from supportable.facts.field_names import HYPERVISOR, OS_MINOR_RELEASE, OS_RELEA
 from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.scopes import KnownValues
 from supportable.pages.words import printable
-from supportable.plan.model.topics import describe_any_cure
+from supportable.plan.model.topics import describe_any_fix
 from supportable.plan.schedule.phases import ROLE
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.plan.search.steps import Step
@@ -73,7 +73,7 @@ class StepFixes:
         return Checklist()
 
     def _list_shown_fixes(self, step: Step) -> list[Fix]:
-        return [self._shown_by_clause[rule.clause.id] for rule in step.needed if rule.clause.id in self._shown_by_clause]
+        return [self._shown_by_clause[rule.clause.id] for rule in step.unmet_without if rule.clause.id in self._shown_by_clause]
 
     def _find_fix(self, scheduled: ScheduledStep) -> Fix | None:
         # The facts of the old nodes do not select a command for a new cluster.
@@ -83,7 +83,7 @@ class StepFixes:
         """Return the fix that gives a step its title, if the step gives up a topic and the cost model has no words for that."""
         step = scheduled.step
         gives_up_topic = step.field.startswith(TOPIC_PREFIX) and step.values[0] is False
-        if not gives_up_topic or step.does != describe_any_cure(step.field):
+        if not gives_up_topic or step.does != describe_any_fix(step.field):
             return None
         topic_fix = self._find_fix(scheduled) or next(iter(list_own_fixes(step, self._problems)), None)
         # A fix with a precaution cannot be the title: the user would read the work before the precaution.
@@ -94,7 +94,7 @@ class StepFixes:
         _, rest = split_first_sentence(topic_fix.text)
         others = [_with_impact(fix) for fix in list_own_fixes(step, self._problems) if fix.text != topic_fix.text]
         # The plan's result assumes that the topic is gone. If other fields can meet the rules too, the user may have kept it.
-        required = {field for rule in step.needed for field in fields_required(rule.clause, rule.pack)}
+        required = {field for rule in step.unmet_without for field in fields_required(rule.clause, rule.pack)}
         return _put_in_order([Fix(rest), *others])._replace(after=(CHECK_AGAIN,) if required - {step.field} else ())
 
     def _without_release(self, fix: Fix, scheduled: ScheduledStep) -> Fix:
@@ -107,7 +107,7 @@ class StepFixes:
 
     def _find_command(self, step: Step) -> Fix | None:
         """Return the first fix with a command for a step's field. Any other only repeats the title."""
-        for rule in step.needed:
+        for rule in step.unmet_without:
             # A fix that states its values is not the one that this step carries out.
             if rule.clause.effects.sets or step.field not in fields_required(rule.clause, rule.pack):
                 continue
@@ -119,7 +119,7 @@ class StepFixes:
 
     def _list_topic_fixes(self, step: Step) -> Iterator[Fix]:
         """Yield the fixes of the rules that object to a topic itself."""
-        for rule in step.needed:
+        for rule in step.unmet_without:
             required = fields_required(rule.clause, rule.pack)
             fix = self._shown_by_clause.get(rule.clause.id)
             if fix is None and step.field in required and "{" not in rule.clause.general_fix.text:
@@ -130,7 +130,7 @@ class StepFixes:
 
     def _list_topic_alternatives(self, step: Step) -> Iterator[Fix]:
         """Yield the fixes that keep a topic."""
-        for rule in step.needed:
+        for rule in step.unmet_without:
             required, fix = fields_required(rule.clause, rule.pack), self._shown_by_clause.get(rule.clause.id)
             requires_other_fields = required and step.field not in required
             if fix and requires_other_fields and not _repeats_title(fix, step):
@@ -177,7 +177,7 @@ def split_sentences(text: str) -> list[str]:
 def find_step_fix(step: Step, problems: Sequence[Problem], nodes: Sequence[KnownValues]) -> Fix | None:
     """Return the fix with stated effects that changes a step's field, if one of its rules has it."""
     shown = {problem.clause: problem.remedy for problem in problems}
-    failing_first = sorted(step.needed, key=lambda rule: rule.clause.id not in shown)
+    failing_first = sorted(step.unmet_without, key=lambda rule: rule.clause.id not in shown)
     for rule in failing_first:
         if step.field == OS_RELEASE and rule.clause.id in minor_release_rules():
             continue  # Its fix says how to update within a major release.
@@ -200,11 +200,11 @@ def find_step_fix(step: Step, problems: Sequence[Problem], nodes: Sequence[Known
 
 def list_own_fixes(step: Step, problems: Sequence[Problem]) -> list[Fix]:
     """Return the fixes of the rules that require a step: those that `check` shows, or else those of the rules that will fail."""
-    clauses = {rule.clause.id for rule in step.needed}
+    clauses = {rule.clause.id for rule in step.unmet_without}
     step_problems = [problem for problem in problems if problem.clause in clauses]
     fixes = [problem.remedy for problem in step_problems if problem.remedy]
     if not fixes:
-        fixes = [rule.clause.general_fix for rule in step.needed]
+        fixes = [rule.clause.general_fix for rule in step.unmet_without]
     return [fix for fix in dict.fromkeys(fixes) if fix.text and not placeholders_of(fix.text)]
 
 

@@ -70,7 +70,7 @@ def cite_step(scheduled: ScheduledStep, procedure: Procedure | None, minimums: S
     """Return a step's sources as one text, and as records. Without a vendor's procedure, the first rule that requires it is one."""
     requiring: list[Source] = []
     if procedure is None or not procedure.source.vendor:
-        requiring = [source for rule in scheduled.step.needed for source in _find_document(rule.clause, rule.pack)][:1]
+        requiring = [source for rule in scheduled.step.unmet_without for source in _find_document(rule.clause, rule.pack)][:1]
     describing = [part.source for part in (scheduled.path, procedure, *scheduled.prerequisites, *scheduled.settings) if part is not None]
     describing += [source for minimum in minimums for source in _find_document(minimum.clause, minimum.pack)]
     cited = {source: f"{source.name} ({source.address})" if source.address else source.name for source in (*requiring, *describing)}

@@ -35,7 +35,7 @@ from supportable.plan.schedule.timetable import schedule_at_once as schedule_at_
 from supportable.plan.schedule.timetable import schedule_phases
 from supportable.plan.search.search import Planner
 from supportable.plan.search.simplify import settled, simplified
-from supportable.plan.search.steps import Alternative, Step, StepKind, alternative_of
+from supportable.plan.search.steps import Solution, Step, StepKind, build_solution
 from supportable.upgrades.releases import is_later
 
 OFFER_DAYS_MIN = 30
@@ -121,7 +121,7 @@ class Order(NamedTuple):
     hazards: tuple[Hazard, ...] = ()
 
 
-def advice_of(solution: Alternative | None, order: Order, planner: Planner, evaluator: ResultEvaluator, *, before: Answer) -> Advice:
+def advice_of(solution: Solution | None, order: Order, planner: Planner, evaluator: ResultEvaluator, *, before: Answer) -> Advice:
     """Return the advice for a plan, or for the unchanged deployment if there is none."""
     end_days_of_kept = {end.day for end in evaluator.end_dates(evaluator.read) if end.field in planner.space.keep}
     phases = _bring_deadlines_forward(order.phases, before, ignoring=end_days_of_kept)
@@ -190,7 +190,7 @@ def _is_worth_offering(offer: Offer, phases: Sequence[Phase], before: Answer, mi
     return not any(offer.is_replaced_in(phase.result) for phase in earlier_phases)
 
 
-def _find_newer_release(solution: Alternative | None, planner: Planner) -> Value | None:
+def _find_newer_release(solution: Solution | None, planner: Planner) -> Value | None:
     """Return the newest release of the application that would do too, if the plan chooses an earlier one."""
     fact_ref = (WORKLOAD_RELEASE, None)
     if solution is None or fact_ref not in planner.direct_changes(solution.choice) or WORKLOAD_RELEASE in planner.space.allow:
@@ -205,7 +205,7 @@ def _find_newer_release(solution: Alternative | None, planner: Planner) -> Value
     return None
 
 
-def _find_settled_fields(solution: Alternative | None, planner: Planner, evaluator: ResultEvaluator) -> frozenset[str]:
+def _find_settled_fields(solution: Solution | None, planner: Planner, evaluator: ResultEvaluator) -> frozenset[str]:
     """Return the fields that are known of the system or of every node, and those that the work sets or resets."""
     fields = set(evaluator.known.values)
     fields_by_node = [set(node.values) for node in evaluator.known.nodes]
@@ -221,7 +221,7 @@ def _find_settled_fields(solution: Alternative | None, planner: Planner, evaluat
 
 
 def list_offers(
-    solution: Alternative | None,
+    solution: Solution | None,
     planner: Planner,
     evaluator: ResultEvaluator,
     evaluator_on: Callable[[str], ResultEvaluator],
@@ -250,7 +250,7 @@ def list_offers(
     return [offer for offer in offers.values() if offer.bought or offer.until is None or offer.until >= worthwhile_from]
 
 
-def make_safe(order: Order, solution: Alternative, planner: Planner, evaluator: ResultEvaluator, route: Route) -> Order:
+def make_safe(order: Order, solution: Solution, planner: Planner, evaluator: ResultEvaluator, route: Route) -> Order:
     """Check the state after each step. If one cannot run, use new machines; if that does not help, name the hazards."""
     hazards = tuple(find_hazards(_steps_of(order.phases), evaluator))
     if hazards and not route.in_place:
@@ -276,12 +276,12 @@ def phases_for(result: TargetResult, evaluator: ResultEvaluator, route: Route = 
     """Yield the phases of a search result; none if it changes nothing."""
     planner = result.planner
     if result.choice:
-        solution = alternative_of(planner, simplified(planner, result.choice), evaluator.packs, issuers=())
+        solution = build_solution(planner, simplified(planner, result.choice), evaluator.packs, issuers=())
         order = Order(tuple(schedule_phases(solution, planner, evaluator=evaluator, route=route)))
         yield from make_safe(order, solution, planner, evaluator, route).phases
 
 
-def as_advised(solution: Alternative, advice: Advice) -> Alternative:
+def as_advised(solution: Solution, advice: Advice) -> Solution:
     """Return the solution with its steps sorted into the order of the advice."""
     fact_refs = [fact_ref for scheduled in _steps_of(advice.phases) for fact_ref in fact_refs_set_by(scheduled.step)]
     positions = {fact_ref: position for position, fact_ref in enumerate(fact_refs)}

@@ -234,11 +234,11 @@ def _is_older(step: Step, other: Step) -> bool:
 
 
 def _merge_steps(first: Step, second: Step) -> Step:
-    needed = {rule.number: rule for rule in (*first.needed, *second.needed)}
+    needed = {rule.number: rule for rule in (*first.unmet_without, *second.unmet_without)}
     return first._replace(
         items=first.items + second.items,
         old=first.old + second.old,
         price=first.price.plus(second.price),
         cost=first.cost + second.cost,
-        needed=tuple(needed.values()),
+        unmet_without=tuple(needed.values()),
     )

@@ -51,7 +51,7 @@ def first_deadline(choice: Choice, planner: Planner, evaluator: ResultEvaluator)
 
 def deadline_of(step: Step, choice: Choice, planner: Planner, evaluator: ResultEvaluator) -> Deadline | None:
     """Return the last day on which the rules that require a step are met, if only the work of a choice is done."""
-    clauses = {requirement.clause.id for requirement in step.needed}
+    clauses = {requirement.clause.id for requirement in step.unmet_without}
     ends = [end for end in evaluator.end_dates(result_of(evaluator.read, planner, choice)) if end.rule.clause.id in clauses]
     listed = _describe_end(ends[0], choice, planner, as_in_answer=False) if ends else None
     return earliest([listed, _find_unlisted_end(choice, planner, evaluator, clauses)])

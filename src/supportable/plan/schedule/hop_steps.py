@@ -39,7 +39,7 @@ def _make_step(field: str, value: Value | Absence, leading_to: Step, space: Sear
         does=does,
         price=space.model.work[work].price.times(len(names)),
         cost=0,
-        needed=leading_to.needed if field == leading_to.field else (),
+        unmet_without=leading_to.unmet_without if field == leading_to.field else (),
     )
 
 

@@ -69,7 +69,7 @@ def postponing_update(schedule: Schedule, migration: Step, *, along: Sequence[St
             continue  # The rules confirm the result of the migration, but not that of the update.
         end = end_of_replaced(along, updated.choice(), schedule.planner, schedule.answers)
         if end is not None and end.day >= add_days(schedule.answers.as_of, WORTH_DAYS):
-            return updated, scheduled._replace(step=scheduled.step._replace(needed=migration.needed)), end
+            return updated, scheduled._replace(step=scheduled.step._replace(unmet_without=migration.unmet_without)), end
     return None
 
 

@@ -51,10 +51,10 @@ def is_for_new_system(step: Step, phase: Iterable[Step], *, planner: Planner) ->
 
 def is_needed_for(requirement_numbers: set[int], step: Step) -> bool:
     """Whether one of these requirements is unmet without a step."""
-    return any(requirement.number in requirement_numbers for requirement in step.needed)
+    return any(requirement.number in requirement_numbers for requirement in step.unmet_without)
 
 
 def is_for_new_application(step: Step) -> bool:
     """Whether a step updates the cluster software only because a new release of the application needs that."""
-    fields = {field for requirement in step.needed for field in requirement.fields}
+    fields = {field for requirement in step.unmet_without for field in requirement.fields}
     return step.field == CLUSTER_VERSION and WORKLOAD_RELEASE in fields and OS_RELEASE not in fields

@@ -11,7 +11,7 @@ from supportable.plan.schedule.result import result_of
 from supportable.plan.schedule.target_search import TargetResult, TargetSearch
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES
-from supportable.plan.search.steps import Plan, alternative_of
+from supportable.plan.search.steps import Plan, build_solution
 
 
 class DueUpdate(NamedTuple):
@@ -53,10 +53,10 @@ def with_due_update(plan: Plan, planner: Planner, evaluator: ResultEvaluator, un
     update = find_due_update({}, planner, evaluator, before=until) if plan.met or only_lacks_identity else None
     if update is None:
         return plan
-    solution = alternative_of(planner, {(OS_MINOR_RELEASE, name): update.minor for name in update.nodes}, evaluator.packs, plan.issuers)
+    solution = build_solution(planner, {(OS_MINOR_RELEASE, name): update.minor for name in update.nodes}, evaluator.packs, plan.issuers)
     # Any other value would meet today's rules too, but not last.
     solution = solution._replace(steps=tuple(step._replace(values=(update.minor,), other_values=()) for step in solution.steps))
-    return plan._replace(met=False, first=(), proven=True, ways=(solution,), all_listed=False, at_least=solution.cost)
+    return plan._replace(met=False, first=(), proven=True, solutions=(solution,), all_listed=False, at_least=solution.cost)
 
 
 def prefer_newest_minor(search: TargetSearch, plan: TargetResult, as_of: str) -> TargetResult:

@@ -135,7 +135,7 @@ def _awaits_version(rule: Requirement, planner: Planner, choice: Choice) -> bool
 def _end_of_extended_support(step: Step, bought: Iterable[Offer]) -> Deadline | None:
     """Return the end of the extended support bought for the release that a step replaces."""
     for offer in bought:
-        if offer.until and any(requirement.clause.id in offer.lifts for requirement in step.needed):
+        if offer.until and any(requirement.clause.id in offer.lifts for requirement in step.unmet_without):
             return Deadline(offer.until, f"extended support for {offer.product} ends")
     return None
 

@@ -74,7 +74,7 @@ class Planned(NamedTuple):
             return GateResult.UNDECIDED
         if plan.met and self.open_now and not self.falls_short:
             return GateResult.UNDECIDED
-        if plan.met or plan.ways:
+        if plan.met or plan.solutions:
             return GateResult.NOT_MET if self.falls_short else GateResult.MET
         if not any(verdict.applies for verdict in plan.now):
             return GateResult.NOTHING
@@ -98,7 +98,7 @@ class Planned(NamedTuple):
     @property
     def remaining_problems(self) -> tuple[Problem, ...]:
         """The problems that keep the system below the target after the last step of a plan."""
-        if not (self.plan.ways or self.plan.met):
+        if not (self.plan.solutions or self.plan.met):
             return ()
         return tuple(problem for problem in self.advice.last.findings if is_below(problem, self.plan.level))
 

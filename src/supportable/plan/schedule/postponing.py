@@ -38,7 +38,7 @@ def work_that_can_wait(schedule: Schedule, reached: Step, due: DueWork, later: S
 def _try_to_postpone(steps: tuple[Step, ...], schedule: Schedule, due: DueWork, later: Sequence[DueWork]) -> DueWork | None:
     """Return the steps with a later deadline, if that gains enough time and no work until then needs them."""
     # Neither what the user wants nor the end of a begun upgrade can wait.
-    if any(rule.pack.issuer == YOU for step in steps for rule in step.needed):
+    if any(rule.pack.issuer == YOU for step in steps for rule in step.unmet_without):
         return None
     without = fork_after(schedule, [step for step in schedule.left_of(due.steps) if step not in steps])
     if _is_needed(steps, without):

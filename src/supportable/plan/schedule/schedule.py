@@ -27,7 +27,7 @@ from supportable.plan.schedule.result import result_of
 from supportable.plan.schedule.route import Route
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.search import Choice, Planner
-from supportable.plan.search.steps import Alternative, Step
+from supportable.plan.search.steps import Solution, Step
 from supportable.policy.tables.procedures import Setting, new_system_settings
 from supportable.upgrades.outdated import carries_over
 from supportable.upgrades.pairs import PairStatus, look_up_pair
@@ -45,7 +45,7 @@ _APPLICATION_FIELDS = frozenset((WORKLOAD_RELEASE, *(field for field in RELEASE_
 class Schedule:
     """A point in the simulation of a plan. Only `apply_interim_hop` and `finish` advance it; for a trial, call them on a `fork`."""
 
-    def __init__(self, solution: Alternative, planner: Planner, evaluator: ResultEvaluator, route: Route) -> None:
+    def __init__(self, solution: Solution, planner: Planner, evaluator: ResultEvaluator, route: Route) -> None:
         self.solution, self.planner, self.answers, self.route = solution, planner, evaluator, route
         self.nodes = states_before_plan(planner.space.deployment, evaluator.known)
         self._finished: tuple[Step, ...] = ()

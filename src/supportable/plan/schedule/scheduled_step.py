@@ -126,7 +126,7 @@ class ScheduledStep(NamedTuple):
         """Whether it is a minor release update that neither a rule nor an upgrade path requires."""
         if not self.interim or self.step.field != OS_MINOR_RELEASE:
             return False
-        is_required = self.path is not None or bool(self.step.needed) or self.is_due
+        is_required = self.path is not None or bool(self.step.unmet_without) or self.is_due
         return not is_required
 
 

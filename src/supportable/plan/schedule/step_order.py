@@ -100,7 +100,7 @@ def _list_less_urgent(planner: Planner, choice: Choice, steps: Sequence[Step]) -
     failing = unmet_today(planner, {})
 
     def levels_resolved_by(step: Step) -> set[Level]:
-        return {rule.level for rule in step.needed if rule.number in failing}
+        return {rule.level for rule in step.unmet_without if rule.number in failing}
 
     worst = min((level for step in steps for level in levels_resolved_by(step)), default=None)
     resolving = [step for step in steps if levels_resolved_by(step)]

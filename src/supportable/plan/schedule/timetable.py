@@ -28,7 +28,7 @@ from supportable.plan.schedule.route import Route
 from supportable.plan.schedule.schedule import Schedule
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.search import Choice, Planner
-from supportable.plan.search.steps import Alternative, Step, StepKind
+from supportable.plan.search.steps import Solution, Step, StepKind
 from supportable.upgrades.catching_up import CatchUp
 from supportable.upgrades.releases import RELEASE_FIELD_OF
 
@@ -74,7 +74,7 @@ class _Postponement(NamedTuple):
 
 
 def schedule_phases(
-    solution: Alternative, planner: Planner, *, evaluator: ResultEvaluator, route: Route, offers: Sequence[Offer] = ()
+    solution: Solution, planner: Planner, *, evaluator: ResultEvaluator, route: Route, offers: Sequence[Offer] = ()
 ) -> Iterator[Phase]:
     """Yield the phases of a plan, with the procedure and resulting status of each step."""
     work = _list_changes(solution)
@@ -108,7 +108,7 @@ def schedule_phases(
         yield from _update_in_time(schedule, template=work[0], before=route.until)
 
 
-def schedule_at_once(solution: Alternative, planner: Planner, evaluator: ResultEvaluator) -> Phase | None:
+def schedule_at_once(solution: Solution, planner: Planner, evaluator: ResultEvaluator) -> Phase | None:
     """Return all changes as one phase in place that is due now; `None` if they need no step."""
     schedule = Schedule(solution, planner, evaluator, Route(in_place=True))
     steps = [schedule.judge(scheduled) for scheduled in carry_out(schedule, _list_changes(solution))]
@@ -117,7 +117,7 @@ def schedule_at_once(solution: Alternative, planner: Planner, evaluator: ResultE
     return _make_phase(steps, schedule)._replace(at_latest=_find_imminent_end(steps, schedule))
 
 
-def _list_changes(solution: Alternative) -> list[Step]:
+def _list_changes(solution: Solution) -> list[Step]:
     return move_together([step for step in solution.steps if step.kind is StepKind.CHANGE])
 
 

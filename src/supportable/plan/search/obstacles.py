@@ -19,7 +19,7 @@ KEPT, ALLOWED = "excluded by --keep", "restricted by --allow"
 """The reasons why a user's constraint prevents a change."""
 
 FEATURE_STAYS = "the feature stays, because settings can meet its rules"
-NO_CURE = "changing it would only lead to where this rule does not apply"
+ONLY_ESCAPES = "changing it would only lead to where this rule does not apply"
 
 
 class Obstacle(NamedTuple):
@@ -73,7 +73,7 @@ def _explain_unchangeable(space: SearchSpace, fact_ref: FactRef) -> str:
     if field in space.keep:
         return KEPT
     if CHECKED in space.excluded.get(fact_ref, ()):
-        return FEATURE_STAYS if FIELDS[field].feature else NO_CURE
+        return FEATURE_STAYS if FIELDS[field].feature else ONLY_ESCAPES
     if space.options(fact_ref):
         return ""
     move = space.move(field)

@@ -63,7 +63,7 @@ class Step(NamedTuple):
     does: str = ""
     price: Price = Price()
     cost: int = 0
-    needed: tuple[Requirement, ...] = ()
+    unmet_without: tuple[Requirement, ...] = ()
     other_values: tuple[Value | Absence, ...] = ()
     otherwise: Price | None = None
     unusual: bool = False
@@ -71,10 +71,10 @@ class Step(NamedTuple):
     @property
     def is_wanted(self) -> bool:
         """Whether the user asked for it with `--want`."""
-        return any(is_wish(requirement.clause) for requirement in self.needed)
+        return any(is_wish(requirement.clause) for requirement in self.unmet_without)
 
 
-class Alternative(NamedTuple):
+class Solution(NamedTuple):
     """One solution of the search: its steps and cost, the chosen values, and the resulting deployment with its verdicts."""
 
     steps: tuple[Step, ...]
@@ -97,7 +97,7 @@ class Plan(NamedTuple):
     now: tuple[Verdict, ...]
     met: bool = False
     """Whether the deployment needs no change."""
-    ways: tuple[Alternative, ...] = ()
+    solutions: tuple[Solution, ...] = ()
     """Equally cheap solutions. It is empty if no plan exists, none was found, or no document applies and no issuer was named."""
     proven: bool = True
     """Whether the search has proven that nothing is cheaper."""
@@ -150,7 +150,7 @@ def _with_search_result(plan: Plan, planner: Planner, packs: Sequence[Compiled],
             equally_cheap, all_listed = others(planner, search_result, OTHERS_MAX, NODES_MAX // 3)
             choices += equally_cheap
     simple_choices = [simplified(planner, choice) for choice in choices]
-    solutions = tuple(alternative_of(planner, choice, packs, plan.issuers) for choice in simple_choices)
+    solutions = tuple(build_solution(planner, choice, packs, plan.issuers) for choice in simple_choices)
 
     conflict: tuple[int, ...] = ()
     is_smallest = False
@@ -163,7 +163,7 @@ def _with_search_result(plan: Plan, planner: Planner, packs: Sequence[Compiled],
     if solutions and any(step.kind is StepKind.CHANGE for step in solutions[0].steps):
         duties = tuple(list_duties((*plan.now, *solutions[0].verdicts)))
     return plan._replace(
-        ways=solutions,
+        solutions=solutions,
         proven=search_result.proven,
         all_listed=all_listed,
         at_least=search_result.at_least,
@@ -202,7 +202,7 @@ def judge_for(deployment: Deployment, packs: Sequence[Compiled], issuers: Sequen
     return tuple(verdict for verdict in judge(deployment, packs) if not issuers or verdict.issuer in issuers)
 
 
-def alternative_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], issuers: Sequence[str]) -> Alternative:
+def build_solution(planner: Planner, choice: Choice, packs: Sequence[Compiled], issuers: Sequence[str]) -> Solution:
     """Return a choice as steps, with the verdicts of the `issuers`, or of all, after it."""
     space = planner.space
     steps = tuple(_list_steps(planner, choice))
@@ -213,7 +213,7 @@ def alternative_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], 
     # A strict verdict needs the minor release, which a plan names only where a rule asks for one.
     minors = {fact_ref: minor for fact_ref, minor in choose_new_minors(choice, space.model.roadmap_day) if fact_ref not in choice}
     verdicts = judge_for(changed(after, minors) if minors else after, packs, issuers)
-    return Alternative(steps=steps, price=price, cost=sum(step.cost for step in steps), choice=choice, after=after, verdicts=verdicts)
+    return Solution(steps=steps, price=price, cost=sum(step.cost for step in steps), choice=choice, after=after, verdicts=verdicts)
 
 
 def _list_identity_checks(planner: Planner, asked_facts: Iterable[FactRef]) -> Iterator[Step]:
@@ -225,7 +225,14 @@ def _list_identity_checks(planner: Planner, asked_facts: Iterable[FactRef]) -> I
         price = space.model.check_price.times(len(fact_refs))
         old = _facts_by_owner(planner, fact_refs)
         yield Step(
-            StepKind.FIRST, field, owners_of(fact_refs), old, values=(), price=price, cost=space.model.cost(price), needed=unmet_without
+            StepKind.FIRST,
+            field,
+            owners_of(fact_refs),
+            old,
+            values=(),
+            price=price,
+            cost=space.model.cost(price),
+            unmet_without=unmet_without,
         )
 
 
@@ -293,7 +300,7 @@ def _make_step(planner: Planner, choice: Choice, work: _Work, fact_refs: Sequenc
         does=move.does if move is not None else "",
         price=price,
         cost=space.model.cost(price),
-        needed=tuple(space.requirements(planner.unmet_after(without_step))),
+        unmet_without=tuple(space.requirements(planner.unmet_after(without_step))),
     )
     if work.kind is not StepKind.CHECK:
         return step

@@ -24,7 +24,7 @@ from supportable.plan.schedule.limits import admits
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.today import plan_for_today
 from supportable.plan.search.search import Choice, Planner
-from supportable.plan.search.steps import Alternative, Plan, alternative_of, judge_for, list_duties
+from supportable.plan.search.steps import Plan, Solution, build_solution, judge_for, list_duties
 from supportable.plan.stages.report import order_rollout
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.scope import Scope
@@ -42,16 +42,16 @@ _SETTING_WORK_KINDS = ("setting", "cluster-setting", "fencing")
 """The kinds of work that are small, and leave the cluster running."""
 
 
-class Finishing(NamedTuple):
+class PreliminaryWork(NamedTuple):
     """Work that comes before the main plan: its changes (`solution`), and the same as steps in order (`phase`)."""
 
     scope: Scope
     planner: Planner
-    way: Alternative
+    solution: Solution
     phase: Phase
 
 
-def finish_upgrade(request: Request, scope: Scope) -> Finishing | None:
+def finish_upgrade(request: Request, scope: Scope) -> PreliminaryWork | None:
     """Return the steps for the first product whose nodes can catch up in place, safely and within the limits."""
     members = list_members(scope.start.baseline.deployment.filter_facts(lambda _, fact: not is_assumed(fact)))
     for field in (WORKLOAD_RELEASE, OS_RELEASE, *sorted(host_fields())):
@@ -84,7 +84,7 @@ def _is_within_limits(change: KnownValues, newest_node: KnownValues, request: Re
     return True
 
 
-def _schedule_catch_up(catch_up: CatchUp, scope: Scope) -> Finishing | None:
+def _schedule_catch_up(catch_up: CatchUp, scope: Scope) -> PreliminaryWork | None:
     """Return the steps with which the nodes catch up; `None` if a plan cannot make this change."""
     space, evaluator = scope.search.planner(day=None, inconclusive=frozenset()).space, scope.answers
     main_field = changed_field(catch_up.change)
@@ -97,7 +97,7 @@ def _schedule_catch_up(catch_up: CatchUp, scope: Scope) -> Finishing | None:
         if node in (None, *catch_up.behind) and not is_done:
             choice[fact_ref] = catch_up.change[field]
     planner = scope.search.planner_for(space.changing(choice))
-    solution = alternative_of(planner, choice, evaluator.packs, scope.search.terms.issuers)
+    solution = build_solution(planner, choice, evaluator.packs, scope.search.terms.issuers)
     solution = _without_unmet_rules(solution, planner.unmet_after(choice))
     phase = schedule_at_once(solution, planner, evaluator)
     if phase is None:
@@ -107,15 +107,15 @@ def _schedule_catch_up(catch_up: CatchUp, scope: Scope) -> Finishing | None:
     upgrades_hosts_of_guests = first.hosts and any(node.values.get(VIRTUAL) for node in space.deployment.nodes)
     if not upgrades_hosts_of_guests:
         first = first._replace(replaceable=catch_up.behind)
-    return Finishing(scope, planner, solution, phase._replace(steps=(first, *others), finishes=catch_up))
+    return PreliminaryWork(scope, planner, solution, phase._replace(steps=(first, *others), finishes=catch_up))
 
 
-def _without_unmet_rules(solution: Alternative, unmet: Container[int]) -> Alternative:
+def _without_unmet_rules(solution: Solution, unmet: Container[int]) -> Solution:
     """Return the solution in which no step gives a rule as its reason that still fails afterwards."""
     steps = []
     for step in solution.steps:
-        resolved = tuple(rule for rule in step.needed if rule.number not in unmet)
-        steps.append(step._replace(needed=resolved))
+        resolved = tuple(rule for rule in step.unmet_without if rule.number not in unmet)
+        steps.append(step._replace(unmet_without=resolved))
     return solution._replace(steps=tuple(steps))
 
 
@@ -146,7 +146,7 @@ def _is_detour(phase: Phase, catch_up: CatchUp, members: Mapping[str, KnownValue
     return target is not None and can_skip_short_term(catch_up.change, members.values(), dict(target.facts))
 
 
-def change_edition_first(targets: Targets) -> Finishing | None:
+def change_edition_first(targets: Targets) -> PreliminaryWork | None:
     """Return an edition change to make now, if it fixes today's problem and the long-term plan picks the same edition anyway.
 
     The search counts a new edition as free when it comes with a new release. Without this step, it would advise an immediate upgrade just
@@ -160,7 +160,7 @@ def change_edition_first(targets: Targets) -> Finishing | None:
     return _schedule_now({_EDITION_REF: today.choice[_EDITION_REF]}, today.planner, scope)
 
 
-def change_settings_first(preliminary: Finishing) -> Finishing | None:
+def change_settings_first(preliminary: PreliminaryWork) -> PreliminaryWork | None:
     """Return setting changes that fix a problem, such as a missing quorum vote, before a node goes offline to finish an upgrade."""
     scope = preliminary.scope
     if not scope.before.findings or not preliminary.phase.after.findings:
@@ -185,35 +185,35 @@ def _failing_clause_ids(answer: Answer) -> set[str]:
     return {problem.clause for problem in answer.findings}
 
 
-def _schedule_now(choice: Choice, planner: Planner, scope: Scope) -> Finishing | None:
-    solution = alternative_of(planner, choice, scope.answers.packs, scope.search.terms.issuers)
+def _schedule_now(choice: Choice, planner: Planner, scope: Scope) -> PreliminaryWork | None:
+    solution = build_solution(planner, choice, scope.answers.packs, scope.search.terms.issuers)
     phase = schedule_at_once(solution, planner, scope.answers)
-    return Finishing(scope, planner, solution, phase) if phase else None
+    return PreliminaryWork(scope, planner, solution, phase) if phase else None
 
 
-def begin_with(preliminary: Finishing, rest: Planned, request: Request) -> Planned:
+def prepend_work(preliminary: PreliminaryWork, rest: Planned, request: Request) -> Planned:
     """Return the whole plan: the preliminary work, followed by the `rest`, which was planned from its result."""
     scope, planner, solution, phase = preliminary
     offers = list_offers(solution, planner, scope.answers, scope.answers_on, scope.until, before=scope.before)
     first = advice_of(solution, Order((phase,), tuple(offers)), planner, scope.answers, before=scope.before)
     plan = _join_plans(preliminary, rest.plan)
-    advice = _join_advice(first, rest.advice, is_blocked=not plan.ways)
-    path = order_rollout(request, scope, solution, first) if request.path and plan.ways else None
+    advice = _join_advice(first, rest.advice, is_blocked=not plan.solutions)
+    path = order_rollout(request, scope, solution, first) if request.path and plan.solutions else None
     return rest._replace(plan=plan, advice=advice, path=path, warnings=scope.warnings)
 
 
-def _join_plans(preliminary: Finishing, rest: Plan) -> Plan:
-    solution, start = preliminary.way, preliminary.planner.space.deployment
+def _join_plans(preliminary: PreliminaryWork, rest: Plan) -> Plan:
+    solution, start = preliminary.solution, preliminary.planner.space.deployment
     plan = rest._replace(deployment=start, now=judge_for(start, preliminary.scope.answers.packs, rest.issuers), met=False)
     if rest.met or rest.first:
         # The rest needs no change, or cannot be planned until more facts are known. The preliminary steps are the whole plan then.
         duties = tuple(list_duties((*plan.now, *solution.verdicts)))
-        return plan._replace(ways=(solution,), first=(), proven=True, at_least=solution.cost, duties=duties)
+        return plan._replace(solutions=(solution,), first=(), proven=True, at_least=solution.cost, duties=duties)
     solutions = []
-    for later in rest.ways:
+    for later in rest.solutions:
         combined = later._replace(steps=solution.steps + later.steps, choice={**solution.choice, **later.choice})
         solutions.append(combined._replace(price=solution.price.plus(later.price), cost=solution.cost + later.cost))
-    return plan._replace(ways=tuple(solutions), at_least=solution.cost + rest.at_least)
+    return plan._replace(solutions=tuple(solutions), at_least=solution.cost + rest.at_least)
 
 
 def _join_advice(first: Advice, rest: Advice, *, is_blocked: bool) -> Advice:

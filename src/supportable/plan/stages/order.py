@@ -12,7 +12,7 @@ from supportable.plan.stages.targets import Targets
 
 def put_in_order(targets: Targets) -> Order:
     """Group the changes by deadline, and add the releases that cannot be skipped."""
-    scope, solution, planner = targets.scope, targets.way, targets.lasting.planner
+    scope, solution, planner = targets.scope, targets.solution, targets.lasting.planner
     offers = tuple(list_offers(solution, planner, scope.answers, scope.answers_on, scope.until, before=scope.before))
     if solution is not None:
         return Order(tuple(schedule_phases(solution, planner, evaluator=scope.answers, route=targets.route, offers=offers)), offers)
@@ -23,8 +23,8 @@ def put_in_order(targets: Targets) -> Order:
 
 def check_each_state(order: Order, targets: Targets) -> Order:
     """Return an order in which the system can run after every step. If there is none, return this one with its hazards."""
-    if targets.way is not None:
-        order = make_safe(order, targets.way, targets.lasting.planner, targets.scope.answers, targets.route)
+    if targets.solution is not None:
+        order = make_safe(order, targets.solution, targets.lasting.planner, targets.scope.answers, targets.route)
     return order._replace(
         phases=_add_mixed_node_problems(order.phases, targets), meanwhile=_add_mixed_node_problems(order.meanwhile, targets)
     )

@@ -32,7 +32,7 @@ from supportable.plan.schedule.hazards import Hazard
 from supportable.plan.schedule.limits import Limits
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
-from supportable.plan.search.steps import Alternative, Plan
+from supportable.plan.search.steps import Plan, Solution
 from supportable.plan.stages.program_work import PlanMain, ProgramPlanner, ProgramWork, find_first_end, is_as_wanted
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import answer_with_warnings
@@ -94,7 +94,7 @@ def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, evalua
         after=evaluator.answer_for(advice.stopgap.result.with_programs(whole_system.programs))
     )
     plan = _account_for_programs(main, has_steps=bool(steps), before=before)
-    has_no_plan = not plan.ways and not plan.met
+    has_no_plan = not plan.solutions and not plan.met
     advice = advice._replace(
         start=advice.start.with_programs(whole_system.programs),
         before=before,
@@ -137,15 +137,15 @@ def _account_for_programs(main: Planned, *, has_steps: bool, before: Answer) -> 
     plan = main.plan
     has_own_problem = any(not problem.application for problem in before.findings)
     is_blocked = not plan.met and bool(plan.core or main.limits.want or has_own_problem)
-    if plan.ways or is_blocked:
+    if plan.solutions or is_blocked:
         return plan
     if not has_steps and before.findings:
         return plan._replace(met=True, first=())  # No answer to a question fixes the problem of a program.
     if not has_steps:
         # No document applies to an appliance, and yet its date shows that it is supported.
         return plan._replace(met=plan.met or (before.status == SUPPORTED and not plan.first))
-    empty_solution = Alternative(steps=(), price=Price(), cost=0, choice={}, after=plan.deployment, verdicts=plan.now)
-    return plan._replace(met=False, first=(), proven=True, ways=(empty_solution,), at_least=0)
+    empty_solution = Solution(steps=(), price=Price(), cost=0, choice={}, after=plan.deployment, verdicts=plan.now)
+    return plan._replace(met=False, first=(), proven=True, solutions=(empty_solution,), at_least=0)
 
 
 def _find_limits(limits: Limits, program: Program, whole_system: Deployment) -> Limits:

@@ -17,7 +17,7 @@ from supportable.plan.schedule.advice import (
 )
 from supportable.plan.schedule.phases import MIGRATION_FIELDS
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.search.steps import Alternative
+from supportable.plan.search.steps import Solution
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.scope import Scope
 from supportable.plan.stages.targets import Targets
@@ -25,7 +25,7 @@ from supportable.plan.stages.targets import Targets
 
 def gather_report(request: Request, targets: Targets, order: Order, on_progress: Callable[[str], None]) -> Planned:
     """Add the remarks on the steps, and the rollout node by node if it was asked for."""
-    scope, plan, solution = targets.scope, targets.plan, targets.way
+    scope, plan, solution = targets.scope, targets.plan, targets.solution
     evaluator = scope.answers
     advice = advice_of(solution, order, targets.lasting.planner, evaluator, before=scope.before)
     advice = advice._replace(stopgap=stopgap_of(advice, targets.today, evaluator=evaluator))
@@ -36,7 +36,7 @@ def gather_report(request: Request, targets: Targets, order: Order, on_progress:
         on_progress("ordering the steps")
         path = order_rollout(request, scope, solution, advice, targets.lasting.opened)
     if solution is not None:
-        plan = plan._replace(ways=(as_advised(solution, advice), *plan.ways[1:]))
+        plan = plan._replace(solutions=(as_advised(solution, advice), *plan.solutions[1:]))
     return Planned(
         plan=plan,
         model=scope.start.model,
@@ -68,14 +68,12 @@ def _keeps_minor_release(advice: Advice) -> bool:
 
 def without_steps(planned: Planned) -> Planned:
     """Return only the system's answer, for a request that is unclear."""
-    plan = planned.plan._replace(met=False, ways=(), proven=False, all_listed=False, core=(), first=(), duties=())
+    plan = planned.plan._replace(met=False, solutions=(), proven=False, all_listed=False, core=(), first=(), duties=())
     advice = Advice(planned.advice.start, planned.advice.before, phases=())
     return planned._replace(plan=plan, advice=advice, path=None, barriers=(), kept_in_the_way=frozenset(), ended_targets=())
 
 
-def order_rollout(
-    request: Request, scope: Scope, solution: Alternative, advice: Advice, inconclusive: frozenset[str] = frozenset()
-) -> Path:
+def order_rollout(request: Request, scope: Scope, solution: Solution, advice: Advice, inconclusive: frozenset[str] = frozenset()) -> Path:
     """Order the work that is due first, node by node. Later work is ordered by the plan that is made then."""
     choice = advice.leading.choice if advice.leading is not None else solution.choice
     starts_with_update = any(step.field == OS_MINOR_RELEASE for step in advice.first)

@@ -24,7 +24,7 @@ from supportable.plan.schedule.route import Route, choose_route, without_targets
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult
 from supportable.plan.schedule.today import plan_despite_blockers, plan_for_today
 from supportable.plan.search.search import Planner
-from supportable.plan.search.steps import Alternative, Plan, alternative_of, plan_of
+from supportable.plan.search.steps import Plan, Solution, build_solution, plan_of
 from supportable.plan.stages.request import LONGER, Request
 from supportable.plan.stages.scope import Scope, apply_limits
 from supportable.plan.stages.shared_work import SharedWork
@@ -45,9 +45,9 @@ class Targets(NamedTuple):
     """If there is no plan for another reason: the changes that resolve the other problems."""
 
     @property
-    def way(self) -> Alternative | None:
+    def solution(self) -> Solution | None:
         """The solution to advise, of those that are equally cheap."""
-        return self.plan.ways[0] if self.plan.ways else None
+        return self.plan.solutions[0] if self.plan.solutions else None
 
 
 def choose_targets(shared: SharedWork, scope: Scope, on_progress: Callable[[str], None]) -> Targets:
@@ -67,10 +67,10 @@ def choose_targets(shared: SharedWork, scope: Scope, on_progress: Callable[[str]
     must_ask = start.baseline.waits_for_system
     plan = plan_of(long_term.planner, evaluator.packs, long_term.found, first=start.missing, must_ask=must_ask, reasons=request.reasons)
     plan = with_due_update(plan, long_term.planner, evaluator, scope.until)
-    plan = plan._replace(ways=tuple(_name_allowed_updates(solution, request, long_term.planner, scope) for solution in plan.ways))
+    plan = plan._replace(solutions=tuple(_name_allowed_updates(solution, request, long_term.planner, scope) for solution in plan.solutions))
     targets = Targets(scope, route, today, long_term, plan)
 
-    is_blocked = bool(plan.core) and not plan.ways
+    is_blocked = bool(plan.core) and not plan.solutions
     if not is_blocked or start.among_many:
         return targets
     if ended := find_ended_targets(request.want, evaluator):
@@ -98,7 +98,7 @@ def _list_vendors_after(fix: TargetResult, shared: SharedWork, scope: Scope) -> 
     return context_for_packs(result, shared.selected_packs, applying=()).involved
 
 
-def _name_allowed_updates(solution: Alternative, request: Request, planner: Planner, scope: Scope) -> Alternative:
+def _name_allowed_updates(solution: Solution, request: Request, planner: Planner, scope: Scope) -> Solution:
     """Give a new release the update that the user allows. The search chooses one only where a rule asks for it."""
     choice = dict(solution.choice)
     for update, release in RELEASE_FIELD_OF.items():
@@ -107,7 +107,7 @@ def _name_allowed_updates(solution: Alternative, request: Request, planner: Plan
         for field, node in planner.direct_changes(solution.choice):
             if field == release:
                 choice.setdefault((update, node), request.allow[update][-1])
-    return solution if choice == solution.choice else alternative_of(planner, choice, scope.answers.packs, scope.search.terms.issuers)
+    return solution if choice == solution.choice else build_solution(planner, choice, scope.answers.packs, scope.search.terms.issuers)
 
 
 def _choose_route(request: Request, scope: Scope) -> Route:
