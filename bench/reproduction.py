@@ -14,16 +14,16 @@ from itertools import islice
 from random import Random
 
 from supportable.trials.decision import Decision, Plan, decide, plan
-from supportable.trials.goal import Goal
+from supportable.trials.goal import TrialThresholds
 
 GOALS = (
-    Goal(rate=0.1),
-    Goal(rate=0.02),
-    Goal(rate=0.1, background=0.001),
-    Goal(rate=0.1, background=0.01),
-    Goal(rate=0.1, background=0.05),
-    Goal(rate=0.5, background=0.1),
-    Goal(rate=0.3, alpha=0.01, beta=0.01, background=0.02),
+    TrialThresholds(rate=0.1),
+    TrialThresholds(rate=0.02),
+    TrialThresholds(rate=0.1, background=0.001),
+    TrialThresholds(rate=0.1, background=0.01),
+    TrialThresholds(rate=0.1, background=0.05),
+    TrialThresholds(rate=0.5, background=0.1),
+    TrialThresholds(rate=0.3, alpha=0.01, beta=0.01, background=0.02),
 )
 
 
@@ -60,7 +60,7 @@ def row(planned: Plan, true: float, where: str, cases: int) -> str:
     )
 
 
-def until_decided(random: Random, true: float, goal: Goal) -> tuple[list[bool], Decision]:
+def until_decided(random: Random, true: float, goal: TrialThresholds) -> tuple[list[bool], Decision]:
     """Return simulated trials, at least as many as the decision takes, and the decision."""
     trials: list[bool] = []
     block = 32

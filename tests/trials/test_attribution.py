@@ -12,10 +12,10 @@ from hypothesis import strategies as st
 from supportable.errors import UsageError
 from supportable.trials.attribution import Difference, attribute, differences, level
 from supportable.trials.decision import decide
-from supportable.trials.goal import Goal
+from supportable.trials.goal import TrialThresholds
 
 NAMES = ("agent", "cluster", "driver", "firmware", "os", "storage")
-GOAL = Goal(rate=0.5, alpha=0.05, beta=0.05, background=0.1)
+GOAL = TrialThresholds(rate=0.5, alpha=0.05, beta=0.05, background=0.1)
 
 
 def most_configurations(components: int, causes: int) -> int:
@@ -175,9 +175,9 @@ def test_the_search_resumes_from_any_trials(case, random, data):
 @pytest.mark.parametrize(
     ("goal", "causes", "rate", "seed"),
     [
-        (Goal(0.3, 0.1, 0.1, 0.05), {"driver"}, 0.3, 1),
-        (Goal(0.3, 0.1, 0.1, 0.05), {"agent", "storage"}, 0.3, 2),
-        (Goal(0.2, 0.1, 0.1), {"os"}, 0.2, 3),
+        (TrialThresholds(0.3, 0.1, 0.1, 0.05), {"driver"}, 0.3, 1),
+        (TrialThresholds(0.3, 0.1, 0.1, 0.05), {"agent", "storage"}, 0.3, 2),
+        (TrialThresholds(0.2, 0.1, 0.1), {"os"}, 0.2, 3),
     ],
 )
 def test_noisy_trials_lead_to_a_wrong_answer_no_more_often_than_stated(goal, causes, rate, seed):

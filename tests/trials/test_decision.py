@@ -13,20 +13,20 @@ from hypothesis import strategies as st
 
 from supportable.errors import UsageError
 from supportable.trials.decision import OUTCOMES, Count, compare, decide, plan
-from supportable.trials.goal import Goal, check_goal
+from supportable.trials.goal import TrialThresholds, check_goal
 
 CASES = 2000
 GOALS = [
-    Goal(rate=0.1),
-    Goal(rate=0.3, alpha=0.1, beta=0.02, background=0.02),
-    Goal(rate=0.5, alpha=0.05, beta=0.05, background=0.1),
-    Goal(rate=0.2, alpha=0.02, beta=0.1, background=0.05),
-    Goal(rate=0.15, alpha=0.2, beta=0.2, background=0.05),
+    TrialThresholds(rate=0.1),
+    TrialThresholds(rate=0.3, alpha=0.1, beta=0.02, background=0.02),
+    TrialThresholds(rate=0.5, alpha=0.05, beta=0.05, background=0.1),
+    TrialThresholds(rate=0.2, alpha=0.02, beta=0.1, background=0.05),
+    TrialThresholds(rate=0.15, alpha=0.2, beta=0.2, background=0.05),
     # Small steps hardly overstep a boundary, so that the risks are used up.
-    Goal(rate=0.5, alpha=0.1, beta=0.1, background=0.4),
+    TrialThresholds(rate=0.5, alpha=0.1, beta=0.1, background=0.4),
 ]
 SOME_GOALS = st.builds(
-    lambda rate, part, alpha, beta: Goal(rate, alpha, beta, rate * part),
+    lambda rate, part, alpha, beta: TrialThresholds(rate, alpha, beta, rate * part),
     st.sampled_from([0.05, 0.1, 0.3, 0.5, 0.9]),
     st.sampled_from([0.0, 0.1, 0.5]),
     st.sampled_from([0.01, 0.05, 0.25]),
@@ -36,7 +36,7 @@ SOME_TRIALS = st.lists(st.sampled_from(OUTCOMES), max_size=40)
 WORDS = ("not-appeared", "appeared")
 
 
-def simulated(goal: Goal, true: float, cases: int, trials: int, seed: int):
+def simulated(goal: TrialThresholds, true: float, cases: int, trials: int, seed: int):
     """Simulate `cases` series of `trials` trials. Decisions are final, so this is equivalent to checking after every trial."""
     random = Random(f"{goal} {true} {seed}")
     return [decide([WORDS[random.random() < true] for _ in range(trials)], goal) for _ in range(cases)]
@@ -206,7 +206,14 @@ def below(trials: int, critical: int, rate: float) -> Fraction:
 
 @pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
-    "goal", [Goal(0.5, 0.05, 0.05, 0.1), Goal(0.3, 0.01, 0.01, 0.02), Goal(0.1, 0.05, 0.05, 0.001), Goal(0.4, 0.1, 0.02, 0.2), Goal(0.2)]
+    "goal",
+    [
+        TrialThresholds(0.5, 0.05, 0.05, 0.1),
+        TrialThresholds(0.3, 0.01, 0.01, 0.02),
+        TrialThresholds(0.1, 0.05, 0.05, 0.001),
+        TrialThresholds(0.4, 0.1, 0.02, 0.2),
+        TrialThresholds(0.2),
+    ],
 )
 def test_the_fixed_size_is_the_smallest_that_meets_both_error_rates(goal):
     """In exact fractions, the planned size meets alpha and beta, and no smaller size does with any critical value."""
@@ -220,7 +227,9 @@ def test_the_fixed_size_is_the_smallest_that_meets_both_error_rates(goal):
 
 
 @pytest.mark.sampled(one_in=3)
-@pytest.mark.parametrize("goal", [Goal(0.7, 0.2, 0.2, 0.1), Goal(0.5, 0.25, 0.1, 0.1), Goal(0.4, 0.3, 0.3)])
+@pytest.mark.parametrize(
+    "goal", [TrialThresholds(0.7, 0.2, 0.2, 0.1), TrialThresholds(0.5, 0.25, 0.1, 0.1), TrialThresholds(0.4, 0.3, 0.3)]
+)
 def test_expected_trials_are_the_mean_over_all_sequences(goal):
     """Summing the probabilities of all undecided trial sequences gives the planned mean."""
     for true, expected in zip((goal.background, goal.rate), plan(goal).expected, strict=True):
@@ -239,7 +248,7 @@ def test_expected_trials_are_the_mean_over_all_sequences(goal):
 @pytest.mark.system("simulates many series of trials")
 def test_walds_approximation_of_expected_trials_is_accurate():
     """If the boundaries are far apart, part of the mean is approximated, and the result is within 2% of the full sum."""
-    goal = Goal(rate=0.5, background=0.48)
+    goal = TrialThresholds(rate=0.5, background=0.48)
     up, down, edge = log(0.5 / 0.48), log(0.52 / 0.5), log(20)
     states, mean, trials = {0: 1.0}, 0.0, 0
     while (left := sum(states.values())) > 1e-3:
@@ -265,7 +274,7 @@ def test_bounds_and_decision_never_contradict_each_other(trials, goal):
         assert found.lower >= goal.background if found.outcome == "reproduced" else found.lower <= goal.background
 
 
-def reached(goal: Goal, true: float, risk: float, bottom: bool) -> float:
+def reached(goal: TrialThresholds, true: float, risk: float, bottom: bool) -> float:
     """Compute, state by state, the probability that the likelihood ratio for the false hypothesis ever reaches 1 / risk.
 
     States far on the side of the true hypothesis are dropped: they return only once in 100,000 times.
@@ -299,7 +308,7 @@ def mixture(appeared: int, not_appeared: int, rate: float) -> float:
 @pytest.mark.parametrize(("appeared", "not_appeared"), [(0, 10), (1, 22), (3, 17), (3, 40), (9, 21), (1, 1), (20, 5)])
 def test_no_rate_is_excluded_at_more_than_its_risk(appeared, not_appeared):
     """At each bound set by the mixture, its error probability plus that of the random walk does not exceed the stated risk."""
-    goal = Goal(rate=0.3, alpha=0.1, beta=0.1, background=0.05)
+    goal = TrialThresholds(rate=0.3, alpha=0.1, beta=0.1, background=0.05)
     # Early appearances keep the walk from its bottom, late ones from its top.
     for early in (True, False):
         words = ["appeared"] * appeared, ["not-appeared"] * not_appeared
@@ -323,7 +332,7 @@ def test_no_rate_is_excluded_at_more_than_its_risk(appeared, not_appeared):
 
 def test_more_trials_at_the_same_rate_narrow_the_bounds():
     """With 40 % appearances the bounds close in on 0.4 from both sides, whatever the decision."""
-    goal = Goal(rate=0.1, background=0.01)
+    goal = TrialThresholds(rate=0.1, background=0.01)
     found = [decide((["appeared"] * 2 + ["not-appeared"] * 3) * times, goal) for times in (4, 40, 400)]
 
     assert [decision.lower < 0.4 < decision.upper for decision in found] == [True] * 3
@@ -334,12 +343,12 @@ def test_more_trials_at_the_same_rate_narrow_the_bounds():
 
 def test_a_series_that_supports_both_results_is_contested():
     """An appearance after "not reproduced" does not change the decision, and is not hidden either."""
-    found = decide(["not-appeared"] * 29 + ["appeared"], Goal(rate=0.1))
+    found = decide(["not-appeared"] * 29 + ["appeared"], TrialThresholds(rate=0.1))
 
     assert (found.outcome, found.decided_after, found.contested) == ("not-reproduced", 29, True)
     assert found.count == Count(1, 29)
-    assert not decide(["not-appeared"] * 29, Goal(rate=0.1)).contested
-    ever_since = decide(["not-appeared"] * 29 + ["appeared"] * 200, Goal(rate=0.1))
+    assert not decide(["not-appeared"] * 29, TrialThresholds(rate=0.1)).contested
+    ever_since = decide(["not-appeared"] * 29 + ["appeared"] * 200, TrialThresholds(rate=0.1))
     assert ever_since.lower <= ever_since.upper <= 0.1
 
 
@@ -349,7 +358,7 @@ def test_a_series_that_supports_both_results_is_contested():
 @pytest.mark.parametrize("part", [0.0, 1e-200, 0.5])
 def test_extreme_goals_and_long_series_are_numerically_stable(risk, rate, part):
     """Tiny risks, rates next to 0 and 1 and thousands of trials give bounds between 0 and 1 and no error."""
-    goal = Goal(rate, risk, risk, rate * part)
+    goal = TrialThresholds(rate, risk, risk, rate * part)
 
     for trials in ([], ["appeared"] * 3000, ["not-appeared"] * 3000, ["appeared", "not-appeared"] * 1500):
         found = decide(trials, goal)
@@ -360,17 +369,17 @@ def test_extreme_goals_and_long_series_are_numerically_stable(risk, rate, part):
 @pytest.mark.parametrize(
     ("goal", "sentence"),
     [
-        (Goal(rate=0.0), "rate `0` is not between 0 and 1"),
-        (Goal(rate=1.0), "rate `1` is not between 0 and 1"),
-        (Goal(rate=float("nan")), "rate `nan` is not between 0 and 1"),
-        (Goal(background=-0.1), "background `-0.1` is not between 0 and 1"),
-        (Goal(rate=0.1, background=0.1), "rate `0.1` is not above background `0.1`"),
-        (Goal(alpha=0.0), "alpha `0` is not between 0 and 0.5"),
-        (Goal(beta=0.6), "beta `0.6` is not between 0 and 0.5"),
-        (Goal(beta=float("nan")), "beta `nan` is not between 0 and 0.5"),
-        (Goal(alpha=1e-7), "alpha `1e-07` is below 1e-06"),
-        (Goal(rate=1e-6), "rate `1e-06` against background `0` needs about 2,995,731 trials, more than 100,000"),
-        (Goal(rate=0.1, background=0.0999), "rate `0.1` against background `0.0999` needs about 53,"),
+        (TrialThresholds(rate=0.0), "rate `0` is not between 0 and 1"),
+        (TrialThresholds(rate=1.0), "rate `1` is not between 0 and 1"),
+        (TrialThresholds(rate=float("nan")), "rate `nan` is not between 0 and 1"),
+        (TrialThresholds(background=-0.1), "background `-0.1` is not between 0 and 1"),
+        (TrialThresholds(rate=0.1, background=0.1), "rate `0.1` is not above background `0.1`"),
+        (TrialThresholds(alpha=0.0), "alpha `0` is not between 0 and 0.5"),
+        (TrialThresholds(beta=0.6), "beta `0.6` is not between 0 and 0.5"),
+        (TrialThresholds(beta=float("nan")), "beta `nan` is not between 0 and 0.5"),
+        (TrialThresholds(alpha=1e-7), "alpha `1e-07` is below 1e-06"),
+        (TrialThresholds(rate=1e-6), "rate `1e-06` against background `0` needs about 2,995,731 trials, more than 100,000"),
+        (TrialThresholds(rate=0.1, background=0.0999), "rate `0.1` against background `0.0999` needs about 53,"),
     ],
 )
 def test_an_unreachable_goal_is_refused_with_a_hint(goal, sentence):
@@ -385,15 +394,15 @@ def test_an_unreachable_goal_is_refused_with_a_hint(goal, sentence):
 def test_an_unknown_outcome_is_refused():
     """The error quotes the misspelt outcome and suggests the correct one."""
     with pytest.raises(UsageError, match="unknown outcome of a trial `apeared`\nhint: did you mean `appeared`"):
-        decide(["apeared"], Goal())
+        decide(["apeared"], TrialThresholds())
 
 
 def test_each_pair_of_decisions_has_its_own_comparison_text():
     """The nine texts are distinct, and contain "undecided" exactly if one of the two decisions is undecided."""
     found = {
-        "reproduced": decide(["appeared"], Goal()),
-        "not-reproduced": decide(["not-appeared"] * 29, Goal()),
-        "undecided": decide([], Goal()),
+        "reproduced": decide(["appeared"], TrialThresholds()),
+        "not-reproduced": decide(["not-appeared"] * 29, TrialThresholds()),
+        "undecided": decide([], TrialThresholds()),
     }
     said = {(first, two): compare(found[first], found[two]) for first, two in product(found, repeat=2)}
 

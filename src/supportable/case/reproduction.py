@@ -22,7 +22,7 @@ from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
 from supportable.trials.decision import UNDECIDED, Decision, decide
-from supportable.trials.goal import Goal, check_goal
+from supportable.trials.goal import TrialThresholds, check_goal
 from supportable.trials.lab_file import Lab, read_lab
 from supportable.trials.perform import Progress, perform
 from supportable.trials.trial import Trial
@@ -123,7 +123,7 @@ def _check_and_seed(lab: Lab, seed: int) -> Lab:
     return lab if lab.seed is not None else lab._replace(seed=seed)
 
 
-def _make_stop_condition(goal: Goal) -> Callable[[str, tuple[str, ...]], bool]:
+def _make_stop_condition(goal: TrialThresholds) -> Callable[[str, tuple[str, ...]], bool]:
     return lambda _environment, outcomes: decide(outcomes, goal).outcome != UNDECIDED
 
 

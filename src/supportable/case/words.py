@@ -32,7 +32,7 @@ from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import UNKNOWN
 from supportable.pages.words import counted, printable
 from supportable.policy.engine.clauses import Clause, Pack
-from supportable.trials.goal import Goal
+from supportable.trials.goal import TrialThresholds
 from supportable.verdict.judge import Verdict
 
 TimeFormatter = Callable[[str], str]
@@ -311,7 +311,7 @@ def _describe_record(body: Mapping[str, Any], component: Component, text: str) -
         case "ticket":
             return f"ticket number: {printable(body['ticket'])}{text}"
         case "goal":
-            return "reproduction goal: " + goal_words(Goal.from_json(body)) + text
+            return "reproduction goal: " + goal_words(TrialThresholds.from_json(body)) + text
     return f"note{text}"
 
 
@@ -338,7 +338,7 @@ def parties_without_duties(case: CaseFile, duties_by_party: Sequence[PartyDuties
     return tuple(name for name in candidates if name not in with_duties)
 
 
-def goal_words(goal: Goal) -> str:
+def goal_words(goal: TrialThresholds) -> str:
     """Return the goal of a reproduction as a sentence."""
     background = f", above a background of {goal.background:g}" if goal.background else ""
     return f"detect a rate of at least {goal.rate:g}{background}, alpha {goal.alpha:g}, beta {goal.beta:g}"

@@ -45,7 +45,7 @@ from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
 from supportable.policy.engine.clauses import PARTIES, VENDORS
 from supportable.policy.question import PolicyQuery
-from supportable.trials.goal import Goal
+from supportable.trials.goal import TrialThresholds
 from supportable.trials.trial import OUTCOMES
 
 
@@ -382,7 +382,7 @@ def _trial(options: argparse.Namespace) -> int:
         environment, evidence_files = judge_environment(case, store, system, options.environment, options.role, cache(), vouched)
         trial = Try(environment, options.outcome, options.by, when, options.count, options.reason, file_digests, (), options.vouched_by)
         entries: list[Entry] = [trial]
-        if options.every_time and case.ledger.goal != Goal(**EVERY_TIME):
+        if options.every_time and case.ledger.goal != TrialThresholds(**EVERY_TIME):
             entries.insert(0, Record("goal", options.by, when, EVERY_TIME))
         case = casework.add_all(store, case, entries, at, {**evidence_files, **contents}, EntryDetails(person(options.person), files))
     print_report(report_in(options).reproduction(case, reproduction_of(case.ledger), case.ledger.has_goal))

@@ -32,7 +32,7 @@ from supportable.cli.terminal import MET, UNDECIDED, Command, print_note, print_
 from supportable.policy.engine.clauses import PARTIES
 from supportable.trials.decision import UNDECIDED as NOT_DECIDED
 from supportable.trials.decision import plan
-from supportable.trials.goal import Goal
+from supportable.trials.goal import TrialThresholds
 from supportable.trials.perform import Progress
 
 
@@ -47,7 +47,7 @@ def commands() -> Mapping[str, Command]:
 
 
 def _plan_arguments(parser: argparse.ArgumentParser) -> None:
-    goal = Goal()
+    goal = TrialThresholds()
     parser.add_argument("--rate", metavar="P", type=float, default=goal.rate, help=f"the lowest rate to detect (default: {goal.rate:g})")
     parser.add_argument(
         "--alpha", metavar="A", type=float, default=goal.alpha, help=f"risk of a false `not reproduced` (default: {goal.alpha:g})"
@@ -61,7 +61,7 @@ def _plan_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _plan(options: argparse.Namespace) -> int:
-    planned = plan(Goal(rate=options.rate, alpha=options.alpha, beta=options.beta, background=options.background))
+    planned = plan(TrialThresholds(rate=options.rate, alpha=options.alpha, beta=options.beta, background=options.background))
     print_report(report_in(options).plan(planned))
     return MET
 

@@ -21,7 +21,7 @@ from supportable.errors import UsageError, nearest
 from supportable.facts.fact import equal_by_type
 from supportable.pages.words import joined
 from supportable.trials.decision import REPRODUCED, UNDECIDED, Decision, decide
-from supportable.trials.goal import Goal
+from supportable.trials.goal import TrialThresholds
 
 Configuration = frozenset[str]
 """The components that are as in the subject; all others that differ are as in the reference."""
@@ -76,7 +76,7 @@ def differences(subject: Mapping[str, str], reference: Mapping[str, str]) -> tup
     )
 
 
-def level(goal: Goal, number: int) -> Goal:
+def level(goal: TrialThresholds, number: int) -> TrialThresholds:
     """Return the goal at which the configuration tried as `number` (from 1) is decided.
 
     Its risks are alpha / (i (i + 1)) and beta / (i (i + 1)), which sum to alpha and beta over all i however many there
@@ -88,7 +88,7 @@ def level(goal: Goal, number: int) -> Goal:
 
 
 def attribute(
-    differences: Iterable[Difference], trials: Iterable[tuple[Configuration, str]], goal: Goal, impossible: Impossible = ()
+    differences: Iterable[Difference], trials: Iterable[tuple[Configuration, str]], goal: TrialThresholds, impossible: Impossible = ()
 ) -> SearchStep:
     """Return the components that cause the issue, or the configuration to try next.
 
@@ -101,12 +101,12 @@ def attribute(
     can only be removed together with one or two others is tested with them.
 
     >>> stack = differences({"cluster": "vcs", "os": "2003", "storage": "a"}, {"cluster": "mscs", "os": "2008", "storage": "b"})
-    >>> step = attribute(stack, [], Goal())
+    >>> step = attribute(stack, [], TrialThresholds())
     >>> sorted(step.next), step.why
     (['cluster', 'os', 'storage'], 'the issue must be reproduced in the subject environment first')
     >>> clean = [(frozenset(parts), "not-appeared") for parts in ([], ["os"], ["os", "storage"]) for _ in range(80)]
     >>> shown = [(frozenset(parts), "appeared") for parts in (["cluster", "os", "storage"], ["cluster", "os"], ["cluster"])]
-    >>> attribute(stack, clean + shown, Goal()).causes
+    >>> attribute(stack, clean + shown, TrialThresholds()).causes
     ('cluster',)
     """
     names = tuple(difference.component for difference in differences)
@@ -155,7 +155,9 @@ class _Search:
     each new configuration is decided at smaller risks than the one before (see `goal_for_configuration`).
     """
 
-    def __init__(self, names: tuple[str, ...], outcomes: Mapping[Configuration, Sequence[str]], goal: Goal, impossible: Impossible) -> None:
+    def __init__(
+        self, names: tuple[str, ...], outcomes: Mapping[Configuration, Sequence[str]], goal: TrialThresholds, impossible: Impossible
+    ) -> None:
         self.names, self.outcomes, self.goal, self.impossible = names, outcomes, goal, impossible
         self.tried: dict[Configuration, Decision] = {}
         self.skipped: dict[Configuration, str] = {}

@@ -1,12 +1,12 @@
 """Decides from trials whether an issue is reproduced, not reproduced or undecided, with error rates that hold however often one checks.
 
-A trial is one attempt to make the issue appear. With the default `Goal`, an appearance in the first 29 trials gives "reproduced", and none
-gives "not reproduced". That means that the issue appears at a rate below `Goal.rate`. An issue that appears at that rate or more often gets
-this result with probability at most `Goal.alpha`.
+A trial is one attempt to make the issue appear. With the default `TrialThresholds`, an appearance in the first 29 trials gives "reproduced", and none
+gives "not reproduced". That means that the issue appears at a rate below `TrialThresholds.rate`. An issue that appears at that rate or more often gets
+this result with probability at most `TrialThresholds.alpha`.
 
 This is Wald's sequential likelihood ratio test (Wald 1945; see `walk.py`) with the boundaries 1/beta and 1/alpha. These guarantee each
 error rate (Ville 1939), whereas Wald's slightly closer boundaries guarantee only their sum. For a true rate between the background and
-`Goal.rate`, either result is possible.
+`TrialThresholds.rate`, either result is possible.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from typing import NamedTuple
 from supportable.errors import UsageError, nearest
 from supportable.facts.fact import equal_by_type
 from supportable.pages.words import counted
-from supportable.trials.goal import Goal, check_goal, check_possible
+from supportable.trials.goal import TrialThresholds, check_goal, check_possible
 from supportable.trials.rate_bounds import rate_bounds
 from supportable.trials.sample_sizes import expected_trials, smallest_fixed_test
 from supportable.trials.trial import APPEARED, NO_OUTCOME, NOT_APPEARED, OUTCOMES
@@ -47,7 +47,7 @@ class Decision(NamedTuple):
 
     outcome: str
     count: Count  # type: ignore[assignment]  # hides the method of tuples, which nobody calls here
-    goal: Goal
+    goal: TrialThresholds
     more_at_least: int
     """Fewest further trials that could decide; 0 when decided."""
     more_expected: tuple[float, float]
@@ -73,7 +73,7 @@ class Plan(NamedTuple):
     needs `when_none_appear` trials if none shows it, and on average `expected` at (`goal.background`, `goal.rate`).
     """
 
-    goal: Goal
+    goal: TrialThresholds
     fixed_trials: int
     critical: int
     when_none_appear: int
@@ -90,7 +90,7 @@ class _WalkResult(NamedTuple):
     reached_bottom: bool
 
 
-def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
+def decide(outcomes: Iterable[str], goal: TrialThresholds) -> Decision:
     """Evaluate the trials so far. This may be called after every trial, and a conclusive result is final.
 
     Let L be the likelihood ratio of `rate` against `background`. At every true rate of at most `background` each trial multiplies
@@ -101,12 +101,12 @@ def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
     Both hold whether or not the other boundary was reached before, and whenever the test is checked or stopped. Trials without an
     outcome count for neither side, which is right only where the reason was not the issue itself: see `robust_to_missing`.
 
-    >>> decide(["not-appeared"] * 29, Goal(rate=0.1)).outcome
+    >>> decide(["not-appeared"] * 29, TrialThresholds(rate=0.1)).outcome
     'not-reproduced'
-    >>> found = decide(["not-appeared"] * 20 + ["no-outcome"], Goal(rate=0.1))
+    >>> found = decide(["not-appeared"] * 20 + ["no-outcome"], TrialThresholds(rate=0.1))
     >>> found.outcome, found.more_without, found.more_at_least, found.robust_to_missing
     ('undecided', 9, 1, False)
-    >>> decide(["not-appeared", "appeared"], Goal(rate=0.1)).outcome
+    >>> decide(["not-appeared", "appeared"], TrialThresholds(rate=0.1)).outcome
     'reproduced'
     """
     check_possible(goal)
@@ -172,16 +172,16 @@ def _is_robust_to_missing(trials: tuple[str, ...], walk: Walk, result: _WalkResu
     return True
 
 
-def _expected_at_both_rates(goal: Goal, appeared: int, not_appeared: int) -> tuple[float, float]:
+def _expected_at_both_rates(goal: TrialThresholds, appeared: int, not_appeared: int) -> tuple[float, float]:
     return expected_trials(goal, appeared, not_appeared, goal.background), expected_trials(goal, appeared, not_appeared, goal.rate)
 
 
-def plan(goal: Goal) -> Plan:
+def plan(goal: TrialThresholds) -> Plan:
     """Return the number of trials that a goal needs, for the smallest fixed-size test and for the sequential test.
 
-    >>> plan(Goal(rate=0.1)).fixed_trials, plan(Goal(rate=0.1)).when_none_appear
+    >>> plan(TrialThresholds(rate=0.1)).fixed_trials, plan(TrialThresholds(rate=0.1)).when_none_appear
     (29, 29)
-    >>> with_background = plan(Goal(rate=0.1, background=0.01))
+    >>> with_background = plan(TrialThresholds(rate=0.1, background=0.01))
     >>> with_background.fixed_trials, with_background.critical, with_background.when_none_appear
     (61, 3, 32)
     >>> [round(trials, 1) for trials in with_background.expected]
@@ -209,9 +209,9 @@ _IN_BOTH = {
 def compare(subject: Decision, reference: Decision) -> str:
     """Describe what two results mean together: that of the environment with the issue (the subject), and that of the one to compare with.
 
-    >>> compare(decide(["appeared"], Goal()), decide(["not-appeared"] * 29, Goal()))
+    >>> compare(decide(["appeared"], TrialThresholds()), decide(["not-appeared"] * 29, TrialThresholds()))
     'reproduced only in the subject environment: a difference between the two environments causes the issue'
-    >>> compare(decide(["appeared"], Goal()), decide([], Goal()))
+    >>> compare(decide(["appeared"], TrialThresholds()), decide([], TrialThresholds()))
     'reproduced in the subject environment, undecided in the reference environment: at least 1 more trial needed there'
     """
     both = _IN_BOTH.get((subject.outcome, reference.outcome))

@@ -1,6 +1,6 @@
 """The goal of a series of trials: how rare an issue they must detect, and which risks of a wrong result are acceptable.
 
-A trial is one attempt to reproduce an issue. `Goal(rate=0.1, alpha=0.05)` means: an issue that appears in one attempt in ten may be called
+A trial is one attempt to reproduce an issue. `TrialThresholds(rate=0.1, alpha=0.05)` means: an issue that appears in one attempt in ten may be called
 "not reproduced" at most 5 % of the time.
 """
 
@@ -20,7 +20,7 @@ GOAL_KEYS = ("rate", "alpha", "beta", "background")
 
 
 @equal_by_type
-class Goal(NamedTuple):
+class TrialThresholds(NamedTuple):
     """The rates to distinguish, and the acceptable risks.
 
     The defaults detect an issue that appears in one attempt in ten, accept one wrong result in twenty either way, and assume that nothing
@@ -40,16 +40,16 @@ class Goal(NamedTuple):
         return dict(zip(GOAL_KEYS, self, strict=True))
 
     @classmethod
-    def from_json(cls, values: Mapping[str, Any]) -> Goal:
+    def from_json(cls, values: Mapping[str, Any]) -> TrialThresholds:
         """Read a goal. A missing key keeps its default, and other keys are ignored."""
         return cls(*(float(values.get(key, default)) for key, default in cls().to_json().items()))
 
 
-def check_goal(goal: Goal) -> None:
+def check_goal(goal: TrialThresholds) -> None:
     """Raise `UsageError` if a goal is impossible or needs an impractical number of trials.
 
-    >>> check_goal(Goal())
-    >>> check_goal(Goal(rate=0.1, background=0.2))
+    >>> check_goal(TrialThresholds())
+    >>> check_goal(TrialThresholds(rate=0.1, background=0.2))
     Traceback (most recent call last):
     supportable.errors.UsageError: rate `0.1` is not above background `0.2`
     hint: the rate to detect must be higher than the rate at which the symptom occurs for other reasons
@@ -66,7 +66,7 @@ def check_goal(goal: Goal) -> None:
         )
 
 
-def check_possible(goal: Goal) -> None:
+def check_possible(goal: TrialThresholds) -> None:
     """Raise `UsageError` if a rate or a risk is out of range, however many trials the goal would need."""
     # Written so that "not a number" fails each comparison.
     if not 0 < goal.rate < 1:

@@ -20,7 +20,7 @@ from supportable.files.decoding import decode
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems, check_keys, place_of, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
-from supportable.trials.goal import GOAL_KEYS, Goal
+from supportable.trials.goal import GOAL_KEYS, TrialThresholds
 
 ROLES = ("subject", "reference", "other")
 LIMITS_S = {"set_up_once": 300.0, "set_up": 120.0, "trigger": 60.0, "probe": 60.0, "tear_down": 60.0, "tear_down_once": 120.0}
@@ -59,7 +59,7 @@ class Lab(NamedTuple):
     file: str
     folder: Path
     sha256: str
-    goal: Goal
+    goal: TrialThresholds
     environments: tuple[Environment, ...]
     seed: int | None = None
     trials_at_most: int = TRIALS_AT_MOST
@@ -107,11 +107,11 @@ def _read_top_level(tree: YamlMapping, path: Path, sha256: str, problems: Proble
     )
 
 
-def _read_goal(tree: YamlMapping, problems: Problems) -> Goal:
+def _read_goal(tree: YamlMapping, problems: Problems) -> TrialThresholds:
     node = tree.get("goal")
     if not isinstance(node, YamlMapping):
         problems.add("`goal` is missing or not a mapping", (node or tree).place, "write `goal: {rate: 0.5, alpha: 0.05, beta: 0.05}`")
-        return Goal(rate=1, alpha=0.5, beta=0.5)
+        return TrialThresholds(rate=1, alpha=0.5, beta=0.5)
     check_keys(node, GOAL_KEYS, problems)
     values: dict[str, float | None] = {}
     for key in GOAL_KEYS:
@@ -127,7 +127,7 @@ def _read_goal(tree: YamlMapping, problems: Problems) -> Goal:
     if rate is not None and background is not None and background >= rate:
         hint = "it is the rate at which the issue appears by chance"
         problems.add("`background` is not below `rate`", place_of(node, "background"), hint)
-    return Goal(*(values[key] or 0.0 for key in GOAL_KEYS))
+    return TrialThresholds(*(values[key] or 0.0 for key in GOAL_KEYS))
 
 
 def _is_allowed_in_goal(key: str, number: float) -> bool:

@@ -2,7 +2,7 @@
 
 After 29 trials without an appearance, that test has reached its bottom ("not reproduced"), so the rate is below `goal.rate`:
 
->>> rate_bounds(Goal(rate=0.1), 0, 29, reached_top=False, reached_bottom=True)
+>>> rate_bounds(TrialThresholds(rate=0.1), 0, 29, reached_top=False, reached_bottom=True)
 (0.0, 0.1)
 
 The upper bound is the lowest rate q that the trials exclude. The evidence against q is a mixture of likelihood ratios (Beta(1/2, 1/2); a
@@ -21,7 +21,7 @@ from collections.abc import Callable
 from functools import lru_cache
 from math import exp, expm1, inf, isclose, lgamma, log, log1p, pi
 
-from supportable.trials.goal import Goal
+from supportable.trials.goal import TrialThresholds
 from supportable.trials.walk import walk_of
 
 _HALVINGS = 60
@@ -29,7 +29,7 @@ _EXPONENT_MAX = 700  # e ** -700 is close to the smallest float.
 
 
 @lru_cache(maxsize=4096)
-def rate_bounds(goal: Goal, appeared: int, not_appeared: int, *, reached_top: bool, reached_bottom: bool) -> tuple[float, float]:
+def rate_bounds(goal: TrialThresholds, appeared: int, not_appeared: int, *, reached_top: bool, reached_bottom: bool) -> tuple[float, float]:
     """Return the lower and the upper bound, from the counts of the trials and the boundaries that the walk has ever reached."""
     walk = walk_of(goal)
     trials = appeared + not_appeared

@@ -1,6 +1,6 @@
 """How many trials (attempts to reproduce an issue) a goal needs: on average in the sequential test of `walk.py`, or in a fixed-size test.
 
->>> goal = Goal(rate=0.1, background=0.01)
+>>> goal = TrialThresholds(rate=0.1, background=0.01)
 >>> round(expected_trials(goal, 0, 0, goal.rate), 1), smallest_fixed_test(goal)
 (24.8, (61, 3))
 """
@@ -10,7 +10,7 @@ from __future__ import annotations
 from functools import lru_cache
 from math import exp, expm1, log1p
 
-from supportable.trials.goal import Goal, divergence
+from supportable.trials.goal import TrialThresholds, divergence
 from supportable.trials.walk import TIE, Walk, walk_of
 
 _CELLS_MAX = 300_000
@@ -19,7 +19,7 @@ _NEGLIGIBLE = 1e-9
 
 
 @lru_cache(maxsize=4096)
-def expected_trials(goal: Goal, appeared: int, not_appeared: int, true_rate: float) -> float:
+def expected_trials(goal: TrialThresholds, appeared: int, not_appeared: int, true_rate: float) -> float:
     """Return the mean number of further trials until a decision, if the true rate is `goal.background` or `goal.rate`.
 
     That is the sum over k of the probability of being undecided after k more trials, exact to a millionth. Where that takes too long
@@ -58,7 +58,7 @@ def expected_trials(goal: Goal, appeared: int, not_appeared: int, true_rate: flo
     return total + sum(chance * _estimate_by_wald(goal, walk, lowest + index * spacing, true_rate) for index, chance in enumerate(chances))
 
 
-def _estimate_by_wald(goal: Goal, walk: Walk, start: float, true_rate: float) -> float:
+def _estimate_by_wald(goal: TrialThresholds, walk: Walk, start: float, true_rate: float) -> float:
     """Return the mean number of trials from the position `start`: the mean way to the final boundary, divided by the mean step."""
     if true_rate == goal.background:
         chance_of_top = (exp(start) - goal.alpha) / (1 / goal.beta - goal.alpha)
@@ -69,7 +69,7 @@ def _estimate_by_wald(goal: Goal, walk: Walk, start: float, true_rate: float) ->
     return (chance_of_top * walk.top - (1 - chance_of_top) * walk.bottom - start) / mean_step
 
 
-def smallest_fixed_test(goal: Goal) -> tuple[int, int]:
+def smallest_fixed_test(goal: TrialThresholds) -> tuple[int, int]:
     """Return the fewest trials that keep both risks, and the critical number of appearances among them that means "reproduced".
 
     The risks are exact binomial tails, which are updated in each step: with one more trial, P(fewer than c of n) falls by p P(c - 1 of n).

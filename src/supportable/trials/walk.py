@@ -4,7 +4,7 @@ The position is the log likelihood ratio of "the issue appears at `goal.rate`" a
 A trial in which the issue appears is a step up, and one in which it does not is a step down. The top means "reproduced", and the bottom
 "not reproduced".
 
->>> walk = walk_of(Goal(rate=0.1, background=0.01))
+>>> walk = walk_of(TrialThresholds(rate=0.1, background=0.01))
 >>> walk.appearances_to_top(0, 0), walk.absences_to_bottom(0, 0)
 (2, 32)
 """
@@ -15,7 +15,7 @@ from collections.abc import Callable
 from math import ceil, inf, log, log1p
 from typing import NamedTuple
 
-from supportable.trials.goal import Goal
+from supportable.trials.goal import TrialThresholds
 
 TIE = 1e-9
 """Tolerance for rounding. It raises the risks by at most one part in 10^9, and makes 0.5 ** 2 reach 0.25 on every machine."""
@@ -53,7 +53,7 @@ class Walk(NamedTuple):
         return _fewest_trials(lambda more: self.is_at_bottom(appeared, not_appeared + more), estimate)
 
 
-def walk_of(goal: Goal) -> Walk:
+def walk_of(goal: TrialThresholds) -> Walk:
     """Return the walk that keeps the risks of a goal."""
     return Walk(
         up=log(goal.rate / goal.background) if goal.background else inf,

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from supportable.case.duties.rules import State
 from supportable.facts.component import CLUSTER_SERVICE, Component
-from supportable.trials.goal import Goal
+from supportable.trials.goal import TrialThresholds
 
 UNDECIDED_LEVEL = "undecided"
 
@@ -153,7 +153,7 @@ class Ledger(NamedTuple):
     """The findings and actions on which the rules of the policy depend."""
     shown: Mapping[str, int]
     """For each field of `state`, by its key in `STATE_KEYS`, the number of the event that last set it."""
-    goal: Goal
+    goal: TrialThresholds
     """The statistical goal of the trials: how rare an issue they must detect."""
     efforts: Mapping[int, str]
     """The outcome of each troubleshooting step, by the number of the event that first named it."""

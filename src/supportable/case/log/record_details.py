@@ -22,7 +22,7 @@ from supportable.errors import CaseError, UsageError
 from supportable.facts.component import Component
 from supportable.policy.engine.clauses import PARTIES
 from supportable.redaction.text import redact
-from supportable.trials.goal import GOAL_KEYS, Goal, check_goal
+from supportable.trials.goal import GOAL_KEYS, TrialThresholds, check_goal
 
 PRIORITIES = ("urgent", "high", "normal", "low")
 REPRODUCTIONS = ("appeared", "not-appeared")
@@ -73,7 +73,7 @@ def read_record_details(log: Sequence[Event], command: Record, component: Compon
         require_date(str(details.get("until", "")))
     elif command.what == "goal":
         _check_no_trials(log)
-        check_goal(Goal.from_json(details))
+        check_goal(TrialThresholds.from_json(details))
     elif command.what == "priority":
         require_one_of(str(details.get("priority", "")), PRIORITIES, "priority")
     else:

@@ -21,7 +21,7 @@ from supportable.case.log.ledger import Attempt, CaseDetails, Deadline, Environm
 from supportable.case.log.timeline import DatedEvent, effective_events, entries_of
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.trials.decision import Decision, decide
-from supportable.trials.goal import Goal
+from supportable.trials.goal import TrialThresholds
 
 _BOOKKEEPING_RECORDS = ("note", "issue", "owner", "priority", "ticket")
 
@@ -65,7 +65,7 @@ class _TrialSeries:
         self._decision: Decision | None = None
         self._trials_in_decision = 0
 
-    def conclude(self, goal: Goal | None) -> str:
+    def conclude(self, goal: TrialThresholds | None) -> str:
         """Return none, undecided, reproduced or not-reproduced. A statistical decision is remembered, and stands once it is conclusive."""
         if not self.outcomes:
             return "none"
@@ -97,7 +97,7 @@ class LedgerBuilder:
         self.component = component
         self.state = State(related=str(opening.body.get("related", "unknown")))
         self.shown: dict[str, int] = {"is_open": opening.number, "related": opening.number}
-        self.goal: Goal | None = None
+        self.goal: TrialThresholds | None = None
         self.efforts: dict[int, str] = {}
         self.environments: dict[str, Environment] = {}
         self.attempts: list[Attempt] = []
@@ -245,7 +245,7 @@ class LedgerBuilder:
             case "ticket":
                 self.about = self.about._replace(ticket=str(body["ticket"]))
             case "goal":
-                self.goal = Goal.from_json(body)
+                self.goal = TrialThresholds.from_json(body)
 
     def _apply_grounds(self, grounds: Sequence[str]) -> None:
         """Apply the reasons that support gave for a demand, such as `efforts-failed`. A recorded trial outweighs `not-reproduced`."""
@@ -323,7 +323,7 @@ class LedgerBuilder:
         return Ledger(
             state=self.state_now(),
             shown=self.shown,
-            goal=self.goal or Goal(),
+            goal=self.goal or TrialThresholds(),
             has_goal=self.goal is not None,
             efforts=self.efforts,
             environments=self.environments,
