@@ -98,7 +98,7 @@ def test_a_hypervisor_given_as_the_system_gets_the_name_of_its_field(command):
     ],
 )
 def test_a_target_is_read_as_the_file_is(system, wish, wanted):
-    assert make.values_by_field([wish], (), "--want", read_files({"system.yaml": system}).deployment) == wanted
+    assert make.parse_field_values([wish], (), "--want", read_files({"system.yaml": system}).deployment) == wanted
 
 
 def test_keeping_the_system_of_hosts_keeps_their_hypervisor(command, tmp_path):

@@ -235,7 +235,7 @@ def test_the_only_program_is_planned_and_changed_like_any_other(tmp_path, lines,
     path.write_text(text.format(old))
     reading = read(text.format(old))
 
-    want = make.values_by_field([f"application={new}"], (), "--want", reading.deployment)
+    want = make.parse_field_values([f"application={new}"], (), "--want", reading.deployment)
     planned = make.plan([path], make.Request(want=want, reasons=False), ADVISOR.question(DAY))
 
     assert apply.applied(planned, path).new == text.format(new) and planned.target_met

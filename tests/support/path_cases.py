@@ -18,10 +18,10 @@ from supportable.facts.conditions import All, Always, Any, Condition, Count, Eve
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Known, Value
 from supportable.facts.truth import Truth
-from supportable.plan.model.cost_model import Model, Move, Price, Work
+from supportable.plan.model.cost_model import CostModel, Move, Price, WorkKind
 from supportable.plan.path.tasks import Records, Task, Tasks
 from supportable.plan.search.search import Choice
-from supportable.plan.search.search_space import Requirements, SearchSpace, changed
+from supportable.plan.search.search_space import Requirements, SearchSpace, with_chosen_values
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import compile_pack, listings_of
 from supportable.policy.engine.documents import Document
@@ -43,17 +43,17 @@ TIERS = (Tier("full", "full", Level.FULL, ""), Tier("none", "none", Level.UNSUPP
 DOCUMENT = Document("MADE-UP", "made up", "", "1", None, None, None, None, "2026-01-01", "full", "")
 
 
-def model(rules: tuple = ()) -> Model:
+def model(rules: tuple = ()) -> CostModel:
     """Return a model in which every field can be brought to a later value."""
     work = {
-        "look": Work("look", "", Price(1)),
-        "whole": Work("whole", "", Price(1)),
-        "in": Work("in", "", Price(1)),
-        "out": Work("out", "", Price(1), takes_node_out=True),
+        "look": WorkKind("look", "", Price(1)),
+        "whole": WorkKind("whole", "", Price(1)),
+        "in": WorkKind("in", "", Price(1)),
+        "out": WorkKind("out", "", Price(1), takes_node_out=True),
     }
     moves = {field: Move(field, "whole", True) for field in WHOLE}
     moves |= {field: Move(field, "in" if field in IN_PLACE else "out", True) for field in NODES}
-    return Model(work, moves, {}, Price(1, 1, 1, 1), rules=rules)
+    return CostModel(work, moves, {}, Price(1, 1, 1, 1), rules=rules)
 
 
 def case(seed: int, nodes: int, clauses: int = 6, work: tuple[int, int] = (2, 2)) -> tuple[SearchSpace, Choice]:
@@ -66,7 +66,7 @@ def case(seed: int, nodes: int, clauses: int = 6, work: tuple[int, int] = (2, 2)
     start = _cluster({field: (WHOLE | NODES)[field][at] for field, at in low.items()}, nodes)
     choice = {(field, None): WHOLE[field][high[field]] for field in whole}
     choice |= {(field, item.name): NODES[field][high[field]] for field in own for item in start.listing("nodes").items}
-    end = changed(start, choice)
+    end = with_chosen_values(start, choice)
     found: list[Condition] = []
     for _ in range(40 * clauses):
         made = _condition(random, whole, own)

@@ -11,8 +11,8 @@ from random import Random
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absence, Absent, Fact, Known, Source, Unknown, Value
 from supportable.facts.fields import FIELDS
-from supportable.plan.model.changing import changed
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.changing import with_chosen_values
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search import maxsat
 from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import Requirements, SearchSpace
@@ -70,12 +70,12 @@ def deployment_for(seed: int, requirement_set: Requirements, nodes: int | None =
     return deployment_of(f"made-up-{seed}", facts, listings)
 
 
-def with_faults(seed: int, requirement_set: Requirements, model: Model, nodes: int | None = None) -> Deployment | None:
+def with_faults(seed: int, requirement_set: Requirements, model: CostModel, nodes: int | None = None) -> Deployment | None:
     """Return a deployment that meets the level except for one to four wrong or unknown facts, or `None` if the seed gives none."""
     return next(faulty_copies(seed, requirement_set, model, nodes), None)
 
 
-def faulty_copies(seed: int, requirement_set: Requirements, model: Model, nodes: int | None = None) -> Iterator[Deployment]:
+def faulty_copies(seed: int, requirement_set: Requirements, model: CostModel, nodes: int | None = None) -> Iterator[Deployment]:
     """Yield copies of one compliant deployment with different faults, because finding it costs more than adding faults."""
     random = Random(seed)
     drawn = Planner(SearchSpace(requirement_set, with_placeholders(deployment_for(seed, requirement_set, nodes, 0.05)), model))
@@ -98,7 +98,7 @@ def _with_faults(random: Random, good: Planner) -> Deployment | None:
             unknown.add(slot)
         else:
             facts[slot] = made.value if isinstance(made, Known) else ABSENT
-        faulty = changed(good.space.deployment, {key: value for key, value in facts.items() if key not in unknown}, unknown)
+        faulty = with_chosen_values(good.space.deployment, {key: value for key, value in facts.items() if key not in unknown}, unknown)
         if number >= random.randint(1, 4) and Planner(SearchSpace(requirement_set, faulty, model)).unmet_after({}):
             return faulty
     return None

@@ -13,7 +13,7 @@ from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
-from supportable.plan.model.cost_model import LOOK, Model, Move, Price, Rule, Work
+from supportable.plan.model.cost_model import CHECK_WORK, CostModel, Move, Price, Rule, WorkKind
 from supportable.plan.search.search_space import CHECKED, Requirements, SearchSpace
 from supportable.policy.engine.clauses import Level, Pack
 from supportable.policy.engine.compile import compile_pack
@@ -66,9 +66,11 @@ class _Draw(Random):
                 number *= ways
         return space.without(out)
 
-    def model(self) -> Model:
+    def model(self) -> CostModel:
         names = self.sample(list(VALUES), len(VALUES))
-        work = {name: Work(name, "", Price(self.randint(0, 5)), Price(self.randint(0, 2))) for name in ("one", "two", "three", "allowed")}
+        work = {
+            name: WorkKind(name, "", Price(self.randint(0, 5)), Price(self.randint(0, 2))) for name in ("one", "two", "three", "allowed")
+        }
         moves = {}
         for number, name in enumerate(names):
             if self.random() < 0.3:
@@ -83,7 +85,9 @@ class _Draw(Random):
             Rule(f"rule-{number}", self.condition(None, 2, False), self.condition(None, 2, False), "because")
             for number in range(self.choice([0, 0, 1, 2]))
         )
-        return Model({LOOK: Work(LOOK, "", Price(self.randint(0, 3))), **work}, moves, {}, Price(1, 1, 1, 1), "drawn", rules)
+        return CostModel(
+            {CHECK_WORK: WorkKind(CHECK_WORK, "", Price(self.randint(0, 3))), **work}, moves, {}, Price(1, 1, 1, 1), "drawn", rules
+        )
 
     def pack(self, name: str, issuer: str) -> Pack:
         kinds = ["requirement", "requirement", "requirement", "recommendation"]

@@ -38,7 +38,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.facts.updating import stated_facts
 from supportable.mcp.arguments import reading_of
-from supportable.plan.model.option_values import values_by_field
+from supportable.plan.model.option_values import parse_field_values
 from supportable.serve.sources.combining import on_top
 from supportable.serve.storage.knowledge import Knowledge
 from supportable.serve.use_cases.corrections import corrected
@@ -194,7 +194,7 @@ def by_want(system, new):
         text = f"{HYPERVISOR_VERSION}={new.name} 8.0"
     else:
         return None
-    return with_answers(system, {field: values[0] for field, values in values_by_field([text], (), "--want", system).items()})
+    return with_answers(system, {field: values[0] for field, values in parse_field_values([text], (), "--want", system).items()})
 
 
 REPLACING = (

@@ -81,9 +81,9 @@ def _plan(options: argparse.Namespace) -> int:
         raise UsageError(
             "`--format csv` and `-o` both write the rows", hint="use only one of them; `--report FILE` saves the CSV to a file"
         )
-    keep = tuple(make.field_named(name) for name in options.keep)
+    keep = tuple(make.parse_field_name(name) for name in options.keep)
     cost = Path(options.cost) if options.cost else None
-    allowed_values = make.values_by_field(options.allow, keep, "--allow")
+    allowed_values = make.parse_field_values(options.allow, keep, "--allow")
     question = fleet_question(options)._replace(different_max=options.different)
     cache = cache_folder(os.environ)
     until = "" if options.until is None else parse_date(options.until)

@@ -87,7 +87,7 @@ def run(options: argparse.Namespace) -> int:
     outputs = [output(target, _FORMAT_BY_SUFFIX) for target in options.output]
     described_plan = read_requested_plan(options.paths, question)
     reading = described_plan.reading if described_plan else read_system(options.paths, question)
-    keep = tuple(make.field_named(name, reading.deployment) for name in options.keep)
+    keep = tuple(make.parse_field_name(name, reading.deployment) for name in options.keep)
     formats = {options.format} | {form for form, _ in outputs}
     # Finding the reasons takes longer than the plan, and the short text has no room for them.
     shows_reasons = options.full or "json" in formats or "html" in formats
@@ -95,10 +95,10 @@ def run(options: argparse.Namespace) -> int:
         level=Level[options.to.upper()],
         issuers=tuple(options.issuer),
         keep=keep,
-        allow=make.values_by_field(options.allow, keep, "--allow", reading.deployment),
+        allow=make.parse_field_values(options.allow, keep, "--allow", reading.deployment),
         cost=Path(options.cost) if options.cost else None,
         certain=options.certain,
-        want=make.values_by_field(options.want, keep, "--want", reading.deployment),
+        want=make.parse_field_values(options.want, keep, "--want", reading.deployment),
         in_place=options.in_place,
         ignore_unread=options.ignore_unread,
         path=options.path,

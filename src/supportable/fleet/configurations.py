@@ -18,7 +18,7 @@ from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, sort_field_n
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.scopes import atoms_of
 from supportable.facts.unsettled import list_unclear_inputs
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search.search_space import Atom
 from supportable.policy.engine.clauses import Pack, conditions_read, fields_read
 from supportable.policy.tables.procedures import Note, Procedure, UpgradePath, procedure_notes, procedures, upgrade_paths
@@ -48,7 +48,7 @@ class FactCodes:
     items share a value, but not what the value is.
     """
 
-    def __init__(self, packs: Iterable[Pack], model: Model, allow: Collection[str] = ()) -> None:
+    def __init__(self, packs: Iterable[Pack], model: CostModel, allow: Collection[str] = ()) -> None:
         """`packs` hold the vendors' rules, and `model` the changes that a plan may make. Each value of a field in `allow` counts."""
         exact_fields = {*allow, *_fields_read_outside_clauses()}
         # Assumptions and derived facts depend on the name and Boolean fields.

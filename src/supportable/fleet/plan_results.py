@@ -18,7 +18,7 @@ from supportable.fleet.configuration_plans import ConfigurationPlan, PlannedChan
 from supportable.fleet.impact import Change, ChangeRanker, Liftable, Round
 from supportable.fleet.plan_schedule import Configuration, Job, tallied
 from supportable.fleet.results import Ranked
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 
 TARGET_STATUSES = ("at the level", "below", "undecided", "silent")
 """A deployment's status relative to the target level before any change; `silent` means that no issuer covers it."""
@@ -166,7 +166,7 @@ class _CountedPlan(NamedTuple):
     deployments: int
 
 
-def rank_changes(configurations: Sequence[Configuration], model: Model) -> tuple[tuple[Lift, ...], tuple[ChangeSet, ...]]:
+def rank_changes(configurations: Sequence[Configuration], model: CostModel) -> tuple[tuple[Lift, ...], tuple[ChangeSet, ...]]:
     """Return the changes in order of benefit, and each set of changes that is a whole plan."""
     incomplete_plans = []
     candidates = []
@@ -189,7 +189,7 @@ def rank_changes(configurations: Sequence[Configuration], model: Model) -> tuple
     return tuple(lifts), tuple(ChangeSet(*entry) for entry in ranker.alone())
 
 
-def _report_change(change: Change, completed_plans: Sequence[_CountedPlan], model: Model) -> ChangeReport:
+def _report_change(change: Change, completed_plans: Sequence[_CountedPlan], model: CostModel) -> ChangeReport:
     plans = [plan for plan in completed_plans if change in plan.way.changes]
     move = model.moves.get(change.field)
     is_check = change.kind == "look" and change.field not in LISTINGS

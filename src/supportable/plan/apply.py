@@ -26,7 +26,7 @@ from supportable.facts.topic_spellings import fields_showing
 from supportable.files.decoding import DecodedText, Encoding, decode_with_encoding
 from supportable.files.save import save_files
 from supportable.pages.words import joined
-from supportable.plan.model.changing import Current
+from supportable.plan.model.changing import FactValue
 from supportable.plan.rewrite import rewriting
 from supportable.plan.rewrite.aliases import replace_aliases
 from supportable.plan.rewrite.applications import list_fields_in_name, with_new_names
@@ -72,7 +72,7 @@ def applied(planned: Planned, path: Path) -> Rewriting:
     return rewritten._replace(new=new)
 
 
-def rewrite(path: Path, values: Mapping[FactRef, Current]) -> Rewriting:
+def rewrite(path: Path, values: Mapping[FactRef, FactValue]) -> Rewriting:
     """Return a file with new values, without writing it. Raise `DeploymentFileError` with all problems of an invalid file."""
     content = _read(path)
     old = content.text
@@ -91,7 +91,7 @@ def rewrite(path: Path, values: Mapping[FactRef, Current]) -> Rewriting:
         raise DeploymentFileError([ErrorDetail("a plan can change only a file with the usual keys", Place(path.name), hint)]) from None
 
 
-def _write_values(old: str, path: Path, values: Mapping[FactRef, Current]) -> str:
+def _write_values(old: str, path: Path, values: Mapping[FactRef, FactValue]) -> str:
     plain_values = {(field, item): value for (field, item), value in values.items() if field not in TOPICS}
     new = with_values(old, path.name, plain_values)
     dropped_topics = []
@@ -110,7 +110,7 @@ def _write_values(old: str, path: Path, values: Mapping[FactRef, Current]) -> st
     return new
 
 
-def differences(before: Deployment, after: Deployment) -> dict[FactRef, Current]:
+def differences(before: Deployment, after: Deployment) -> dict[FactRef, FactValue]:
     """Return the facts that are stated differently afterwards. One that is no longer stated gets its derived value, if it has one."""
     stated = after.filter_facts(_is_stated)
     old, new = _values_of(before.filter_facts(_is_stated)), _values_of(stated)
@@ -126,8 +126,8 @@ def differences(before: Deployment, after: Deployment) -> dict[FactRef, Current]
 
 
 def _drop_lasting_absences(
-    changes: Mapping[FactRef, Current], old: Mapping[FactRef, Current], before: Deployment
-) -> dict[FactRef, Current]:
+    changes: Mapping[FactRef, FactValue], old: Mapping[FactRef, FactValue], before: Deployment
+) -> dict[FactRef, FactValue]:
     """Return the changes without those that only remove a `none`.
 
     What a single server cannot have stays absent, and no line of its file states that.
@@ -164,8 +164,8 @@ def _is_stated(field: str, fact: Fact) -> bool:
     return not is_assumed(fact) and not is_derived(field, fact)
 
 
-def _values_of(deployment: Deployment) -> dict[FactRef, Current]:
-    values: dict[FactRef, Current] = {(field, None): value for field, value in deployment.values.items()}
+def _values_of(deployment: Deployment) -> dict[FactRef, FactValue]:
+    values: dict[FactRef, FactValue] = {(field, None): value for field, value in deployment.values.items()}
     for listing in deployment.listings.values():
         for item in listing.items:
             values |= {(field, item.name): value for field, value in item.values.items()}

@@ -75,12 +75,12 @@ def plan_upgrade(
         reading = as_reading("facts", facts)
         if reading.has_several_clusters:
             raise UsageError(reading.unread[0].reason)
-        kept = tuple(make.field_named(name, reading.deployment) for name in as_texts("keep", keep))
+        kept = tuple(make.parse_field_name(name, reading.deployment) for name in as_texts("keep", keep))
         request = make.Request(
             issuers=tuple(issuer_called(name) for name in as_texts("issuers", issuers)),
             keep=kept,
-            allow=make.values_by_field(as_texts("allow", allow), kept, "allow", reading.deployment),
-            want=make.values_by_field(as_texts("want", want), kept, "want", reading.deployment),
+            allow=make.parse_field_values(as_texts("allow", allow), kept, "allow", reading.deployment),
+            want=make.parse_field_values(as_texts("want", want), kept, "want", reading.deployment),
             in_place=bool(in_place),
             ignore_unread=bool(ignore_unread),
             until=last_day,

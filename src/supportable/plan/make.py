@@ -23,8 +23,8 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.instances import rank_instances
 from supportable.plan.model.loading import load_model as load_model
-from supportable.plan.model.option_values import field_named as field_named
-from supportable.plan.model.option_values import values_by_field as values_by_field
+from supportable.plan.model.option_values import parse_field_name as parse_field_name
+from supportable.plan.model.option_values import parse_field_values as parse_field_values
 from supportable.plan.output.formats import FORMATS as FORMATS
 from supportable.plan.output.formats import render as render
 from supportable.plan.schedule.ended_targets import without_ended

@@ -9,7 +9,7 @@ from supportable.authoring.checks.dead_ends import dead_ends
 from supportable.authoring.testing.witnesses import deployment_from
 from supportable.cli import main
 from supportable.plan.make import load_model
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.policy.load import prepare
 from supportable.verdict.judge import judge
 
@@ -38,7 +38,7 @@ def test_a_release_that_expires_without_a_successor_is_a_dead_end_with_a_witness
 def test_without_allowed_changes_every_end_of_support_is_a_dead_end(packs):
     """Without any allowed change, every expiring value is a dead end; the built-in changes never increase their number."""
     model = load_model(None)
-    fixed = dead_ends(packs, DAY, Model(model.work, {}, {}, model.weights))
+    fixed = dead_ends(packs, DAY, CostModel(model.work, {}, {}, model.weights))
     free = dead_ends(packs, DAY, model)
 
     def count_values(found):

@@ -11,7 +11,7 @@ from shipped import CACHE
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Absent, Known
 from supportable.plan.make import Request, load_model, plan
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.path.path import Path, path_to
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.search_space import Requirements, SearchSpace
@@ -26,7 +26,7 @@ KNOWN = "2026-11-24"
 
 
 @lru_cache
-def model(day: str = KNOWN) -> Model:
+def model(day: str = KNOWN) -> CostModel:
     return load_model(None, day)
 
 

@@ -15,8 +15,8 @@ from supportable.facts.fact import Known
 from supportable.facts.truth import Truth
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
-from supportable.plan.model.cost_model import Model, Move, Price, Rule, Work
-from supportable.plan.model.parse_cost_model import EMPTY, parse_changing
+from supportable.plan.model.cost_model import CostModel, Move, Price, Rule, WorkKind
+from supportable.plan.model.parse_cost_model import EMPTY_MODEL, parse_overrides
 from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.path.path import path_to
 from supportable.plan.path.tasks import RUN, Tasks
@@ -28,10 +28,10 @@ from supportable.verdict.pack_history import PackHistory
 from supportable.verdict.pack_runs import PackRun, judge_by_reference
 
 WORK = {
-    "look": Work("look", "", Price(1)),
-    "easy": Work("easy", "", Price(1)),
-    "hard": Work("hard", "", Price(3), takes_node_out=True),
-    "run": Work("run", "", Price(1)),
+    "look": WorkKind("look", "", Price(1)),
+    "easy": WorkKind("easy", "", Price(1)),
+    "hard": WorkKind("hard", "", Price(3), takes_node_out=True),
+    "run": WorkKind("run", "", Price(1)),
 }
 MOVES = [
     Move("workload.release", "easy", resets=("workload.service_pack", "nodes.workload_build")),
@@ -43,7 +43,7 @@ MOVES = [
     Move("nodes.os.edition", "hard"),
     Move("nodes.workload_build", "easy"),
 ]
-MODEL = Model(WORK, {move.field: move for move in MOVES}, {}, Price(1, 1, 1, 1))
+MODEL = CostModel(WORK, {move.field: move for move in MOVES}, {}, Price(1, 1, 1, 1))
 
 
 @st.composite
@@ -284,7 +284,7 @@ def test_an_invalid_rollout_key_in_a_cost_model_is_reported_with_its_location():
           cluster.validation: {work: hard, after: [nodes.os.relase]}
     """
     tree, _ = parse_yaml_tree(text.replace("\n        ", "\n"), "sample.yaml")
-    parse_changing(tree, EMPTY, problems)
+    parse_overrides(tree, EMPTY_MODEL, problems)
 
     assert sorted((problem.place.line, problem.message) for problem in problems) == [
         (3, "`takes_node_out` must be true or false"),

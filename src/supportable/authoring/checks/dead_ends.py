@@ -21,7 +21,7 @@ from supportable.facts.conditions import Any
 from supportable.facts.dates import NO_DATE, add_days
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import FALSE
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search.conflicts import core_of
 from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, Requirements, SearchSpace
@@ -62,7 +62,7 @@ class _DeadEnd(NamedTuple):
     blocking: tuple[Clause, ...]
 
 
-def dead_ends(packs: Sequence[Pack], day: str, model: Model, make_planner: Callable[[SearchSpace], Planner] = Planner) -> DeadEnds:
+def dead_ends(packs: Sequence[Pack], day: str, model: CostModel, make_planner: Callable[[SearchSpace], Planner] = Planner) -> DeadEnds:
     """Return the values of the main fields whose supported deployments have no upgrade path.
 
     `make_planner` creates the planner; one with a solver proves more.
@@ -114,7 +114,7 @@ def _build_query_for_support(packs: Sequence[Pack]) -> WitnessQuery:
     return WitnessQuery([one_applies, *map(not_failed, requirements)], tuple(matrices.values()))
 
 
-def _compile_requirements(packs: Sequence[Pack], model: Model, day: str, *, known: str) -> Requirements:
+def _compile_requirements(packs: Sequence[Pack], model: CostModel, day: str, *, known: str) -> Requirements:
     """Return the requirements for the issuer's best tier on a date."""
     compiled = [compile_pack(select(pack, as_of=day, known=known)) for pack in packs]
     best_level = max(tier.level for pack in packs for tier in pack.tiers)

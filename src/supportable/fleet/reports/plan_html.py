@@ -23,7 +23,7 @@ from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
 from supportable.pages.pictures import bar
 from supportable.pages.words import printable
-from supportable.plan.model.estimates import how_long
+from supportable.plan.model.estimates import describe_hours
 
 SHOWN = 30
 
@@ -44,7 +44,7 @@ def render(plan_result: FleetPlan) -> str:
             "relate_to_hosts": relate_to_hosts,
             "describe_effort": describe_effort,
             "describe_systems": describe_systems,
-            "how_long": how_long,
+            "how_long": describe_hours,
         },
         found=plan_result,
         subtitle=describe_scope(plan_result),

@@ -38,7 +38,7 @@ from supportable.pages.html import sentence
 from supportable.pages.levels import target_words
 from supportable.pages.numbers import many, number
 from supportable.pages.words import day_in_words, days_in_words, joined, printable
-from supportable.plan.model.estimates import how_long
+from supportable.plan.model.estimates import describe_hours
 from supportable.plan.output.words import done_words, inside, value_words
 from supportable.plan.search.baseline import PLACEHOLDER_NODES
 from supportable.verdict.deciding import FactRef
@@ -216,7 +216,7 @@ def describe_effort(job: Job) -> str:
     """Describe the effort of a job."""
     if job.hosts is not None and not job.hosts.hosts:
         return ""  # The inventory does not say how many hosts there are.
-    return f"{sentence(how_long(job.hours))} of work{' in total' if job.deployments > 1 else ''}."
+    return f"{sentence(describe_hours(job.hours))} of work{' in total' if job.deployments > 1 else ''}."
 
 
 def describe_systems(job: Job) -> str:

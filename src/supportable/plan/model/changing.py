@@ -7,16 +7,16 @@ from collections.abc import Iterable, Mapping
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Unknown, Value, fact_for
 from supportable.facts.fields import LISTINGS
-from supportable.plan.model.quotients import divided_again
+from supportable.plan.model.quotients import recompute_quotients
 from supportable.verdict.deciding import FactRef
 
-Current = Value | Absence | None
+FactValue = Value | Absence | None
 """The value of a fact; `None` while it is unknown."""
 
 _RESET = Unknown("another change resets it, and the plan does not choose a new value")
 
 
-def changed(deployment: Deployment, chosen: Mapping[FactRef, Value | Absence], unset: Iterable[FactRef] = ()) -> Deployment:
+def with_chosen_values(deployment: Deployment, chosen: Mapping[FactRef, Value | Absence], unset: Iterable[FactRef] = ()) -> Deployment:
     """Return a deployment with the chosen values, which have no source. Choosing a listing says that it is complete."""
     facts_by_owner: dict[str | None, dict[str, Fact]] = {}
     for (field, owner), value in chosen.items():
@@ -30,4 +30,4 @@ def changed(deployment: Deployment, chosen: Mapping[FactRef, Value | Absence], u
     own_facts = facts_by_owner.pop(None, {})
     for owner, facts in facts_by_owner.items():
         deployment = deployment.with_facts(facts, on=[str(owner)])
-    return divided_again(deployment.with_facts(own_facts), own_facts)
+    return recompute_quotients(deployment.with_facts(own_facts), own_facts)

@@ -45,7 +45,7 @@ class Price(NamedTuple):
         return Price(*(points * number for points in self))
 
 
-class Work(NamedTuple):
+class WorkKind(NamedTuple):
     """A kind of work: its description, its price, and the surcharge for each further release or value skipped.
 
     `takes_node_out`: the node leaves the cluster during the work.
@@ -58,7 +58,7 @@ class Work(NamedTuple):
     takes_node_out: bool = False
 
 
-class Model(NamedTuple):
+class CostModel(NamedTuple):
     """The kinds of work, the moves by field, the weights of the price components, and the compatibility rules.
 
     `unchangeable` says why a field cannot be changed. `identity_fields` identify a deployment, and a plan never guesses them. A plan may
@@ -66,16 +66,16 @@ class Model(NamedTuple):
     sets.
     """
 
-    work: Mapping[str, Work]
+    work: Mapping[str, WorkKind]
     moves: Mapping[str, Move]
-    given: Mapping[str, str]
+    unchangeable: Mapping[str, str]
     weights: Price
     name: str = "default"
     rules: tuple[Rule, ...] = ()
-    first: tuple[str, ...] = ()
-    usual: Mapping[str, tuple[Value | Absence, ...]] = MappingProxyType({})
-    released: Mapping[str, Mapping[Value, str]] = MappingProxyType({})
-    not_yet: Mapping[str, frozenset[Value]] = MappingProxyType({})
+    identity_fields: tuple[str, ...] = ()
+    usual_values: Mapping[str, tuple[Value | Absence, ...]] = MappingProxyType({})
+    release_dates: Mapping[str, Mapping[Value, str]] = MappingProxyType({})
+    unreleased_values: Mapping[str, frozenset[Value]] = MappingProxyType({})
     day: str = NO_DATE
     listed_only: frozenset[str] = frozenset()
     """Version fields that can be changed only for the products whose releases a pack lists."""
@@ -86,30 +86,30 @@ class Model(NamedTuple):
         """Return the weighted sum of a price, which plans minimise."""
         return sum(points * weight for points, weight in zip(price, self.weights, strict=True))
 
-    def on(self, day: str, roadmap_day: str = "") -> Model:
+    def for_day(self, day: str, roadmap_day: str = "") -> CostModel:
         """Return the model for an ISO date, without later releases and expired rules. Minor releases may have their own date."""
         roadmap_day = roadmap_day or day
         not_yet = {}
-        for field, dates in self.released.items():
+        for field, dates in self.release_dates.items():
             not_yet[field] = frozenset(value for value, released_on in dates.items() if released_on > day)
         rules = tuple(rule for rule in self.rules if _is_in_force(rule, day, roadmap_day))
-        return self._replace(day=day, roadmap_day=roadmap_day, not_yet=not_yet, rules=rules)
+        return self._replace(day=day, roadmap_day=roadmap_day, unreleased_values=not_yet, rules=rules)
 
     @property
     def check_price(self) -> Price:
-        return self.work[LOOK].price
+        return self.work[CHECK_WORK].price
 
     def is_unusual(self, field: str, value: Value | Absence) -> bool:
         """Whether this value would be an unusual assumption for an unknown field."""
-        return value not in self.usual.get(field, (value,))
+        return value not in self.usual_values.get(field, (value,))
 
     def price_of_checking(self, field: str, value: Value | Absence) -> Price:
-        return self.check_price.plus(self.work[UNUSUAL].price) if self.is_unusual(field, value) else self.check_price
+        return self.check_price.plus(self.work[UNUSUAL_WORK].price) if self.is_unusual(field, value) else self.check_price
 
     def price(self, move: Move, old: Value | Absence | None, new: Value | Absence, known_distance: int | None = None) -> Price:
         """Return the price of a move from one value to another; `None` is an unknown one. `known_distance` overrides the computed one."""
         work = self.work[move.work]
-        distance = steps(move.field, old, new) if known_distance is None else known_distance
+        distance = distance_between(move.field, old, new) if known_distance is None else known_distance
         if move.field == OS_MINOR_RELEASE:
             distance = min(distance, MINOR_STEPS_MAX)
         return work.price.plus(work.further.times(max(0, distance - 1)))
@@ -126,27 +126,27 @@ def _is_in_force(rule: Rule, day: str, roadmap_day: str) -> bool:
 MINOR_STEPS_MAX = 3
 """Minor releases are cumulative, so skipping many must not cost more than a new major release."""
 
-LOOK = "look"
+CHECK_WORK = "look"
 """The kind of work that finds out a fact."""
 
-UNUSUAL = "unusual"
+UNUSUAL_WORK = "unusual"
 """The surcharge for relying on an unusual value."""
 
 
-def steps(field: str, old: Value | Absence | None, new: Value | Absence) -> int:
+def distance_between(field: str, old: Value | Absence | None, new: Value | Absence) -> int:
     """Return the distance between two values: the number of releases within a family, or the difference of two numbers.
 
     It is 1 for unrelated values, and at most `DISTANCE_MAX` for numbers.
 
-    >>> steps("nodes.os.release", "rhel-7", "rhel-9"), steps("nodes.os.release", "rhel-7", "windows-server-2022")
+    >>> distance_between("nodes.os.release", "rhel-7", "rhel-9"), distance_between("nodes.os.release", "rhel-7", "windows-server-2022")
     (2, 1)
     """
     if old is None or old is ABSENT or new is ABSENT or field in LISTINGS:
         return 1
     if FIELDS[field].kind == "integer":
-        return min(STEPS_MAX, abs(int(new) - int(old)))
-    old_family = family(field, old)
-    if old_family is None or old_family != family(field, new):
+        return min(DISTANCE_MAX, abs(int(new) - int(old)))
+    old_family = release_family(field, old)
+    if old_family is None or old_family != release_family(field, new):
         return 1
     releases = FIELDS[field].values
     first, last = sorted((releases.index(str(old)), releases.index(str(new))))
@@ -155,10 +155,10 @@ def steps(field: str, old: Value | Absence | None, new: Value | Absence) -> int:
     return last - first - len(short_term_releases(field).intersection(skipped))
 
 
-STEPS_MAX = 10
+DISTANCE_MAX = 10
 
 
-def family(field: str, value: Value | Absence) -> object:
+def release_family(field: str, value: Value | Absence) -> object:
     """Return the family of an ordered value, such as Windows Server or RHEL, or `None`."""
     definition = FIELDS[field]
     is_release = definition.kind == "name" and definition.ordered
@@ -168,11 +168,11 @@ def family(field: str, value: Value | Absence) -> object:
     return key[0] if isinstance(key, tuple) else None
 
 
-def reaches(move: Move, old: Value | Absence | None, new: Value | Absence) -> bool:
+def can_reach(move: Move, old: Value | Absence | None, new: Value | Absence) -> bool:
     """Return whether a move leads from one value to another.
 
     >>> upgrade = Move("nodes.os.release", "upgrade", later=True)
-    >>> reaches(upgrade, "rhel-8", "rhel-9"), reaches(upgrade, "rhel-9", "rhel-8")
+    >>> can_reach(upgrade, "rhel-8", "rhel-9"), can_reach(upgrade, "rhel-9", "rhel-8")
     (True, False)
     """
     if move.to is not None and new not in move.to:

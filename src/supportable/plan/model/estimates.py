@@ -10,20 +10,20 @@ from supportable.plan.model.cost_model import Price
 HOURS_A_DAY = 8
 
 
-def takes(price: Price, *, per: str = "", may_interrupt: bool = False) -> str:
+def describe_estimate(price: Price, *, per: str = "", may_interrupt: bool = False) -> str:
     """Describe the duration, downtime and risk of some work. `per` is "node" or "host" if the price is per item.
 
-    >>> takes(Price(effort=2, risk=2)), takes(Price(effort=24, downtime=3, risk=7))
+    >>> describe_estimate(Price(effort=2, risk=2)), describe_estimate(Price(effort=24, downtime=3, risk=7))
     ('about 2 hours, no downtime, medium risk', 'about 3 days, up to an hour of downtime, high risk')
     """
-    duration = how_long(price.effort) + (f" per {per}" if per else "")
+    duration = describe_hours(price.effort) + (f" per {per}" if per else "")
     downtime = _describe_downtime(price.downtime)
     if may_interrupt and not price.downtime:
         downtime = "possible downtime"
     return f"{duration}, {downtime}, {_describe_risk(price.risk)}"
 
 
-def how_long(hours: int) -> str:
+def describe_hours(hours: int) -> str:
     """Describe a number of working hours."""
     if hours < HOURS_A_DAY:
         return "about an hour" if hours <= 1 else f"about {hours} hours"

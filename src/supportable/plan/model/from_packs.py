@@ -12,14 +12,14 @@ from supportable.errors import SupportableError
 from supportable.evidence.names.keys import label
 from supportable.facts.fields import Field
 from supportable.facts.vocabulary import SERIES, SHIPPED, added_vocabularies, all_names, tables_of_all_revisions
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.releases import with_release_dates
 from supportable.policy.tables.moves import CHANGES, COMPATIBILITY, SETTING, UPDATE, FieldChange, Move, Rule, resets_itself
 
 _KINDS_OF_SETTINGS = ("name", "boolean", "integer", "version")
 
 
-def with_packs(prices: Model) -> Model:
+def with_packs(prices: CostModel) -> CostModel:
     """Return the model with the entries of all packs. Of two entries for one field or rule, that of the later pack counts."""
     release_by_update = _fields_of_updates()
     users_fields = list(_users_fields())
@@ -37,8 +37,8 @@ def with_packs(prices: Model) -> Model:
     rules: dict[str, Rule] = {rule.id: rule for table in tables_of_all_revisions(COMPATIBILITY) for rule in table}
     model = prices._replace(
         moves=moves,
-        given={change.field: change.given for change in changes if change.given},
-        usual={change.field: change.usual for change in changes if change.usual},
+        unchangeable={change.field: change.given for change in changes if change.given},
+        usual_values={change.field: change.usual for change in changes if change.usual},
         rules=tuple(rules.values()),
     )
     return with_release_dates(model)

@@ -12,7 +12,7 @@ from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 from supportable.policy.engine.compile import Compiled, compile_pack
 from supportable.policy.tables.products import minor_release_rules
 
-LATER = "@"
+DATE_SEPARATOR = "@"
 """Separates a pack's id from the later date that it was selected for."""
 
 
@@ -37,7 +37,7 @@ def later_packs(
         clauses = tuple(clause for clause in changed if only is None or clause.id in only)
         clauses += tuple(clause for clause in compiled.pack.clauses if clause.offer is not None)
         if clauses:
-            yield compile_pack(compiled.pack._replace(id=f"{compiled.pack.id}{LATER}{day}", clauses=clauses))
+            yield compile_pack(compiled.pack._replace(id=f"{compiled.pack.id}{DATE_SEPARATOR}{day}", clauses=clauses))
 
 
 def _find_changed_requirements(before: Pack, after: Pack, lifted: Collection[str]) -> Iterator[Clause]:
@@ -50,11 +50,11 @@ def _find_changed_requirements(before: Pack, after: Pack, lifted: Collection[str
             yield clause
 
 
-def is_later(pack: Pack) -> bool:
+def is_future_pack(pack: Pack) -> bool:
     """Whether a pack was selected for a later date."""
-    return LATER in pack.id
+    return DATE_SEPARATOR in pack.id
 
 
 def day_of(pack: Pack) -> str:
     """Return the later date that a pack was selected for; empty for today's packs."""
-    return pack.id.partition(LATER)[2]
+    return pack.id.partition(DATE_SEPARATOR)[2]

@@ -1,6 +1,6 @@
 """Parses the arguments of `--keep`, `--allow` and `--want` into fields and values of the installed product.
 
->>> values_by_field(["nodes.os.release=RHEL 8,rhel-9"], keep=(), option="--allow")
+>>> parse_field_values(["nodes.os.release=RHEL 8,rhel-9"], keep=(), option="--allow")
 {'nodes.os.release': ('rhel-8', 'rhel-9')}
 """
 
@@ -30,10 +30,10 @@ from supportable.plan.model.program_limits import find_named_programs, name_prod
 from supportable.policy.tables.procedures import NumberedReleases
 from supportable.upgrades.releases import RELEASE_FIELD_OF, release_of, releases_for
 
-Allowed = Mapping[str, tuple[Value | Absence, ...]]
+AllowedValues = Mapping[str, tuple[Value | Absence, ...]]
 
 
-def field_named(text: str, deployment: Deployment | None = None) -> str:
+def parse_field_name(text: str, deployment: Deployment | None = None) -> str:
     """Return the field that a name means for a deployment, or the product of one of its programs. Raise `UsageError` if it is neither."""
     if find_named_programs(text, deployment):
         return name_product(text)
@@ -47,7 +47,7 @@ def field_named(text: str, deployment: Deployment | None = None) -> str:
     return WORKLOAD_RELEASE if field == WORKLOAD_PRODUCT and text != WORKLOAD_PRODUCT else field
 
 
-def values_by_field(texts: Iterable[str], keep: Sequence[str], option: str, deployment: Deployment | None = None) -> Allowed:
+def parse_field_values(texts: Iterable[str], keep: Sequence[str], option: str, deployment: Deployment | None = None) -> AllowedValues:
     """Parse `FIELD=VALUE,VALUE` arguments. Raise `UsageError` for an invalid one, or one for a field in `keep`.
 
     Values are identifiers or names. With a `deployment`, a bare `2025` is that release of its product.
@@ -110,7 +110,7 @@ def _split_arguments(texts: Iterable[str], keep: Sequence[str], option: str, dep
     typed_by_field: dict[str, list[str]] = {}
     for text in texts:
         key, equals, values = text.partition("=")
-        name = field_named(key, deployment)
+        name = parse_field_name(key, deployment)
         if not equals or not values:
             raise UsageError(f"`{option} {text}` has no value", hint=f"write `{name}=VALUE` or `{name}=VALUE,VALUE`")
         for value in map(str.strip, values.split(",")):

@@ -11,7 +11,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, check_keys, date_of, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
-from supportable.plan.model.cost_model import LOOK, PRICE_KEYS, UNUSUAL, Model, Move, Price, Rule, Work
+from supportable.plan.model.cost_model import CHECK_WORK, PRICE_KEYS, UNUSUAL_WORK, CostModel, Move, Price, Rule, WorkKind
 from supportable.policy.parsing.parse_entries import is_field
 from supportable.policy.parsing.parse_moves import MOVE_KEYS, field_list, parse_move, parse_rule_condition, parse_value_list, yes_of
 from supportable.policy.tables.moves import resets_itself
@@ -22,17 +22,20 @@ _WORK_KEYS = ("says", *PRICE_KEYS, "further", "takes_node_out")
 _SPECIAL_CASES = {"fencing": "cluster-setting"}
 """Kinds of work that take a file's price for a more general kind, unless it prices them too."""
 POINTS_MAX = 1_000_000
-EMPTY = Model(
-    work={LOOK: Work(LOOK, "checking a fact", Price(1)), UNUSUAL: Work(UNUSUAL, "relying on an unusual value", Price())},
+EMPTY_MODEL = CostModel(
+    work={
+        CHECK_WORK: WorkKind(CHECK_WORK, "checking a fact", Price(1)),
+        UNUSUAL_WORK: WorkKind(UNUSUAL_WORK, "relying on an unusual value", Price()),
+    },
     moves={},
-    given={},
+    unchangeable={},
     weights=Price(effort=1, downtime=1, risk=1, licence=1),
     name="empty",
 )
 _FIELDS_HINT = "All fields: `supportable facts --fields`"
 
 
-def parse_changing(tree: YamlNode, base: Model, problems: Problems) -> Model:
+def parse_overrides(tree: YamlNode, base: CostModel, problems: Problems) -> CostModel:
     """Return the base model `base`, overridden by the entries of a tree."""
     if not isinstance(tree, YamlMapping):
         problems.add("a cost model must be a mapping", tree.place, "start with `model: NAME`; see `docs/reference/cost-model.md`")
@@ -49,25 +52,25 @@ def parse_changing(tree: YamlNode, base: Model, problems: Problems) -> Model:
     kept_rules = [rule for rule in base.rules if rule.id not in new_ids]
     weights_node = tree.get("weights")
     weights = base.weights if weights_node is None else _parse_price(weights_node, problems)
-    identity_fields = base.first if tree.get("first") is None else field_list(tree, "first", problems)
-    return Model(
+    identity_fields = base.identity_fields if tree.get("first") is None else field_list(tree, "first", problems)
+    return CostModel(
         work=work,
         moves=moves,
-        given=given,
+        unchangeable=given,
         weights=weights,
         name=name.text if name else "",
         rules=(*kept_rules, *new_rules),
-        first=identity_fields,
-        usual={**base.usual, **_parse_usual_values(tree, problems)},
-        released=_parse_release_dates(tree, base, problems),
+        identity_fields=identity_fields,
+        usual_values={**base.usual_values, **_parse_usual_values(tree, problems)},
+        release_dates=_parse_release_dates(tree, base, problems),
     )
 
 
 def _parse_moves_and_given(
-    tree: YamlMapping, base: Model, work: dict[str, Work], problems: Problems
+    tree: YamlMapping, base: CostModel, work: dict[str, WorkKind], problems: Problems
 ) -> tuple[dict[str, Move], dict[str, str]]:
     """Return how each field is changed, and why the `given` fields cannot be. If a file lists a field as both, it is given."""
-    moves, given = dict(base.moves), dict(base.given)
+    moves, given = dict(base.moves), dict(base.unchangeable)
     for key, node in _section_entries(tree, "fields", problems):
         if not is_field(key.text, key.place, problems):
             continue
@@ -86,9 +89,9 @@ def _parse_moves_and_given(
     return moves, given
 
 
-def _parse_release_dates(tree: YamlMapping, base: Model, problems: Problems) -> dict[str, dict[Value, str]]:
+def _parse_release_dates(tree: YamlMapping, base: CostModel, problems: Problems) -> dict[str, dict[Value, str]]:
     """Return the release dates on top of the base model's, for every ordered field that has the release."""
-    dates_by_field = {field: dict(days) for field, days in base.released.items()}
+    dates_by_field = {field: dict(days) for field, days in base.release_dates.items()}
     ordered_fields = [field for field in FIELDS.values() if field.ordered]
     for release, day in _section_entries(tree, "released", problems):
         fields = [field.name for field in ordered_fields if release.text in field.values]
@@ -134,7 +137,7 @@ def _parse_rules(tree: YamlMapping, problems: Problems) -> list[Rule]:
     return rules
 
 
-def _parse_work(tree: YamlMapping, problems: Problems) -> dict[str, Work]:
+def _parse_work(tree: YamlMapping, problems: Problems) -> dict[str, WorkKind]:
     work = {}
     for key, node in _section_entries(tree, "work", problems):
         if not isinstance(node, YamlMapping):
@@ -143,7 +146,7 @@ def _parse_work(tree: YamlMapping, problems: Problems) -> dict[str, Work]:
         check_keys(node, _WORK_KEYS, problems)
         says, further = required_scalar(node, "says", problems), node.get("further")
         price_table = YamlMapping([(part, value) for part, value in node.pairs if part.text in PRICE_KEYS], node.place)
-        work[key.text] = Work(
+        work[key.text] = WorkKind(
             name=key.text,
             says=says.text if says else "",
             price=_parse_price(price_table, problems),
@@ -172,7 +175,7 @@ def _parse_price(node: YamlNode, problems: Problems) -> Price:
     return Price(*(points.get(name, 0) for name in PRICE_KEYS))
 
 
-def _parse_field_move(key: YamlScalar, node: YamlNode, work: dict[str, Work], problems: Problems) -> Move | None:
+def _parse_field_move(key: YamlScalar, node: YamlNode, work: dict[str, WorkKind], problems: Problems) -> Move | None:
     if not isinstance(node, YamlMapping):
         problems.add(f"the entry for `{key.text}` must be a mapping", node.place, "write `{work: ...}`")
         return None

@@ -15,7 +15,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.derived import Quotient, derivation_rules, is_derived
 from supportable.facts.fact import Absence, Known, Value
 from supportable.facts.vocabulary import per_catalogue
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled, compile_pack
 
@@ -45,7 +45,7 @@ def with_quotients(topics: Collection[str]) -> frozenset[str]:
     return stated.union(field for field, numbers in quotients().items() if stated.issuperset(numbers))
 
 
-def divisions_of(deployment: Deployment, model: Model, *requested: Mapping[str, tuple[Value | Absence, ...]]) -> tuple[Division, ...]:
+def divisions_of(deployment: Deployment, model: CostModel, *requested: Mapping[str, tuple[Value | Absence, ...]]) -> tuple[Division, ...]:
     """Return the quotients whose two numbers are known. `requested` are the values that the user allows or wants."""
     divisions = []
     for field, quotient in quotients().items():
@@ -60,12 +60,12 @@ def divisions_of(deployment: Deployment, model: Model, *requested: Mapping[str, 
     return tuple(divisions)
 
 
-def multiplied_out(packs: Iterable[Compiled], divisions: tuple[Division, ...]) -> list[Compiled]:
+def multiply_out(packs: Iterable[Compiled], divisions: tuple[Division, ...]) -> list[Compiled]:
     """Return packs whose clauses test the two numbers instead of their quotient."""
     return [compiled.derived(_rewrite_pack, divisions) or compiled for compiled in packs] if divisions else list(packs)
 
 
-def divided_again(deployment: Deployment, changed: Collection[str]) -> Deployment:
+def recompute_quotients(deployment: Deployment, changed: Collection[str]) -> Deployment:
     """Return a deployment whose derived quotients agree with its `changed` fields."""
     for field, quotient in quotients_of(changed).items():
         old = deployment.fact(field)

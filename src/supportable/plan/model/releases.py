@@ -17,7 +17,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.truth import TRUE
-from supportable.plan.model.cost_model import Model, Move, Rule
+from supportable.plan.model.cost_model import CostModel, Move, Rule
 from supportable.policy.engine.clauses import Pack, matrices_read
 from supportable.policy.tables.procedures import NumberedReleases, all_numbered_releases, numbered_releases
 from supportable.policy.tables.products import all_minor_releases, minor_releases
@@ -27,7 +27,7 @@ from supportable.upgrades.outdated import installed_separately
 from supportable.verdict.deciding import FactRef
 
 
-def with_release_dates(model: Model) -> Model:
+def with_release_dates(model: CostModel) -> CostModel:
     """Add the packs' release dates: those of named releases as `release_dates`, and those of their updates as rules."""
     released: dict[str, dict[Value, str]] = {}
     rules = []
@@ -43,7 +43,7 @@ def with_release_dates(model: Model) -> Model:
         for field in FIELDS.values():
             if release.field in (field.name, field.like) and release.value in field.values:
                 released.setdefault(field.name, {})[release.value] = release.out
-    return model._replace(released=released, rules=(*model.rules, *rules))
+    return model._replace(release_dates=released, rules=(*model.rules, *rules))
 
 
 def _forbid(name: str, unreleased: Condition, fields: Iterable[str], before: str = "") -> Rule:
@@ -53,7 +53,7 @@ def _forbid(name: str, unreleased: Condition, fields: Iterable[str], before: str
     return Rule(name, Always(TRUE), requires, "Only released versions can be installed", before=before)
 
 
-def with_releases(model: Model, packs: Iterable[Pack]) -> Model:
+def with_releases(model: CostModel, packs: Iterable[Pack]) -> CostModel:
     """Add moves for further release fields to the model, and rules against releases that do not exist.
 
     The rules tie each version to its product, and forbid what `packs` list as unreleased on the date of the plan.
@@ -61,7 +61,7 @@ def with_releases(model: Model, packs: Iterable[Pack]) -> Model:
     products = all_numbered_releases()
     moves = {}
     for product in products:
-        if product.work in model.work and product.field not in model.given and product.field not in model.moves:
+        if product.work in model.work and product.field not in model.unchangeable and product.field not in model.moves:
             is_shared = len(numbered_releases(product.field)) > 1
             name = f"{label(product.field)} {{value}}" if is_shared else product.name.replace("{release}", "{value}")
             moves[product.field] = Move(product.field, product.work, later=True, does=f"Upgrade to {name}")
@@ -69,7 +69,7 @@ def with_releases(model: Model, packs: Iterable[Pack]) -> Model:
     return model._replace(moves={**moves, **model.moves}, rules=rules, listed_only=frozenset(moves))
 
 
-def without_unknown_updates(model: Model) -> Model:
+def without_unknown_updates(model: CostModel) -> CostModel:
     """Forbid cumulative updates after the newest known one. Rules leave room for them, but a plan names only what exists."""
     rules = []
     for table in builds_by_release().values():
@@ -80,7 +80,7 @@ def without_unknown_updates(model: Model) -> Model:
     return model._replace(rules=(*model.rules, *rules))
 
 
-def without_false_resets(model: Model, deployment: Deployment) -> Model:
+def without_false_resets(model: CostModel, deployment: Deployment) -> CostModel:
     """Return the model in which a new operating system leaves alone what a deployment has installed separately."""
     separate = installed_separately(deployment.values)
     if not separate:

@@ -9,17 +9,19 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.short_term import long_term_only
-from supportable.plan.model.changing import changed
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.changing import with_chosen_values
+from supportable.plan.model.cost_model import CostModel
 from supportable.upgrades.releases import is_later, releases_for
 from supportable.verdict.deciding import FactRef
 
 
-def on_successor(deployment: Deployment, model: Model) -> Deployment | None:
+def on_successor(deployment: Deployment, model: CostModel) -> Deployment | None:
     """Return the deployment on the newest release of the family that replaces its own; `None` if that is not discontinued."""
     move = model.moves.get(OS_RELEASE)
     successors = dict(move.successors) if move is not None else {}
-    available = [value for value in long_term_only(OS_RELEASE, FIELDS[OS_RELEASE].values) if value not in model.not_yet.get(OS_RELEASE, ())]
+    available = [
+        value for value in long_term_only(OS_RELEASE, FIELDS[OS_RELEASE].values) if value not in model.unreleased_values.get(OS_RELEASE, ())
+    ]
     newest = {family_of(value): value for value in available} if successors else {}
     chosen: dict[FactRef, Value] = {}
     for node in deployment.nodes:
@@ -29,10 +31,10 @@ def on_successor(deployment: Deployment, model: Model) -> Deployment | None:
     if move is None or not chosen:
         return None
     reset = [(field, name) for _, name in chosen for field in move.resets if FIELDS[field].listing == "nodes"]
-    return changed(deployment, chosen, reset)
+    return with_chosen_values(deployment, chosen, reset)
 
 
-def with_wanted_successor(model: Model, wanted: Sequence[Value | Absence]) -> Model:
+def with_wanted_successor(model: CostModel, wanted: Sequence[Value | Absence]) -> CostModel:
     """Return the model in which a discontinued operating system is replaced by the one that the user wants."""
     move = model.moves.get(OS_RELEASE)
     family = family_of(wanted[0]) if len(wanted) == 1 else None
@@ -42,7 +44,7 @@ def with_wanted_successor(model: Model, wanted: Sequence[Value | Absence]) -> Mo
     return model._replace(moves={**model.moves, OS_RELEASE: move._replace(successors=successors)})
 
 
-def with_newest_software(deployment: Deployment, model: Model) -> Deployment | None:
+def with_newest_software(deployment: Deployment, model: CostModel) -> Deployment | None:
     """Return the deployment with the newest listed release of what runs on the whole cluster; `None` if it has that already."""
     newest: dict[FactRef, Value] = {}
     for field in sorted(model.listed_only.intersection(deployment.values)):
@@ -50,4 +52,4 @@ def with_newest_software(deployment: Deployment, model: Model) -> Deployment | N
         for release in listed.releases if listed is not None else ():
             if release.out <= model.day and is_later(field, deployment.values[field], release.value):
                 newest[field, None] = release.value
-    return changed(deployment, newest) if newest else None
+    return with_chosen_values(deployment, newest) if newest else None

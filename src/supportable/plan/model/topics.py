@@ -13,17 +13,17 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.topic_spellings import fields_saying, fields_showing
-from supportable.plan.model.cost_model import Model, Move
+from supportable.plan.model.cost_model import CostModel, Move
 from supportable.plan.model.quotients import quotients
 from supportable.policy.engine.clauses import Pack, conditions_read
 from supportable.policy.engine.topics import topics_of, unused
 
-WORK = "change-of-use"
+TOPIC_WORK = "change-of-use"
 _UPGRADED_FROM_PREFIXES = {OS_RELEASE: "uses.os-upgrade-from", WORKLOAD_RELEASE: "uses.upgrade-from"}
 """For each release field, the prefix of the topics that say from which release it was last upgraded."""
 
 
-def with_topic_moves(model: Model, topics: Collection[str], packs: Iterable[Pack]) -> Model:
+def with_topic_moves(model: CostModel, topics: Collection[str], packs: Iterable[Pack]) -> CostModel:
     """Add a move for each topic that the model does not mention. The packs contain the clauses about these topics."""
     if not topics:
         return model
@@ -33,7 +33,7 @@ def with_topic_moves(model: Model, topics: Collection[str], packs: Iterable[Pack
             if clause.part_of:
                 conditions += conditions_read(clause, pack.matrices)
     compared = {condition.field for condition in conditions if isinstance(condition, Is | Order)}
-    moves = {topic: _default_move(topic, compared=topic in compared) for topic in sorted(topics) if topic not in model.given}
+    moves = {topic: _default_move(topic, compared=topic in compared) for topic in sorted(topics) if topic not in model.unchangeable}
     # A pack's move may name only the kind of work. It then gets general words for its step.
     moves_with_titles = {
         topic: move._replace(does=describe_any_fix(topic)) for topic, move in model.moves.items() if topic in topics and not move.does
@@ -41,7 +41,7 @@ def with_topic_moves(model: Model, topics: Collection[str], packs: Iterable[Pack
     return model._replace(moves={**moves, **model.moves, **moves_with_titles})
 
 
-def without_guessed_numbers(model: Model, deployment: Deployment) -> Model:
+def without_guessed_numbers(model: CostModel, deployment: Deployment) -> CostModel:
     """Return a model that names no target for a quantity which must be a multiple of an unknown one. The rule's fix says what to do."""
     for dividend, divisor in quotients().values():
         move = model.moves.get(dividend)
@@ -50,7 +50,7 @@ def without_guessed_numbers(model: Model, deployment: Deployment) -> Model:
     return model
 
 
-def with_origins_reset(model: Model, deployment: Deployment, failing: Collection[str]) -> Model:
+def with_origins_reset(model: CostModel, deployment: Deployment, failing: Collection[str]) -> CostModel:
     """Return a model in which an upgrade replaces what is known of the last one, unless that breaks a rule (`failing` fields).
 
     That a cluster came from Windows Server 2016 to 2019 is no obstacle on its way to 2022.
@@ -63,7 +63,7 @@ def with_origins_reset(model: Model, deployment: Deployment, failing: Collection
     return model if moves == model.moves else model._replace(moves=moves)
 
 
-def kept_together(keep: Sequence[str], deployment: Deployment) -> tuple[str, ...]:
+def extend_kept_fields(keep: Sequence[str], deployment: Deployment) -> tuple[str, ...]:
     """Return the fields and topics in `keep`, each with the topic or fields by which the deployment states the same thing."""
     kept = list(keep)
     for topic in sorted(topics_of(deployment)):
@@ -78,8 +78,8 @@ def kept_together(keep: Sequence[str], deployment: Deployment) -> tuple[str, ...
 def _default_move(topic: str, *, compared: bool) -> Move:
     kind, name = FIELDS[topic].kind, FIELDS[topic].meaning
     if kind == "integer" and compared:
-        return Move(topic, WORK, does=f"Change the {name} to {{value}}")
-    return Move(topic, WORK, to=(unused(topic),), does=describe_any_fix(topic))
+        return Move(topic, TOPIC_WORK, does=f"Change the {name} to {{value}}")
+    return Move(topic, TOPIC_WORK, to=(unused(topic),), does=describe_any_fix(topic))
 
 
 def describe_any_fix(topic: str) -> str:

@@ -19,7 +19,7 @@ from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT,
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.pages.levels import target_words
 from supportable.pages.words import and_more, counted, day_in_words, printable
-from supportable.plan.model.cost_model import Model, Price
+from supportable.plan.model.cost_model import CostModel, Price
 from supportable.plan.output.words import done_words, either, expected_values, item_names, named, of, value_words
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.obstacles import FEATURE_STAYS, Blocked, Obstacle
@@ -169,7 +169,7 @@ def _unknown_facts_note(steps: Sequence[Step]) -> str:
     return note
 
 
-def _model_note(model: Model) -> str:
+def _model_note(model: CostModel) -> str:
     terms = []
     for name, weight in model.weights.by_key().items():
         if weight:

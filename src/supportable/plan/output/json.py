@@ -17,7 +17,7 @@ from supportable.evidence.output.formatting import format_fact
 from supportable.facts.dates import next_date
 from supportable.facts.fact import ABSENT, Absence, Fact, Value
 from supportable.pages.words import printable
-from supportable.plan.model.changing import Current
+from supportable.plan.model.changing import FactValue
 from supportable.plan.output.blockers import describe_hazard
 from supportable.plan.output.path_words import deadlines
 from supportable.plan.output.step_summary import StepSummary
@@ -279,7 +279,7 @@ def _change(step_change: StepChange) -> Json:
     }
 
 
-def _if_known(key: str, current: Current) -> Json:
+def _if_known(key: str, current: FactValue) -> Json:
     return {} if current is None else {key: _value(current)}
 
 

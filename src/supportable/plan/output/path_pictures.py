@@ -17,7 +17,7 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment
 from supportable.pages.pictures import percent, written
 from supportable.pages.words import printable
-from supportable.plan.model.changing import Current
+from supportable.plan.model.changing import FactValue
 from supportable.plan.output.path_words import deadlines, state_at
 from supportable.plan.output.words import value_words
 from supportable.plan.path.path import Path, StageKind
@@ -32,7 +32,7 @@ _WIDTH_DIVISOR = 12
 _LABEL_WIDTHS = {"letter": (3_500, 3_500), "out": (10_000, 4_000), "word": (34_000, 9_000), "number": (7_000, 2_600)}
 """The width that each label needs on a phone and on a wide screen, in thousandths of a per cent."""
 
-_Values = tuple[tuple[str, Current], ...]
+_Values = tuple[tuple[str, FactValue], ...]
 """The fields of a cell with their values."""
 
 
@@ -162,7 +162,7 @@ def _list_rows(path: Path, columns: Sequence[Deployment]) -> Iterator[tuple[str,
             yield printable(name), [_read_node(column, name, node_fields) for column in columns]
 
 
-def _read_fact(deployment: Deployment, field: str, item: str | None) -> tuple[str, Current]:
+def _read_fact(deployment: Deployment, field: str, item: str | None) -> tuple[str, FactValue]:
     if item is None:
         return field, deployment.values.get(field)
     values = (owner.values.get(field) for owner in deployment.listing(field.partition(".")[0]).items if owner.name == item)

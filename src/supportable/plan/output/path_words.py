@@ -13,7 +13,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.pages.levels import target_words
 from supportable.pages.words import counted, day_in_words, joined, printable, shortened
-from supportable.plan.model.changing import Current
+from supportable.plan.model.changing import FactValue
 from supportable.plan.output.details import RequirementLines, requirement_lines_of, worst_of
 from supportable.plan.output.words import done_words, value_words
 from supportable.plan.path.path import EvaluatedState, IssuerLevels, Path, PathStep, PathStepKind, Stage, StageKind, StepChange
@@ -286,7 +286,7 @@ def _stage_actions(stage: Stage) -> Iterator[str]:
         yield from dict.fromkeys(work_words(change.field, change.does, change.new) for change in changes)
 
 
-def work_words(field: str, does: str, value: Current) -> str:
+def work_words(field: str, does: str, value: FactValue) -> str:
     """Describe a task with its target value."""
     if not does:
         return f"Set {field} to {current_value_words(value)}"
@@ -295,7 +295,7 @@ def work_words(field: str, does: str, value: Current) -> str:
     return does.replace("{value}", current_value_words(value))
 
 
-def current_value_words(value: Current) -> str:
+def current_value_words(value: FactValue) -> str:
     """Describe a value, which may be unknown."""
     return "any value" if value is None else value_words(value)
 

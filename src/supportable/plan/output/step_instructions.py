@@ -11,7 +11,7 @@ from supportable.evidence.names.keys import label
 from supportable.facts.builds import VERSION
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT
 from supportable.pages.words import joined, printable
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.output.impact import moves_services
 from supportable.plan.output.words import done_words, named
 from supportable.plan.schedule.minimums import Minimum
@@ -72,7 +72,7 @@ def prepare_cutover(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], pr
     return Checklist(warnings=(left_behind,) if programs else (), before=(FINISH_FIRST,) if has_later_work else ())
 
 
-def list_warnings(scheduled: ScheduledStep, model: Model) -> Checklist:
+def list_warnings(scheduled: ScheduledStep, model: CostModel) -> Checklist:
     """Return the warnings that follow from the plan, and not from a pack's notes."""
     warnings = list(_warn_of_mixed_nodes(scheduled))
     if scheduled.behind and scheduled.in_place and scheduled.procedure is not None and not scheduled.procedure.rolling:

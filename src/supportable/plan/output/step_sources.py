@@ -9,7 +9,7 @@ from supportable.answer.stack_row import Layer
 from supportable.evidence.names import issuer_name
 from supportable.facts.field_names import HYPERVISOR, SERVICE
 from supportable.pages.words import printable
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.schedule.minimums import Minimum
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.policy.engine.clauses import Clause, Pack
@@ -23,7 +23,7 @@ _LAYERS = {"workload.": Layer.APPLICATION, "cluster.": Layer.CLUSTER, "nodes.os.
 
 
 def ask_for_confirmation(
-    scheduled: ScheduledStep, procedure: Procedure | None, model: Model, after: Answer, *, has_instructions: bool
+    scheduled: ScheduledStep, procedure: Procedure | None, model: CostModel, after: Answer, *, has_instructions: bool
 ) -> Checklist:
     """Return the one note on what no public document of the vendor confirms: the procedure, or else the upgrade path."""
     move = model.moves.get(scheduled.step.field)

@@ -12,7 +12,7 @@ from supportable.evidence.names import issuer_name
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.pages.status import label_of
 from supportable.pages.words import day_in_words, joined, printable
-from supportable.plan.model.estimates import takes
+from supportable.plan.model.estimates import describe_estimate
 from supportable.plan.output import step_instructions as instructions
 from supportable.plan.output.impact import Place, find_place, list_interruptions, write_heading
 from supportable.plan.output.start_words import name_unjudged_programs
@@ -122,7 +122,7 @@ class StepWords:
             per = "node"
         # A new cluster has no users yet.
         may_interrupt = self._fixes.find_effects(scheduled).needs_healthy_cluster and not scheduled.beside
-        return takes(scheduled.price, per=per, may_interrupt=may_interrupt)
+        return describe_estimate(scheduled.price, per=per, may_interrupt=may_interrupt)
 
     def title(self, scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> str:
         """Return a step's title: the action and the machines that it affects."""

@@ -19,7 +19,7 @@ from supportable.answer.parts import OpenQuestion
 from supportable.facts.dates import add_days
 from supportable.facts.health import find_faults
 from supportable.pages.words import days_in_words, printable
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.output.blockers import Blocker, list_blockers
 from supportable.plan.output.deadline_words import title_phase
 from supportable.plan.output.limit_words import describe_limits
@@ -202,7 +202,7 @@ def _list_duties(planned: Planned, advice: Advice) -> Iterator[str]:
         yield from (describe_duty(duty.clause.says, duty.pack.issuer) for duty in duties.values())
 
 
-def _takes_running_node_out(scheduled: ScheduledStep, model: Model) -> bool:
+def _takes_running_node_out(scheduled: ScheduledStep, model: CostModel) -> bool:
     """Whether a step takes a node of the present cluster offline. Work on a new cluster, or on the hosts, does not count."""
     if scheduled.beside or scheduled.hosts or scheduled.program or not scheduled.step.items:
         return False

@@ -14,8 +14,8 @@ from typing import NamedTuple
 
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import Current
-from supportable.plan.model.cost_model import reaches
+from supportable.plan.model.changing import FactValue
+from supportable.plan.model.cost_model import can_reach
 from supportable.plan.path.tasks import Effects, Task, Tasks
 from supportable.plan.search.slots import group_by_field
 from supportable.policy.engine.compile import listings_of
@@ -79,7 +79,7 @@ def _rank(field: str, value: Value | Absence, order: Mapping[Value | Absence, in
     return (key,) if key is not None else (order[value],)
 
 
-def _is_between(tasks: Tasks, fact_ref: FactRef, value: Value | Absence, target: Current) -> bool:
+def _is_between(tasks: Tasks, fact_ref: FactRef, value: Value | Absence, target: FactValue) -> bool:
     """Whether a value lies between a fact's current and target values, so that the work could pause there."""
     field, current = fact_ref[0], tasks.base_value(fact_ref)
     if field in LISTINGS or not FIELDS[field].comparable:
@@ -90,13 +90,13 @@ def _is_between(tasks: Tasks, fact_ref: FactRef, value: Value | Absence, target:
     if move is None or tasks.space.requirement_set.is_placeholder(field, value):
         return False
     upgrade = move._replace(later=True, to=None)
-    return reaches(upgrade, current, value) and reaches(upgrade, value, target)
+    return can_reach(upgrade, current, value) and can_reach(upgrade, value, target)
 
 
 def _stop_at(tasks: Tasks, task: Task, fact_refs: list[FactRef], value: Value | Absence) -> _Stop:
     """Return the stop that gives a task's facts this value, and the best values to the facts that they reset."""
     reset_fact_refs = group_by_field(other for fact_ref in fact_refs for other in tasks.reset_by(fact_ref))
-    effects: dict[FactRef, Current] = dict.fromkeys(fact_refs, value)
+    effects: dict[FactRef, FactValue] = dict.fromkeys(fact_refs, value)
     for field, others in reset_fact_refs.items():
         variants = [{**effects, **option} for option in _list_values_to_try(tasks, field, others)]
         effects = min(variants, key=lambda variant: _unmet_count(tasks, variant))
@@ -111,7 +111,7 @@ def _effects_on(node: str | None, effects: Effects) -> Effects:
     return {(field, item): value for (field, item), value in effects.items() if item in (node, None)}
 
 
-def _list_values_to_try(tasks: Tasks, field: str, fact_refs: list[FactRef]) -> Iterable[dict[FactRef, Current]]:
+def _list_values_to_try(tasks: Tasks, field: str, fact_refs: list[FactRef]) -> Iterable[dict[FactRef, FactValue]]:
     """Yield the values to try for the facts of a reset field: their targets, their present values, then each that documents name."""
     yield {fact_ref: tasks.choice.get(fact_ref) for fact_ref in fact_refs}
     yield {fact_ref: tasks.base_value(fact_ref) for fact_ref in fact_refs}
@@ -122,7 +122,7 @@ def _list_values_to_try(tasks: Tasks, field: str, fact_refs: list[FactRef]) -> I
             yield dict.fromkeys(fact_refs, value)
 
 
-def _unmet_count(tasks: Tasks, effects: Mapping[FactRef, Current]) -> int:
+def _unmet_count(tasks: Tasks, effects: Mapping[FactRef, FactValue]) -> int:
     """Count the unmet requirements with these fact values. A broken compatibility rule counts as 1000."""
     deployment = tasks.base_with(effects)
     numbers = tasks.space.blocking(deployment.values, listings_of(deployment))
@@ -167,7 +167,7 @@ def _temporary_stops(tasks: Tasks, field: str) -> list[_Stop]:
     on_nodes = FIELDS[field].listing == "nodes"
     stops = []
     for value in tasks.space.requirement_set.values(field):
-        station: dict[str | None, dict[FactRef, Current]] = {}
+        station: dict[str | None, dict[FactRef, FactValue]] = {}
         for fact_ref in fact_refs:
             if _can_update(tasks, fact_ref, value):
                 _, item = fact_ref
@@ -187,4 +187,4 @@ def _can_update(tasks: Tasks, fact_ref: FactRef, value: Value | Absence) -> bool
         return False
     if tasks.space.requirement_set.is_placeholder(field, value):
         return False
-    return reaches(move._replace(later=True), current, value)
+    return can_reach(move._replace(later=True), current, value)

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Value
-from supportable.plan.model.changing import Current
+from supportable.plan.model.changing import FactValue
 from supportable.plan.path.actions import Action, Cost, RolloutOptions, after_work, run_of
 from supportable.plan.path.deadlines import LastDay, LastDayOf
 from supportable.plan.path.routes import Routed, route_of
@@ -38,8 +38,8 @@ class StepChange(NamedTuple):
 
     field: str
     item: str | None
-    old: Current
-    new: Current
+    old: FactValue
+    new: FactValue
     own: bool
     does: str
     detour: bool = False
@@ -115,7 +115,7 @@ class Stage(NamedTuple):
     """
 
     kind: StageKind
-    does: tuple[tuple[str, str, Current], ...]
+    does: tuple[tuple[str, str, FactValue], ...]
     nodes: tuple[str, ...]
     at_once: int
     steps: tuple[PathStep, ...]
@@ -125,7 +125,7 @@ class Block(NamedTuple):
     """A compatibility rule that an order would break, with the fields and values of the work that would break it."""
 
     rule: Requirement
-    by: tuple[tuple[str, Current], ...]
+    by: tuple[tuple[str, FactValue], ...]
 
 
 class Path(NamedTuple):
@@ -208,7 +208,7 @@ def _build_blocker(tasks: Tasks, simulation: Simulation, rule_number: int, actio
     return Block(tasks.space.requirement_set.requirements[rule_number], targets)
 
 
-def _value_at(task: Task, station: int) -> Current:
+def _value_at(task: Task, station: int) -> FactValue:
     effects = next(iter(task.stations[station - 1].values()))
     return next(value for (field, _), value in effects.items() if field == task.field)
 
@@ -268,7 +268,7 @@ class _Replay:
         at_once = len(nodes) if kind is StageKind.TOGETHER else largest_batch
         return Stage(kind=kind, does=self._work(parts[0]), nodes=nodes, at_once=at_once, steps=tuple(steps))
 
-    def _work(self, action: Action) -> tuple[tuple[str, str, Current], ...]:
+    def _work(self, action: Action) -> tuple[tuple[str, str, FactValue], ...]:
         """Return the field, description and new value of each task that an action advances."""
         reached = [(self.tasks.whole[number], station) for nested in (*action.inside, action) for number, station in nested.whole]
         for part in (part for nested in (*action.inside, action) for part in nested.parts):
@@ -394,7 +394,7 @@ class _Replay:
                 detour=is_direct and station != task.aim,
             )
 
-    def _value_now(self, fact_ref: FactRef) -> Current:
+    def _value_now(self, fact_ref: FactRef) -> FactValue:
         field, item = fact_ref
         if item is None:
             return self._deployment.values.get(field)

@@ -18,7 +18,7 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ABSENT, Absence, Value, fact_for
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import Current, changed
+from supportable.plan.model.changing import FactValue, with_chosen_values
 from supportable.plan.model.cost_model import Move
 from supportable.plan.search.search import Choice
 from supportable.plan.search.search_space import Requirements, SearchSpace
@@ -26,7 +26,7 @@ from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Listings, listings_of
 from supportable.verdict.deciding import FactRef
 
-Effects = Mapping[FactRef, Current]
+Effects = Mapping[FactRef, FactValue]
 """The values that some work sets; `None` for those that it resets to unknown."""
 
 CHANGE, RUN = "changes.change", "changes.validated_by"
@@ -102,7 +102,7 @@ class Tasks:
         self.space = space
         self.choice = dict(choice)
         self.expected_facts = {fact_ref: value for fact_ref, value in choice.items() if self._is_only_checked(fact_ref)}
-        self.base = changed(space.deployment, self.expected_facts) if self.expected_facts else space.deployment
+        self.base = with_chosen_values(space.deployment, self.expected_facts) if self.expected_facts else space.deployment
         requirement_set = space.requirement_set
         self.full_requirement_set = requirement_set
         if requirement_set.level is not Level.FULL:
@@ -190,7 +190,7 @@ class Tasks:
             )
 
     def _effects_by_node(self, fact_refs: Iterable[FactRef]) -> Mapping[str | None, Effects]:
-        by_node: dict[str | None, dict[FactRef, Current]] = {}
+        by_node: dict[str | None, dict[FactRef, FactValue]] = {}
         for fact_ref in fact_refs:
             field, item = fact_ref
             node = item if FIELDS[field].listing == "nodes" else None
@@ -208,11 +208,11 @@ class Tasks:
         base_values = {fact_ref: self.base_value(fact_ref) for fact_ref in fact_refs if fact_ref[0] in self.space.requirement_set.fields}
         return {fact_ref: value for fact_ref, value in base_values.items() if value is not None}
 
-    def base_value(self, fact_ref: FactRef) -> Current:
+    def base_value(self, fact_ref: FactRef) -> FactValue:
         """Return a fact's initial value, including the values expected from checks."""
         return self.expected_facts[fact_ref] if fact_ref in self.expected_facts else self.space.current_value(fact_ref)
 
-    def reset_by(self, fact_ref: FactRef) -> dict[FactRef, Current]:
+    def reset_by(self, fact_ref: FactRef) -> dict[FactRef, FactValue]:
         """Return the facts that changing a fact resets, with their chosen values or `None`."""
         move = self.space.model.moves.get(fact_ref[0])
         if move is None:
@@ -239,7 +239,7 @@ class Tasks:
             grouped.setdefault(key, []).append(item.name)
         return tuple(map(tuple, grouped.values()))
 
-    def _work_on(self, node: str) -> Iterable[tuple[int, int, str, Current]]:
+    def _work_on(self, node: str) -> Iterable[tuple[int, int, str, FactValue]]:
         """Yield the task, station, field and value of everything that is set on a node."""
         for task in self.units:
             for position, station in enumerate(task.stations):
@@ -345,7 +345,7 @@ class Tasks:
         self, deployment_progress: tuple[int, ...], nodes: Mapping[str, tuple[int, ...]], out: Iterable[str], records: Records
     ) -> Deployment:
         """Return an intermediate deployment in the form that the reference evaluator reads."""
-        new_values: dict[FactRef, Current] = {}
+        new_values: dict[FactRef, FactValue] = {}
         offline = set(out)
         furthest = self._furthest_stations([stations for name, stations in nodes.items() if name not in offline])
         for effects in self._effects_beyond_nodes(deployment_progress, furthest):
@@ -364,10 +364,10 @@ class Tasks:
             items.append(item_of(name, {field: fact_for(value) for field, value in values.items()}))
         return resulting.with_listing("changes", changes._replace(items=tuple(items)))
 
-    def base_with(self, new_values: Mapping[FactRef, Current]) -> Deployment:
+    def base_with(self, new_values: Mapping[FactRef, FactValue]) -> Deployment:
         """Return the initial deployment with other values, where `None` is unknown."""
         chosen = {fact_ref: value for fact_ref, value in new_values.items() if value is not None}
-        return changed(self.base, chosen, [fact_ref for fact_ref in new_values if fact_ref not in chosen])
+        return with_chosen_values(self.base, chosen, [fact_ref for fact_ref in new_values if fact_ref not in chosen])
 
 
 def _apply_effects(values: Mapping[str, Value | Absence], effects: Iterable[Effects], owner: str | None) -> Mapping[str, Value | Absence]:

@@ -17,7 +17,7 @@ from supportable.facts.fact import ABSENT, THIS_MACHINE, Absence, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key
-from supportable.plan.model.changing import Current
+from supportable.plan.model.changing import FactValue
 from supportable.plan.rewrite.deployment import LocatedFile, full_name, opened, tables_of
 from supportable.plan.rewrite.edits import put, replaced
 from supportable.plan.rewrite.offsets import Edit, comments
@@ -26,7 +26,7 @@ from supportable.plan.rewrite.statements import Contents, Statement, contents_of
 from supportable.plan.rewrite.values import in_flow, literal
 from supportable.verdict.deciding import FactRef
 
-Values = Mapping[FactRef, Current]
+Values = Mapping[FactRef, FactValue]
 
 
 def with_values(text: str, file: str, new: Values) -> str:
@@ -77,7 +77,7 @@ def _as_named_in(contents: Contents, new: Values) -> Values:
     """Return the values with the file's names for the nodes. A file without a list of nodes describes one unnamed machine."""
     names = {item_key(NODES, name): name for name in contents.nodes}
     is_one_machine = any(observation.item == THIS_MACHINE for observation in contents.observations)
-    renamed: dict[FactRef, Current] = {}
+    renamed: dict[FactRef, FactValue] = {}
     for (field, owner), value in new.items():
         name = owner
         if owner is not None and FIELDS[field].listing == NODES:
@@ -108,7 +108,7 @@ def _rewrite_statement(located: LocatedFile, statement: Statement, wanted: Value
     return [Edit(span.start, span.end, in_flow(group, located.json))]
 
 
-def _common_value(fact_refs: Sequence[FactRef], wanted: Values) -> Current:
+def _common_value(fact_refs: Sequence[FactRef], wanted: Values) -> FactValue:
     """Return the value that all these facts are to have; `None` if they differ."""
     values = {wanted.get(fact_ref) for fact_ref in fact_refs}
     return values.pop() if len(values) == 1 else None

@@ -9,7 +9,7 @@ from supportable.answer.life_cycle.general_fixes import dated_field
 from supportable.answer.moved_deployment import with_new_releases
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
-from supportable.plan.model.option_values import Allowed
+from supportable.plan.model.option_values import AllowedValues
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import RELEASE_FIELD_OF
@@ -22,7 +22,7 @@ class EndedTarget(NamedTuple):
     text: str
 
 
-def find_ended_targets(want: Allowed, evaluator: ResultEvaluator) -> tuple[EndedTarget, ...]:
+def find_ended_targets(want: AllowedValues, evaluator: ResultEvaluator) -> tuple[EndedTarget, ...]:
     """Return each field whose wanted releases have all ended. To want the installed one is to keep it."""
     ended: list[EndedTarget] = []
     for field in (WORKLOAD_RELEASE, OS_RELEASE, *sorted(host_fields()), *RELEASE_FIELD_OF):
@@ -36,7 +36,7 @@ def find_ended_targets(want: Allowed, evaluator: ResultEvaluator) -> tuple[Ended
     return tuple(ended)
 
 
-def without_ended(want: Allowed, ended: Sequence[EndedTarget]) -> Allowed:
+def without_ended(want: AllowedValues, ended: Sequence[EndedTarget]) -> AllowedValues:
     """Return the `--want` values without the ended releases and their updates."""
     fields = {target.field for target in ended}
     return {field: values for field, values in want.items() if fields.isdisjoint((field, RELEASE_FIELD_OF.get(field)))}

@@ -12,7 +12,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import (
     OS_RELEASE,
 )
-from supportable.plan.model.cost_model import Model, Price
+from supportable.plan.model.cost_model import CostModel, Price
 from supportable.plan.search.search_space import SearchSpace
 from supportable.plan.search.steps import Step
 from supportable.policy.tables.procedures import Procedure
@@ -53,7 +53,7 @@ def is_reached(owner: str | None, items: Sequence[str]) -> bool:
     return not items or owner is None or owner in items
 
 
-def price_of(step: Step, procedure: Procedure | None, model: Model, *, beside: bool, is_cutover: bool) -> tuple[Price, bool]:
+def price_of(step: Step, procedure: Procedure | None, model: CostModel, *, beside: bool, is_cutover: bool) -> tuple[Price, bool]:
     """Return a step's price and whether it is per node. Of the steps on a new cluster (`beside`), the cutover moves the service there."""
     item_count = max(1, len(step.items))
     price = Price(*(round(points / item_count) for points in step.price))

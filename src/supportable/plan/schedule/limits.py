@@ -9,7 +9,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues
-from supportable.plan.model.option_values import Allowed
+from supportable.plan.model.option_values import AllowedValues
 from supportable.upgrades.releases import RELEASE_FIELD_OF, includes_version
 
 WANT = "--want"
@@ -43,8 +43,8 @@ class Limits(NamedTuple):
     """The values of `--keep`, `--allow`, `--want`, `--in-place` and `--until`. A limit on a program has its product in place of a field."""
 
     keep: tuple[str, ...] = ()
-    allow: Allowed = {}  # noqa: RUF012 - never changed
-    want: Allowed = {}  # noqa: RUF012 - as above
+    allow: AllowedValues = {}  # noqa: RUF012 - never changed
+    want: AllowedValues = {}  # noqa: RUF012 - as above
     in_place: bool = False
     until: str = ""
 
@@ -78,7 +78,7 @@ class Limits(NamedTuple):
         return True
 
 
-def admits(limit: Allowed, field: str, value: Value | Absence) -> bool:
+def admits(limit: AllowedValues, field: str, value: Value | Absence) -> bool:
     """Return whether `--allow` or `--want` names a value or its release, or does not limit the field."""
     return any(includes_version(field, limit_value, value) for limit_value in limit.get(field, (value,)))
 

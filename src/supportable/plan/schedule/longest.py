@@ -12,7 +12,7 @@ from collections.abc import Collection
 from supportable.answer.status import SUPPORTED
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.field_names import WORKLOAD_RELEASE
-from supportable.plan.model.future_rules import is_later
+from supportable.plan.model.future_rules import is_future_pack
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import expiry_of
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
@@ -63,7 +63,7 @@ class LongestSearch:
             plan = self.search.cheapest(self.until, self.today.opened, Ending(ending))
             if plan.exists:
                 return plan, ending
-            conflicting = {rule.clause.id for rule in plan.conflict() if is_later(rule.pack)}
+            conflicting = {rule.clause.id for rule in plan.conflict() if is_future_pack(rule.pack)}
             if conflicting <= ending:
                 break
             ending |= conflicting
@@ -188,7 +188,7 @@ class LongestSearch:
         return expiry.day if expiry is not None else None
 
     def _future_requirements(self) -> list[Requirement]:
-        return [rule for rule in self.search.requirements_on(self.until).requirements if is_later(rule.pack)]
+        return [rule for rule in self.search.requirements_on(self.until).requirements if is_future_pack(rule.pack)]
 
 
 def _is_about_hosts(requirement: Requirement) -> bool:

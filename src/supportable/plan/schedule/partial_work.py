@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import TOPOLOGY, WORKLOAD_RELEASE
-from supportable.plan.model.future_rules import is_later
+from supportable.plan.model.future_rules import is_future_pack
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES
 from supportable.plan.search.steps import Step
@@ -36,7 +36,7 @@ def unmet_today(planner: Planner, choice: Choice) -> set[int]:
     """Return the numbers of today's requirements that are not known to be met after a choice."""
     requirements = planner.space.requirement_set.requirements
     unmet = set(planner.unmet_after(choice)) - {NO_POLICY_APPLIES}
-    return {number for number in unmet if not is_later(requirements[number].pack)}
+    return {number for number in unmet if not is_future_pack(requirements[number].pack)}
 
 
 def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:

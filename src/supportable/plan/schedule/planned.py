@@ -8,7 +8,7 @@ from supportable.answer.gate import GateResult
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN
 from supportable.facts.fact import UnreadFile
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.path.path import Path
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.ended_targets import EndedTarget
@@ -32,7 +32,7 @@ class Planned(NamedTuple):
     """
 
     plan: Plan
-    model: Model
+    model: CostModel
     as_of: str
     known: str
     certain: bool

@@ -17,7 +17,7 @@ from supportable.facts.fields import LISTINGS, topics_in
 from supportable.facts.scopes import fits
 from supportable.facts.unsettled import list_unread_values
 from supportable.facts.updating import derive_again
-from supportable.plan.model.changing import changed
+from supportable.plan.model.changing import with_chosen_values
 from supportable.plan.model.quotients import quotients_of
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.search_space import SearchSpace
@@ -50,14 +50,14 @@ def result_of(deployment: Deployment, planner: Planner, choice: Choice, settings
     before = result = fill_missing_nodes(deployment).deployment
     for field, owner in outdated:
         result = result.without([field], on=None if owner is None else [owner])
-    result = changed(result, chosen)
+    result = with_chosen_values(result, chosen)
     result = derive_again(result, newer=chosen_fields, before=before)
     result = _keep_cluster_software(result, before)
     if ROLLING_UPGRADE not in chosen_fields and find_unfinished_upgrade(before) and not find_unfinished_upgrade(result):
         # The work has finished the upgrade that was said to be in progress.
         result = result.without([ROLLING_UPGRADE])
     # A topic that no step can change ends with its causes. Its rules stay in the plan's packs, and would ask for it.
-    result = with_unused(result, topics_of(before).intersection(space.model.given))
+    result = with_unused(result, topics_of(before).intersection(space.model.unchangeable))
 
     # Facts from a file that names no machine describe one from before the work, so those on replaced fields are dropped.
     replaced = chosen_fields | {field for field, _ in outdated}

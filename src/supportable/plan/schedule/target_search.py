@@ -14,9 +14,9 @@ from supportable.answer.answer import Answer
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_RELEASE
-from supportable.plan.model.changing import changed
-from supportable.plan.model.cost_model import Model
-from supportable.plan.model.future_rules import is_later, later_packs
+from supportable.plan.model.changing import with_chosen_values
+from supportable.plan.model.cost_model import CostModel
+from supportable.plan.model.future_rules import is_future_pack, later_packs
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.in_place import list_unreachable
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
@@ -46,7 +46,7 @@ class Constraints(NamedTuple):
     issuers: tuple[str, ...]
     keep: tuple[str, ...]
     allow: Mapping[str, tuple[Value | Absence, ...]]
-    model: Model
+    model: CostModel
     wanted: tuple[Compiled, ...] = ()
     has_own_prices: bool = False
     in_place: bool = False
@@ -204,7 +204,7 @@ class TargetSearch:
         for rule in space.requirements(space.exceptions.lifted):
             if new_releases.isdisjoint(rule.fields) or rule.clause.id in self.blockers:
                 continue
-            if day is None or is_later(rule.pack):
+            if day is None or is_future_pack(rule.pack):
                 lapsed.add(rule.number)
         return lapsed
 
@@ -240,11 +240,11 @@ class TargetSearch:
         The fields in `first` are changed before a migration.
         """
         constraints, usual = self.terms, self.planner(None, inconclusive).space.exceptions.usual
-        start = changed(self.baseline.deployment, {fact_ref: value for fact_ref, value in choice.items() if fact_ref in usual})
+        start = with_chosen_values(self.baseline.deployment, {fact_ref: value for fact_ref, value in choice.items() if fact_ref in usual})
         work = {fact_ref: value for fact_ref, value in choice.items() if fact_ref not in usual}
         # A new release of the application reaches the nodes one by one.
         if (WORKLOAD_RELEASE, None) in work:
-            for release, nodes in changed(start, work).nodes_by_release().items():
+            for release, nodes in with_chosen_values(start, work).nodes_by_release().items():
                 work |= {(NODE_WORKLOAD_RELEASE, node.name): release for node in nodes if (NODE_WORKLOAD_RELEASE, node.name) not in usual}
         moves = dict(constraints.model.moves)
         for field in moves.keys() & MIGRATION_FIELDS:

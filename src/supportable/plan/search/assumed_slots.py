@@ -23,7 +23,7 @@ from supportable.facts.field_names import (
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import atoms_of, fits, is_family_test
 from supportable.facts.vocabulary import per_catalogue
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search.search_space import Requirements
 from supportable.policy.tables.defaults import AS_REQUIRED, Default, defaults
 from supportable.policy.tables.products import cluster_service
@@ -143,7 +143,7 @@ def _list_usual_values(default: Default, field: str, requirement_set: Requiremen
     return default.usual(field)
 
 
-def find_doubted_fields(deployment: Deployment, model: Model, certain: bool) -> Iterator[str]:
+def find_doubted_fields(deployment: Deployment, model: CostModel, certain: bool) -> Iterator[str]:
     """Yield the fields whose default is doubtful, because a related field is known to differ from its default.
 
     For example, a cluster with fencing disabled may have no fencing device. With `certain`, no such sign is needed.

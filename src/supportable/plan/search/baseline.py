@@ -39,8 +39,8 @@ from supportable.facts.field_names import (
 from supportable.facts.fields import FIELDS
 from supportable.facts.rolling_upgrades import list_stated_layers
 from supportable.facts.scopes import atoms_of, fits
-from supportable.plan.model.cost_model import Model
-from supportable.plan.model.option_values import Allowed
+from supportable.plan.model.cost_model import CostModel
+from supportable.plan.model.option_values import AllowedValues
 from supportable.plan.model.successors import on_successor, with_newest_software
 from supportable.plan.search.assumed_slots import (
     DefaultsByField,
@@ -100,7 +100,7 @@ class Baseline(NamedTuple):
 
 
 def baseline_of(
-    judgement: Judgement, model: Model, wanted: Collection[str] = (), certain: bool = False, *, memory: SharedCache | None = None
+    judgement: Judgement, model: CostModel, wanted: Collection[str] = (), certain: bool = False, *, memory: SharedCache | None = None
 ) -> Baseline:
     """Return the starting point for a judged deployment. Nothing is assumed for the `wanted` fields.
 
@@ -254,7 +254,7 @@ def _numbers_of(requirements: Iterable[Requirement]) -> set[int]:
     return {requirement.number for requirement in requirements}
 
 
-def find_extended_life_cycles(want: Allowed, baseline: Baseline, requirement_set: Requirements) -> set[str]:
+def find_extended_life_cycles(want: AllowedValues, baseline: Baseline, requirement_set: Requirements) -> set[str]:
     """Return the life cycles that have ended for a wanted service pack, and that the system's edition extends."""
     if len(want.get(OS_SERVICE_PACK, ())) != 1:
         return set()

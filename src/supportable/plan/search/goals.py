@@ -31,7 +31,7 @@ from supportable.facts.conditions import (
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
-from supportable.plan.model.changing import Current
+from supportable.plan.model.changing import FactValue
 from supportable.plan.search.requirements import KNOWN_MAX, Option
 from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.clauses import Pack
@@ -68,7 +68,7 @@ class Leaf:
 
     __slots__ = ("accepted", "after_reset", "direct", "fact_ref")
 
-    def __init__(self, fact_ref: FactRef, accepted: frozenset[Current], direct: Option | None, after_reset: Option | None) -> None:
+    def __init__(self, fact_ref: FactRef, accepted: frozenset[FactValue], direct: Option | None, after_reset: Option | None) -> None:
         self.fact_ref, self.accepted, self.direct, self.after_reset = fact_ref, accepted, direct, after_reset
 
 
@@ -196,7 +196,7 @@ class Goals:
             self.requirement_set.fitting[key] = accepted
         return self._leaf(fact_ref, accepted, len(accepted) == len(states))
 
-    def _leaf(self, fact_ref: FactRef, accepted: frozenset[Current], any_value_fits: bool) -> Goal:
+    def _leaf(self, fact_ref: FactRef, accepted: frozenset[FactValue], any_value_fits: bool) -> Goal:
         if any_value_fits:
             return YES
         if not accepted:
@@ -212,7 +212,7 @@ class Goals:
             leaf = self._cache[key] = Leaf(fact_ref, accepted, direct, after_reset)
         return leaf
 
-    def _fact_goal(self, fact_ref: FactRef, accepts: Callable[[Current], bool]) -> Goal:
+    def _fact_goal(self, fact_ref: FactRef, accepts: Callable[[FactValue], bool]) -> Goal:
         states = self.space.states(fact_ref)
         fitting = frozenset(filter(accepts, states))
         return self._leaf(fact_ref, fitting, len(fitting) == len(states))

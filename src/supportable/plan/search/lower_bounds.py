@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from supportable.plan.model.changing import Current
+from supportable.plan.model.changing import FactValue
 from supportable.plan.search.goals import Goal, Leaf
 from supportable.plan.search.search_space import SearchSpace
 from supportable.verdict.deciding import FactRef
@@ -25,7 +25,7 @@ class LowerBound(NamedTuple):
 
     cost: int
     fact_ref: FactRef | None
-    value: Current = None
+    value: FactValue = None
     fact_bits: int = 0
 
 
@@ -37,7 +37,7 @@ class State:
 
     __slots__ = ("claimed_costs", "decided", "new_values", "reset")
 
-    def __init__(self, new_values: Mapping[FactRef, Current], decided: frozenset[FactRef], reset: frozenset[FactRef]) -> None:
+    def __init__(self, new_values: Mapping[FactRef, FactValue], decided: frozenset[FactRef], reset: frozenset[FactRef]) -> None:
         self.new_values, self.decided, self.reset = new_values, decided, reset
         self.claimed_costs: dict[FactRef, int] = {}
 

@@ -18,7 +18,7 @@ from typing import Any as Anything
 from typing import NamedTuple
 
 from supportable.facts.fact import Absence, Value
-from supportable.plan.model.changing import Current
+from supportable.plan.model.changing import FactValue
 from supportable.plan.search.alternatives import work_of
 from supportable.plan.search.goals import Goal, Leaf
 from supportable.plan.search.lower_bounds import NEVER
@@ -78,7 +78,7 @@ class _State(NamedTuple):
     """A possible state of a fact: its literal and its value (`None`: unknown)."""
 
     literal: int
-    value: Current
+    value: FactValue
 
 
 class _Formula:
@@ -95,7 +95,7 @@ class _Formula:
         self._solver: Anything = None
         self._last_variable = 1
         self._states: dict[FactRef, tuple[_State, ...]] = {}
-        self._choice_by_literal: dict[int, tuple[FactRef, Current]] = {}
+        self._choice_by_literal: dict[int, tuple[FactRef, FactValue]] = {}
         """The fact and value that a true literal puts into the choice."""
         self._takes_option: dict[FactRef, int] = {}
         """For each fact, the literal that says that it takes one of its own options, without a reset."""

@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import Current
-from supportable.plan.model.cost_model import Model, family, reaches
+from supportable.plan.model.changing import FactValue
+from supportable.plan.model.cost_model import CostModel, can_reach, release_family
 from supportable.plan.search.search_space import CHECKED, Requirement, SearchSpace
 from supportable.plan.search.slots import owners_of
 from supportable.verdict.deciding import FactRef
@@ -58,13 +58,13 @@ def explain_blocked(space: SearchSpace, requirement: Requirement) -> Blocked:
     return Blocked(requirement, tuple(by_situation.values()))
 
 
-def _list_unreleased(model: Model, field: str, current: Current) -> tuple[tuple[Value, str], ...]:
+def _list_unreleased(model: CostModel, field: str, current: FactValue) -> tuple[tuple[Value, str], ...]:
     """Return the values of the same family that are released after the date of the plan, with their dates, earliest first."""
     if current is None:
         return ()
-    values = [value for value in model.not_yet.get(field, ()) if family(field, value) == family(field, current)]
-    values.sort(key=lambda value: (model.released[field][value], str(value)))
-    return tuple((value, model.released[field][value]) for value in values)
+    values = [value for value in model.unreleased_values.get(field, ()) if release_family(field, value) == release_family(field, current)]
+    values.sort(key=lambda value: (model.release_dates[field][value], str(value)))
+    return tuple((value, model.release_dates[field][value]) for value in values)
 
 
 def _explain_unchangeable(space: SearchSpace, fact_ref: FactRef) -> str:
@@ -78,12 +78,12 @@ def _explain_unchangeable(space: SearchSpace, fact_ref: FactRef) -> str:
         return ""
     move = space.move(field)
     if move is None:
-        return space.model.given.get(field, "no way to change it is known; a file for `--cost` can add one")
+        return space.model.unchangeable.get(field, "no way to change it is known; a file for `--cost` can add one")
     current = space.current_value(fact_ref)
-    if any(reaches(move, current, value) for value in space.not_yet(field)):
+    if any(can_reach(move, current, value) for value in space.not_yet(field)):
         return "no suitable value has been released yet"
     if field in space.allow:
         return ALLOWED
-    if move.later and not any(reaches(move, current, value) for value in space.requirement_set.values(field)):
+    if move.later and not any(can_reach(move, current, value) for value in space.requirement_set.values(field)):
         return "it can only be upgraded, and no document names a later value"
     return "the documents treat all its other possible values the same"

@@ -12,8 +12,8 @@ from typing import Any
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, Field
-from supportable.plan.model.changing import Current
-from supportable.plan.model.cost_model import family, reaches, steps
+from supportable.plan.model.changing import FactValue
+from supportable.plan.model.cost_model import can_reach, distance_between, release_family
 from supportable.plan.search.requirements import Option, Requirement, is_number_of_topic
 from supportable.plan.search.slots import SearchFacts
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
@@ -159,7 +159,7 @@ class OptionFinder:
         values = self._list_candidates()
         if self.move is None or self.move.to is None:
             return values
-        targets: list[Current] = list(self.move.to)
+        targets: list[FactValue] = list(self.move.to)
         if self._survives_reset() and self.field not in self.facts.allow:
             targets.append(self.current)
         return [value for value in values if value in targets]
@@ -173,7 +173,7 @@ class OptionFinder:
         families = self.facts.known_families(self.field)
         values = self._list_candidates()
         if families:
-            values = [value for value in values if family(self.field, value) in families]
+            values = [value for value in values if release_family(self.field, value) in families]
         return [Option(value, model.cost(model.price_of_checking(self.field, value))) for value in values]
 
     def _price_changes(self) -> list[Option]:
@@ -181,7 +181,7 @@ class OptionFinder:
             return []
         options = []
         for value in self._list_candidates():
-            if value != self.current and reaches(self.move, self.current, value):
+            if value != self.current and can_reach(self.move, self.current, value):
                 price = self.facts.price(self.fact_ref, self.current, value)
                 options.append(Option(value, self.facts.model.cost(price)))
         return options
@@ -228,7 +228,7 @@ class OptionFinder:
             return -int(value) if isinstance(value, int) else 0
         if self.is_reset and value == self.current:
             return 0
-        return 1 + steps(self.field, self.current, value)
+        return 1 + distance_between(self.field, self.current, value)
 
     def _class_of(self, value: Value | Absence) -> object:
         return self.requirement_set.equivalence_key(self.field, value)

@@ -17,8 +17,8 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.truth import UNKNOWN
 from supportable.facts.vocabulary import per_catalogue
-from supportable.plan.model.changing import Current
-from supportable.plan.model.cost_model import Model, Rule
+from supportable.plan.model.changing import FactValue
+from supportable.plan.model.cost_model import CostModel, Rule
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier, conditions_read, fields_in, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_TRUE, NOT_APPLICABLE, Compiled, compile_pack
 from supportable.verdict.deciding import candidate_values
@@ -130,9 +130,9 @@ class Requirements:
         self._equivalence_keys: dict[tuple[str, Value | Absence], object] = {}
         self._values: dict[str, tuple[Value | Absence, ...]] = {}
         self._options: dict[object, tuple[Option, ...]] = {}
-        self._model_of_options: Model | None = None
+        self._model_of_options: CostModel | None = None
         self._unmet: dict[tuple[int, bytes], list[tuple[int, int]]] = {}
-        self.fitting: dict[object, frozenset[Current]] = {}
+        self.fitting: dict[object, frozenset[FactValue]] = {}
         """The cache of `Goals` for which values satisfy a condition. It depends only on the packs."""
 
     def _number_requirements(self, pack_indexes: Sequence[_PackIndex], rules_index: _PackIndex) -> None:
@@ -218,7 +218,7 @@ class Requirements:
         has_placeholders = FIELDS[field].kind in ("version", "text") or FIELDS[field].ordered or is_number_of_topic(field)
         return has_placeholders and value is not ABSENT and value not in self._documented_values.get(field, ())
 
-    def options_of(self, model: Model) -> dict[object, tuple[Option, ...]]:
+    def options_of(self, model: CostModel) -> dict[object, tuple[Option, ...]]:
         """Return the cache of options for a cost model, dropping that of the previous model."""
         if self._model_of_options is not model or len(self._options) > KNOWN_MAX:
             self._model_of_options = model

@@ -14,7 +14,7 @@ from typing import NamedTuple, Protocol
 
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
-from supportable.plan.model.changing import Current
+from supportable.plan.model.changing import FactValue
 from supportable.plan.search.goals import Goals, fact_refs_in
 from supportable.plan.search.lower_bounds import DONE, NEVER, Bounds, LowerBound, State
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, SearchSpace
@@ -206,16 +206,16 @@ class Planner:
             reset = self._resets_by_fact[fact_ref] = tuple(other for other in fact_refs if fact_ref in self.space.facts_that_reset(other))
         return reset
 
-    def _list_unmet(self, new_values: Mapping[FactRef, Current], direct_changes: Iterable[FactRef]) -> list[int]:
+    def _list_unmet(self, new_values: Mapping[FactRef, FactValue], direct_changes: Iterable[FactRef]) -> list[int]:
         """Return the unmet requirements. Only packs that read a changed field are run again."""
-        changes: dict[FactRef, Current] = {}
+        changes: dict[FactRef, FactValue] = {}
         for fact_ref in direct_changes:
             changes.update(dict.fromkeys(self._facts_reset_by(fact_ref)))
         changes.update(new_values)
         inputs: tuple[Mapping[str, Value | Absence], Listings] | None = None
         runs = []
         readers = self.space.requirement_set.readers
-        changes_by_pack: dict[int, list[tuple[FactRef, Current]]] = {}
+        changes_by_pack: dict[int, list[tuple[FactRef, FactValue]]] = {}
         for change in changes.items():
             (field, _), _ = change
             for position in readers.get(field, ()):
@@ -229,9 +229,9 @@ class Planner:
             runs.append(run)
         return self.space.left_by(runs)
 
-    def _build_pack_inputs(self, changes: Mapping[FactRef, Current]) -> tuple[Mapping[str, Value | Absence], Listings]:
+    def _build_pack_inputs(self, changes: Mapping[FactRef, FactValue]) -> tuple[Mapping[str, Value | Absence], Listings]:
         """Return the deployment's values and listings with these changes, in the form that a compiled pack reads."""
-        changes_by_owner: dict[str | None, dict[str, Current]] = {}
+        changes_by_owner: dict[str | None, dict[str, FactValue]] = {}
         for (field, owner), value in changes.items():
             changes_by_owner.setdefault(owner, {})[field] = value
         values = _apply_changes(self._values, changes_by_owner.pop(None, {}))
@@ -389,7 +389,7 @@ def select_requirements(numbers: list[int], only: Collection[int] | None) -> lis
     return [number for number in numbers if number in only or number == NO_POLICY_APPLIES]
 
 
-def _apply_changes(values: Mapping[str, Value | Absence], changes: Mapping[str, Current]) -> Mapping[str, Value | Absence]:
+def _apply_changes(values: Mapping[str, Value | Absence], changes: Mapping[str, FactValue]) -> Mapping[str, Value | Absence]:
     """Return the values with these changes. A field that becomes unknown is left out."""
     merged = dict(values)
     for field, value in changes.items():

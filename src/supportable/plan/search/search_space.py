@@ -13,8 +13,8 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import Current, changed
-from supportable.plan.model.cost_model import Model, Move
+from supportable.plan.model.changing import FactValue, with_chosen_values
+from supportable.plan.model.cost_model import CostModel, Move
 from supportable.plan.search.options import CHECKED, OptionFinder
 from supportable.plan.search.requirements import YOU, Atom, Option, Requirement, Requirements, is_number_of_topic
 from supportable.plan.search.slots import SearchExceptions, SearchFacts
@@ -34,7 +34,7 @@ class SearchSpace(SearchFacts):
         self,
         requirement_set: Requirements,
         deployment: Deployment,
-        model: Model,
+        model: CostModel,
         keep: Iterable[str] = (),
         allow: Mapping[str, tuple[Value | Absence, ...]] | None = None,
         certain: bool = False,
@@ -58,7 +58,7 @@ class SearchSpace(SearchFacts):
             self._unshared_fields.add(WORKLOAD_RELEASE)
 
         self._options: dict[tuple[FactRef, bool], tuple[Option, ...]] = {}
-        self._states: dict[FactRef, tuple[Current, ...]] = {}
+        self._states: dict[FactRef, tuple[FactValue, ...]] = {}
         self._facts_that_reset: dict[FactRef, tuple[FactRef, ...]] = {}
 
     def without(self, excluded: Iterable[tuple[FactRef, Value | Absence]]) -> SearchSpace:
@@ -118,7 +118,7 @@ class SearchSpace(SearchFacts):
         """Return a fact's options after a reset; none if no work resets it."""
         return self.options(fact_ref, reset=True) if self.facts_that_reset(fact_ref) else ()
 
-    def states(self, fact_ref: FactRef) -> tuple[Current, ...]:
+    def states(self, fact_ref: FactRef) -> tuple[FactValue, ...]:
         """Return every value that a fact can have in a plan, `None` for unknown."""
         states = self._states.get(fact_ref)
         if states is None:
@@ -132,7 +132,7 @@ class SearchSpace(SearchFacts):
     def unknown_identity(self) -> tuple[FactRef, ...]:
         """Return the identifying facts that are unknown for every item. A plan never guesses them."""
         unknown: list[FactRef] = []
-        for field in self.model.first:
+        for field in self.model.identity_fields:
             fact_refs = self.fact_refs_of((field,))
             if self.certain or field in self.exceptions.supposed:
                 continue
@@ -166,7 +166,7 @@ class SearchSpace(SearchFacts):
     def deployment_with(self, chosen: Mapping[FactRef, Value | Absence], reset: Iterable[FactRef] = ()) -> Deployment:
         """Return the deployment after these choices, for the reference evaluator. Reset facts without a choice are unknown."""
         unset = [fact_ref for fact_ref in reset if fact_ref not in chosen]
-        return changed(self.deployment, chosen, unset)
+        return with_chosen_values(self.deployment, chosen, unset)
 
     def blocking(self, values: Mapping[str, Value | Absence], listings: Listings) -> list[int]:
         """Return the numbers of the unmet requirements, possibly with `NO_POLICY_APPLIES`.

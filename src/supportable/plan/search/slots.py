@@ -13,8 +13,8 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Known, Value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import Current
-from supportable.plan.model.cost_model import Model, Move, Price, family
+from supportable.plan.model.changing import FactValue
+from supportable.plan.model.cost_model import CostModel, Move, Price, release_family
 from supportable.plan.search.requirements import Requirements
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
 from supportable.upgrades.releases import later_releases, releases_for
@@ -50,7 +50,7 @@ class SearchFacts:
         self,
         requirement_set: Requirements,
         deployment: Deployment,
-        model: Model,
+        model: CostModel,
         keep: Iterable[str],
         allow: Mapping[str, tuple[Value | Absence, ...]] | None,
         certain: bool,
@@ -70,16 +70,16 @@ class SearchFacts:
         """The releases of the application that single nodes state."""
         self.unlisted_fields = {field for field in model.listed_only if self.product_releases((field, None)) is None}
         """The version fields that cannot change, because no pack lists the releases of the installed product."""
-        self._current_values: dict[FactRef, Current] = {}
+        self._current_values: dict[FactRef, FactValue] = {}
         self._item_values: dict[str, tuple[Value, ...]] = {}
 
-    def current_value(self, fact_ref: FactRef) -> Current:
+    def current_value(self, fact_ref: FactRef) -> FactValue:
         """Return a fact's current value; for a listing, `True` if it is complete."""
         if fact_ref not in self._current_values:
             self._current_values[fact_ref] = self._read_value(fact_ref)
         return self._current_values[fact_ref]
 
-    def _read_value(self, fact_ref: FactRef) -> Current:
+    def _read_value(self, fact_ref: FactRef) -> FactValue:
         field, owner = fact_ref
         if field in LISTINGS:
             return True if self.listings[field].complete else None
@@ -128,7 +128,7 @@ class SearchFacts:
             return move.limit_to(self.exceptions.fixed[field])
         return move
 
-    def price(self, fact_ref: FactRef, old: Current, new: Value | Absence) -> Price:
+    def price(self, fact_ref: FactRef, old: FactValue, new: Value | Absence) -> Price:
         """Return the price of one change, including a check if the old value is unknown."""
         field, _ = fact_ref
         move = self.move(field)
@@ -164,14 +164,14 @@ class SearchFacts:
     def known_families(self, field: str) -> frozenset[object]:
         """For an identifying field, return the families of its known values, such as RHEL. An unknown item is taken to be of one."""
         listing = FIELDS[field].listing
-        if listing is None or field not in self.model.first:
+        if listing is None or field not in self.model.identity_fields:
             return frozenset()
-        families = {family(field, value) for value in self._known_values(field, listing)}
+        families = {release_family(field, value) for value in self._known_values(field, listing)}
         return frozenset() if None in families else frozenset(families)
 
     def not_yet(self, field: str) -> frozenset[Value | Absence]:
         """Return the values of a field that are released after the date of the plan, except those that the user allows."""
-        return frozenset(self.model.not_yet.get(field, ())).difference(self.allow.get(field, ()))
+        return frozenset(self.model.unreleased_values.get(field, ())).difference(self.allow.get(field, ()))
 
     def avoided(self, fact_ref: FactRef) -> frozenset[Value | Absence]:
         """Return the short-term releases that a fact does not need, except those that the user asks for or that another node has."""

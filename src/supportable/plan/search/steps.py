@@ -16,8 +16,8 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.fields import LISTINGS, sort_field_names
-from supportable.plan.model.changing import Current, changed
-from supportable.plan.model.cost_model import Model, Move, Price
+from supportable.plan.model.changing import FactValue, with_chosen_values
+from supportable.plan.model.cost_model import CostModel, Move, Price
 from supportable.plan.model.releases import choose_new_minors
 from supportable.plan.search.alternatives import others
 from supportable.plan.search.conflicts import core_of
@@ -212,7 +212,7 @@ def build_solution(planner: Planner, choice: Choice, packs: Sequence[Compiled], 
     after = space.deployment_with(choice, planner.reset_fact_refs(choice))
     # A strict verdict needs the minor release, which a plan names only where a rule asks for one.
     minors = {fact_ref: minor for fact_ref, minor in choose_new_minors(choice, space.model.roadmap_day) if fact_ref not in choice}
-    verdicts = judge_for(changed(after, minors) if minors else after, packs, issuers)
+    verdicts = judge_for(with_chosen_values(after, minors) if minors else after, packs, issuers)
     return Solution(steps=steps, price=price, cost=sum(step.cost for step in steps), choice=choice, after=after, verdicts=verdicts)
 
 
@@ -242,7 +242,7 @@ class _Work(NamedTuple):
     kind: StepKind
     field: str
     values: tuple[Value | Absence, ...]
-    old: Current
+    old: FactValue
 
 
 def _list_steps(planner: Planner, choice: Choice) -> Iterable[Step]:
@@ -313,7 +313,7 @@ def _make_step(planner: Planner, choice: Choice, work: _Work, fact_refs: Sequenc
     )
 
 
-def _price_of_correcting(check: Step, move: Move, model: Model, *, times: int) -> Price | None:
+def _price_of_correcting(check: Step, move: Move, model: CostModel, *, times: int) -> Price | None:
     """Return the price of the cheapest change to a value that a check accepts, or `None` if none can be reached."""
     prices = [model.price(move, None, value) for value in check.values if move.to is None or value in move.to]
     return min(prices, key=model.cost).times(times) if prices else None

@@ -22,7 +22,7 @@ from supportable.facts.programs import Program
 from supportable.facts.short_term import long_term_only
 from supportable.pages.words import joined
 from supportable.plan.model.cost_model import Price
-from supportable.plan.model.option_values import Allowed, values_by_field
+from supportable.plan.model.option_values import AllowedValues, parse_field_values
 from supportable.plan.model.program_limits import is_other_instance, name_product, name_release
 from supportable.plan.schedule.advice import Advice, Phase, find_short_time
 from supportable.plan.schedule.after import ResultEvaluator
@@ -45,7 +45,7 @@ def plan_with_programs(shared: SharedWork, plan_main: PlanMain, deployment: Depl
     evaluator = shared.answers_on(shared.question.as_of, whole_system, involved=shared.issuers, brief=among_many)
     evaluator.documents = shared.question.documents
 
-    def plan_allowing(allow: Allowed) -> Planned:
+    def plan_allowing(allow: AllowedValues) -> Planned:
         main_request = request._replace(keep=limits.keep, allow={**limits.allow, **allow}, want=limits.want)
         return _add_programs(shared, plan_main, plan_main(main_request, whole_system.with_programs(()), among_many=among_many), evaluator)
 
@@ -60,7 +60,7 @@ def plan_with_programs(shared: SharedWork, plan_main: PlanMain, deployment: Depl
     return planned._replace(advice=advice, warnings=warnings, limits=request.limits, restrictions=tuple(request.limits.fields_by_option))
 
 
-def _avoid_unfit_os(planned: Planned, plan_allowing: Callable[[Allowed], Planned]) -> Planned:
+def _avoid_unfit_os(planned: Planned, plan_allowing: Callable[[AllowedValues], Planned]) -> Planned:
     """If a program does not run on the plan's new operating system, return the plan with an earlier one on which it does."""
     os_releases, attempt = list(long_term_only(OS_RELEASE, FIELDS[OS_RELEASE].values)), planned
     while attempt.advice.phases:
@@ -158,12 +158,12 @@ def _find_limits(limits: Limits, program: Program, whole_system: Deployment) -> 
             keep=(WORKLOAD_RELEASE,) if WORKLOAD_RELEASE in limits.keep else (), allow={WORKLOAD_RELEASE: releases} if releases else {}
         )
 
-    def parse_limit(option: str, values_by_product: Allowed) -> Allowed:
+    def parse_limit(option: str, values_by_product: AllowedValues) -> AllowedValues:
         if product not in values_by_product:
             return {}
         if not read_application(program.full_name):
             return {WORKLOAD_RELEASE: tuple(name_release(str(name)) for name in values_by_product[product])}
-        return values_by_field(
+        return parse_field_values(
             [f"{WORKLOAD_RELEASE}={name}" for name in values_by_product[product]], (), option, make_main(Deployment(""), program)
         )
 

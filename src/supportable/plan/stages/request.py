@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.plan.model.option_values import Allowed
+from supportable.plan.model.option_values import AllowedValues
 from supportable.plan.schedule.limits import Limits, TargetChoice, UnreadLimit
 from supportable.policy.engine.clauses import Level
 
@@ -22,13 +22,13 @@ class Request(NamedTuple):
     """The vendors whose rules count; if empty, all whose rules apply."""
     keep: tuple[str, ...] = ()
     """The fields that must not change."""
-    allow: Allowed = {}  # noqa: RUF012 - never changed
+    allow: AllowedValues = {}  # noqa: RUF012 - never changed
     """The only values to which these fields may change."""
     cost: Path | None = None
     """The user's own cost model."""
     certain: bool = False
     """Add steps for settings whose assumed values are often wrong."""
-    want: Allowed = {}  # noqa: RUF012 - as above
+    want: AllowedValues = {}  # noqa: RUF012 - as above
     """The values that fields must take at any level."""
     path: bool = False
     """Also order the steps node by node, with at most `out_at_once` nodes offline."""

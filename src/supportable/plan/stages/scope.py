@@ -21,10 +21,10 @@ from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODES,
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import short_term_releases
 from supportable.plan.model.carried_rules import find_carried_rules
-from supportable.plan.model.cost_model import Model
-from supportable.plan.model.option_values import Allowed
-from supportable.plan.model.quotients import divisions_of, multiplied_out
-from supportable.plan.model.topics import kept_together
+from supportable.plan.model.cost_model import CostModel
+from supportable.plan.model.option_values import AllowedValues
+from supportable.plan.model.quotients import divisions_of, multiply_out
+from supportable.plan.model.topics import extend_kept_fields
 from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.target_search import Constraints, TargetSearch
@@ -80,7 +80,7 @@ def apply_limits(shared: SharedWork, start: Start, *, in_place: bool, joining: t
     key = (constraints.issuers, involved, divisions, carried, same_release_conditions)
 
     def packs_on(day: str) -> list[Compiled]:
-        return carried.apply_to(multiplied_out(evaluator_on(day).packs, divisions))
+        return carried.apply_to(multiply_out(evaluator_on(day).packs, divisions))
 
     search = TargetSearch(
         baseline, packs_on(question.as_of), packs_on, constraints, planner_for, shared.requirement_sets.setdefault(key, {})
@@ -148,7 +148,7 @@ def _build_constraints(request: Request, start: Start, same_release_conditions: 
     return Constraints(
         level=request.level,
         issuers=() if start.among_many else request.issuers,
-        keep=kept_together((*request.keep, *kept_updates, *_releases_of_wanted_updates(request, deployment)), deployment),
+        keep=extend_kept_fields((*request.keep, *kept_updates, *_releases_of_wanted_updates(request, deployment)), deployment),
         allow={**_find_unplanned_versions(request, deployment, start.model), **request.allow},
         model=start.model,
         wanted=(wanted(request.want, same_release_conditions),) if has_wanted_values else (),
@@ -175,7 +175,7 @@ def _releases_of_wanted_updates(request: Request, deployment: Deployment) -> tup
     return tuple(release for release in (WORKLOAD_RELEASE, OS_RELEASE) if release in updated and release in deployment.node_views()[0])
 
 
-def _find_unplanned_versions(request: Request, deployment: Deployment, model: Model) -> Allowed:
+def _find_unplanned_versions(request: Request, deployment: Deployment, model: CostModel) -> AllowedValues:
     """Return the wanted versions that a plan would not change by itself, such as those of which no pack lists the releases."""
     unplanned = {}
     for field, values in request.want.items():

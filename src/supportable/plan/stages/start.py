@@ -18,7 +18,7 @@ from supportable.facts.asides import EvidenceExtras
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
 from supportable.facts.fields import FIELDS
-from supportable.plan.model.cost_model import Model
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.releases import without_false_resets
 from supportable.plan.model.topics import with_origins_reset, without_guessed_numbers
 from supportable.plan.search.baseline import Baseline, baseline_of
@@ -32,7 +32,7 @@ class Start(NamedTuple):
     judgement: Judgement
     in_effect: Deployment
     baseline: Baseline
-    model: Model
+    model: CostModel
     among_many: bool
     """Whether the system is one of a fleet."""
     answer: Answer | None
@@ -41,7 +41,7 @@ class Start(NamedTuple):
     @property
     def missing(self) -> tuple[str, ...]:
         """The fields that must be known before planning. A cost model may let plans guess them."""
-        return self.baseline.first if self.model.first else ()
+        return self.baseline.first if self.model.identity_fields else ()
 
 
 def find_start(shared: SharedWork, deployment: Deployment, answer: Answer | None, *, among_many: bool) -> Start:

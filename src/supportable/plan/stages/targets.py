@@ -116,7 +116,7 @@ def _choose_route(request: Request, scope: Scope) -> Route:
     decision = decide(start.baseline.assessment, as_of=start.judgement.as_of)
     steps = find_next_steps(decision, start.baseline.assessment, start.judgement.waivers)
     route = choose_route(steps, scope.until, request.limits._replace(in_place=in_place))
-    unreleased = start.model.not_yet
+    unreleased = start.model.unreleased_values
     if any(value in unreleased.get(field, ()) for field, value in route.destinations.items()):
         return Route(in_place=in_place)  # `--known` is earlier than the date of the plan.
     if request.cost:

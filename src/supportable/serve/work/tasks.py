@@ -27,7 +27,7 @@ from supportable.serve.storage.knowledge import Knowledge, has_facts, knowledge_
 if TYPE_CHECKING:
     from supportable.case.mail.mail_facts import MailFacts
     from supportable.change.requested import RequestedPlan
-    from supportable.plan.model.option_values import Allowed
+    from supportable.plan.model.option_values import AllowedValues
     from supportable.serve.storage.selection import Selection
 
 UNPACKED_MAX = 512 * 1024 * 1024
@@ -77,7 +77,7 @@ def plan(
     path: bool,
     in_place: bool = False,
     ignore_unread: bool = False,
-    want: Allowed | None = None,
+    want: AllowedValues | None = None,
     requested: RequestedPlan | None = None,
 ) -> Report:
     """Return the plan for a deployment."""
