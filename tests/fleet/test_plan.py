@@ -18,7 +18,7 @@ from supportable.fleet.judging import FleetQuestion
 from supportable.fleet.plan import plan_fleet, render
 from supportable.fleet.rows import deployment_of_row
 from supportable.plan.make import Planning, Request, load_model
-from supportable.plan.search.search_space import Requirements
+from supportable.plan.search.search_space import RequirementSet
 from supportable.policy.load import prepare
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import judge
@@ -95,7 +95,7 @@ def test_text_and_json_have_the_same_numbers(planned):
 def test_blockers_are_reported(inventory):
     """If no required change is allowed, deployments below the level have no plan, and the blocking clause is reported."""
     table, mapping = inventory
-    fields = Requirements(prepare(shipped_packs(), ("KB810986",), DAY, DAY), Request().level, (), load_model(None).rules).fields
+    fields = RequirementSet(prepare(shipped_packs(), ("KB810986",), DAY, DAY), Request().level, (), load_model(None).rules).fields
     fleet_question = FleetQuestion(str(table), mapping, ("KB810986",), (), DAY, DAY)
     found = plan_fleet(fleet_question, Request(keep=fields), None, lambda _: None, None)
 

@@ -18,8 +18,8 @@ from supportable.facts.fact import Known
 from supportable.plan.make import Request, load_model
 from supportable.plan.make import plan as planned
 from supportable.plan.search.search import Planner
-from supportable.plan.search.search_space import NO_POLICY_APPLIES, Requirements, SearchSpace
-from supportable.plan.search.target import wanted
+from supportable.plan.search.search_space import NO_POLICY_APPLIES, RequirementSet, SearchSpace
+from supportable.plan.search.target import build_want_pack
 from supportable.policy.engine.clauses import Level
 from supportable.policy.load import prepare
 from supportable.policy.question import PolicyQuery
@@ -217,7 +217,7 @@ def test_wanted_values_do_not_count_as_an_applicable_policy():
     """A choice that has the wanted values but to which no document applies reaches no level."""
     packs = prepare([pack for pack in shipped_packs() if pack.issuer == "suse"], as_of=DATES[1], known=DATES[3])
     small = {"cluster.service": Known("mscs"), "workload.product": Known("other")}
-    requirement_set = Requirements([*packs, wanted({"workload.product": ("other",)})], Level.FULL)
+    requirement_set = RequirementSet([*packs, build_want_pack({"workload.product": ("other",)})], Level.FULL)
     planner = Planner(SearchSpace(requirement_set, deployment_of("small", small, {"nodes": Listing((), True)}), load_model(None)))
 
     assert planner.unmet_after({}) == [NO_POLICY_APPLIES]

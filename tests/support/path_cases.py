@@ -21,7 +21,7 @@ from supportable.facts.truth import Truth
 from supportable.plan.model.cost_model import CostModel, Move, Price, WorkKind
 from supportable.plan.path.tasks import Records, Task, Tasks
 from supportable.plan.search.search import Choice
-from supportable.plan.search.search_space import Requirements, SearchSpace, with_chosen_values
+from supportable.plan.search.search_space import RequirementSet, SearchSpace, with_chosen_values
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import compile_pack, listings_of
 from supportable.policy.engine.documents import Document
@@ -73,7 +73,7 @@ def case(seed: int, nodes: int, clauses: int = 6, work: tuple[int, int] = (2, 2)
         if len(found) < clauses and all(evaluate(made, state, {}).truth is Truth.TRUE for state in (start, end)):
             found.append(made)
     pack = Pack("made-up", "nobody", "", "1", TIERS, (DOCUMENT,), tuple(_clause(number, part) for number, part in enumerate(found)))
-    return SearchSpace(Requirements([compile_pack(pack)], Level.FULL), start, model()), choice
+    return SearchSpace(RequirementSet([compile_pack(pack)], Level.FULL), start, model()), choice
 
 
 def _cluster(values: dict[str, Value], nodes: int) -> Deployment:
@@ -166,7 +166,7 @@ class _Plain:
             nodes = dict(zip(self.names, done, strict=True))
             out = self.names[len(state[1]) :]
             made = self.tasks.deployment(state[0], nodes, out, Records())
-            found = self.tasks.space.blocking(made.values, listings_of(made))
+            found = self.tasks.space.list_unmet(made.values, listings_of(made))
             self._below[state] = None if any(number in self.tasks.rules for number in found) else int(bool(found))
         return self._below[state]
 

@@ -15,7 +15,7 @@ from supportable.plan.model.changing import with_chosen_values
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search import maxsat
 from supportable.plan.search.search import Planner
-from supportable.plan.search.search_space import Requirements, SearchSpace
+from supportable.plan.search.search_space import RequirementSet, SearchSpace
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.undecided import with_placeholders
 
@@ -42,7 +42,7 @@ SYSTEMS = {
 STAYS = ("workload.product", "workload.release", "cluster.service", "nodes.os.release")
 
 
-def deployment_for(seed: int, requirement_set: Requirements, nodes: int | None = None, unknown: float | None = None) -> Deployment:
+def deployment_for(seed: int, requirement_set: RequirementSet, nodes: int | None = None, unknown: float | None = None) -> Deployment:
     """Return the deployment of a seed, by default with one to six nodes. `unknown` is the share of unknown facts."""
     random = Random(seed)
     product, releases, services = random.choice(list(WORKLOADS.values()))
@@ -70,12 +70,12 @@ def deployment_for(seed: int, requirement_set: Requirements, nodes: int | None =
     return deployment_of(f"made-up-{seed}", facts, listings)
 
 
-def with_faults(seed: int, requirement_set: Requirements, model: CostModel, nodes: int | None = None) -> Deployment | None:
+def with_faults(seed: int, requirement_set: RequirementSet, model: CostModel, nodes: int | None = None) -> Deployment | None:
     """Return a deployment that meets the level except for one to four wrong or unknown facts, or `None` if the seed gives none."""
     return next(faulty_copies(seed, requirement_set, model, nodes), None)
 
 
-def faulty_copies(seed: int, requirement_set: Requirements, model: CostModel, nodes: int | None = None) -> Iterator[Deployment]:
+def faulty_copies(seed: int, requirement_set: RequirementSet, model: CostModel, nodes: int | None = None) -> Iterator[Deployment]:
     """Yield copies of one compliant deployment with different faults, because finding it costs more than adding faults."""
     random = Random(seed)
     drawn = Planner(SearchSpace(requirement_set, with_placeholders(deployment_for(seed, requirement_set, nodes, 0.05)), model))
@@ -108,7 +108,7 @@ def _known(value: Value) -> Fact:
     return Known(value, (SOURCE,))
 
 
-def _fact(random: Random, requirement_set: Requirements, field: str, unknown: float) -> Fact:
+def _fact(random: Random, requirement_set: RequirementSet, field: str, unknown: float) -> Fact:
     values: list[Value | Absence] = list(requirement_set.values(field))
     if random.random() < unknown or not values:
         return Unknown("nobody looked")

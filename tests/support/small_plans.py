@@ -14,7 +14,7 @@ from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
 from supportable.plan.model.cost_model import CHECK_WORK, CostModel, Move, Price, Rule, WorkKind
-from supportable.plan.search.search_space import CHECKED, Requirements, SearchSpace
+from supportable.plan.search.search_space import CHECK_ONLY, RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level, Pack
 from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.undecided import with_placeholders
@@ -47,7 +47,7 @@ class _Draw(Random):
         model = self.model()
         issuers = ("issuer", "another")[: self.randint(1, 2)]
         compiled = [compile_pack(self.pack(f"pack-{number}", issuer)) for number, issuer in enumerate(issuers)]
-        requirement_set = Requirements(compiled, self.choice([Level.FULL, Level.FULL, Level.LIMITED]), self.some(issuers, 2), model.rules)
+        requirement_set = RequirementSet(compiled, self.choice([Level.FULL, Level.FULL, Level.LIMITED]), self.some(issuers, 2), model.rules)
         deployment = self.deployment()
         deployment = with_placeholders(deployment) if self.random() < 0.3 else deployment
         keep = self.some(VALUES, 2)
@@ -61,7 +61,7 @@ class _Draw(Random):
         for slot in slots:
             ways = 1 + len(space.options(slot)) + (len(space.options(slot, True)) if space.facts_that_reset(slot) else 0)
             if space.options(slot) and number * ways > CHOICES_MAX:
-                out.add((slot, CHECKED))
+                out.add((slot, CHECK_ONLY))
             else:
                 number *= ways
         return space.without(out)

@@ -176,7 +176,7 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
     early_end = _find_early_end(planned, outcome)
     if outcome == NOTHING_TO_DO and early_end:
         outcome = ENDS_EARLY
-    if outcome == NOTHING_TO_DO and search.first:
+    if outcome == NOTHING_TO_DO and search.identity_checks:
         # A lone machine on Windows Server 2025 is Fine, so the questions that the search would begin with are dropped.
         return ConfigurationPlan(outcome, advice.before.status)
 
@@ -188,9 +188,9 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
         outcome=outcome,
         status=advice.before.status,
         proven=outcome in (_PROVEN, _NO_WAY),
-        core=tuple(blocker.requirement.clause.id for blocker in search.core),
+        core=tuple(blocker.requirement.clause.id for blocker in search.conflict),
         obstacles=tuple(" ".join(obstacle).strip() for obstacle in summary.obstacles),
-        first=tuple(fact.field for fact in search.first),
+        first=tuple(fact.field for fact in search.identity_checks),
         asks=() if outcome == NOT_COVERED_OUTCOME else questions,
         offers=tuple(map(offer_words, advice.offers)),
         short=early_ends,
@@ -229,7 +229,7 @@ def _make_task_for_old_release(planned: Planned) -> Task | None:
     problems = planned.advice.before.findings
     # Each rule that blocks the plan must be one that fails only because of the product or its release.
     failed_for_software = {problem.clause for problem in problems if _SOFTWARE_FIELDS.issuperset(problem.fields)}
-    blockers = {blocker.requirement.clause.id for blocker in planned.plan.core}
+    blockers = {blocker.requirement.clause.id for blocker in planned.plan.conflict}
     if not blockers or not blockers.issubset(failed_for_software):
         return None
     fixes = dict.fromkeys(printable(problem.fix).rstrip(".") for problem in problems if problem.fix)
@@ -268,14 +268,14 @@ def _decide_outcome(planned: Planned) -> str:
         return _NO_WAY  # A problem remains after the steps, or no safe order is known for them.
     if search.solutions:
         return _PROVEN if search.proven else _NOT_PROVEN
-    if search.first:
+    if search.identity_checks:
         # The search needs a fact first, such as the operating system. But a machine whose releases last, and of which no cluster is
         # known, is Fine without it.
         return NOTHING_TO_DO if planned.advice.before.group is Group.FINE else _NOT_KNOWN
     if search.met:
         # No rule is known to fail, but today's status may depend on a question.
         return _NOT_KNOWN if planned.open_now else NOTHING_TO_DO
-    if not any(verdict.applies for verdict in search.now):
+    if not any(verdict.applies for verdict in search.current_verdicts):
         return NOT_COVERED_OUTCOME
     return _NO_WAY if search.proven else _NOT_FOUND
 

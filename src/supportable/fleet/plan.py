@@ -48,7 +48,7 @@ from supportable.fleet.support_levels import by_issuer
 from supportable.pages.words import joined
 from supportable.plan.make import Planning, Request
 from supportable.plan.output.words import named
-from supportable.plan.search.search_space import Requirements
+from supportable.plan.search.search_space import RequirementSet
 from supportable.policy.load import compiled_packs
 
 FORMATS = ("text", "json", "html", "csv")
@@ -96,8 +96,8 @@ def _plan_rows(
         refuse_to_overwrite_inventory(fleet, output)
         planning = Planning(request._replace(reasons=False), question.question(cache), topics=list_topics(fleet))
         packs_by_issuer = by_issuer(planning.selected_packs)
-        requirements = Requirements(planning.selected_packs, request.level, request.issuers, planning.model.rules)
-        judge = TargetLevelJudge({name: packs_by_issuer[name] for name in requirements.issuers}, request.level, requirements.named)
+        requirements = RequirementSet(planning.selected_packs, request.level, request.issuers, planning.model.rules)
+        judge = TargetLevelJudge({name: packs_by_issuer[name] for name in requirements.issuers}, request.level, requirements.named_issuers)
         codes = FactCodes([*planning.whole, requirements.rules.pack], planning.model, (*request.allow, *planning.topics))
 
         # Reading the rows fills these four. The buffer keeps the rows until their plans are known.

@@ -12,7 +12,7 @@ from supportable.fleet.engines.configurations import Configurations
 from supportable.fleet.engines.levels import TargetLevelJudge
 from supportable.plan.make import load_model
 from supportable.plan.search.search import Planner
-from supportable.plan.search.search_space import Requirements, SearchSpace
+from supportable.plan.search.search_space import RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.undecided import with_placeholders
@@ -40,7 +40,7 @@ def twins(fleet: list[Deployment]) -> list[Deployment]:
 def judged(pack, fleet, level, named):
     """The configurations, requirements and rows of a fleet, read in two batches."""
     compiled = [compile_pack(pack)]
-    requirement_set = Requirements(compiled, level, named, MODEL.rules)
+    requirement_set = RequirementSet(compiled, level, named, MODEL.rules)
     known = Configurations(FactCodes([pack, requirement_set.rules.pack], MODEL))
     standing = TargetLevelJudge({pack.issuer: compiled}, level, named)
     table = table_of(fleet, GENERATED).combine_chunks()

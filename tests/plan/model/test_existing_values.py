@@ -13,7 +13,7 @@ from supportable.facts.fact import Known
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.plan.make import load_model
-from supportable.plan.search.search_space import Requirements, SearchSpace
+from supportable.plan.search.search_space import RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.upgrades.releases import releases_for
 
@@ -60,7 +60,7 @@ def last_service_pack(release_field: str, field: str, release: str) -> int | Non
 def test_no_plan_leads_to_a_nonexistent_service_pack(release_field, field):
     """For every release, the model allows each service pack up to the last one in its life cycle, and none after it."""
     model, checked = load_model(None), 0
-    requirement_set = Requirements([], Level.FULL, (), model.rules)
+    requirement_set = RequirementSet([], Level.FULL, (), model.rules)
     for release in FIELDS[release_field].values:
         last = last_service_pack(release_field, field, release)
         if last and (numbered := releases_for(field, {release_field: release})):
@@ -91,7 +91,7 @@ TOPOLOGIES = {
 def test_no_product_gets_the_topology_of_another():
     """For every product, the model allows exactly the topologies in that product's documentation."""
     model = load_model(None)
-    requirement_set = Requirements([], Level.FULL, (), model.rules)
+    requirement_set = RequirementSet([], Level.FULL, (), model.rules)
     for name, topology in product(FIELDS["workload.product"].values, FIELDS["workload.topology"].values):
         facts = {"workload.product": Known(name), "workload.topology": Known(topology)}
         broken = SearchSpace(requirement_set, deployment_of("pair", facts), model).broken

@@ -177,10 +177,10 @@ def test_the_json_is_valid_and_has_every_step(name):
     assert [[step["field"] for step in way["steps"]] for way in document["ways"]] == [
         [step.field for step in way.steps] for way in plan.solutions
     ]
-    assert [step["field"] for step in document["first"]] == [step.field for step in plan.first]
+    assert [step["field"] for step in document["first"]] == [step.field for step in plan.identity_checks]
     assert [duty["clause"] for duty in document["minding"]] == [duty.clause.id for duty in plan.duties]
     assert [blocker.get("clause", blocker.get("rule")) for blocker in document["core"]] == [
-        blocker.requirement.clause.id for blocker in plan.core
+        blocker.requirement.clause.id for blocker in plan.conflict
     ]
     assert (document["path"] is None) == (path is None)
     if path is None:

@@ -14,7 +14,7 @@ from supportable.plan.make import Request, load_model, plan
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.path.path import Path, path_to
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.search.search_space import Requirements, SearchSpace
+from supportable.plan.search.search_space import RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.load import load_packs, prepare
@@ -129,7 +129,7 @@ def test_there_is_no_rollout_if_no_allowed_change_helps():
     """Uncertified parts cannot be fixed, and Exchange 2007 on Windows Server 2008 has no alternative while its release is kept."""
     made = story("no-way-out", "2008-09-01", keep=("workload.release",))
     assert made.plan.solutions == () and made.plan.proven and made.path is None
-    assert "kb943984.components-certified" in {blocker.requirement.clause.id for blocker in made.plan.core}
+    assert "kb943984.components-certified" in {blocker.requirement.clause.id for blocker in made.plan.conflict}
 
 
 def test_a_driver_change_is_followed_by_the_required_validation():
@@ -141,7 +141,7 @@ def test_a_driver_change_is_followed_by_the_required_validation():
     listings = {"nodes": Listing(items, True), "changes": Listing((), True)}
     whole_facts = {field: Known(value) for field, value in facts.items()} | {"workload.topology": Absent()}
     space = SearchSpace(
-        Requirements(packs_on("microsoft", "2025-09-01"), Level.FULL, ("microsoft",)), deployment_of("d", whole_facts, listings), model()
+        RequirementSet(packs_on("microsoft", "2025-09-01"), Level.FULL, ("microsoft",)), deployment_of("d", whole_facts, listings), model()
     )
     path = path_to(space, {("nodes.storage_drivers_signed", name): True for name in ("A", "B")})
 

@@ -20,7 +20,7 @@ from supportable.plan.model.parse_cost_model import EMPTY_MODEL, parse_overrides
 from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.path.path import path_to
 from supportable.plan.path.tasks import RUN, Tasks
-from supportable.plan.search.search_space import Requirements, SearchSpace
+from supportable.plan.search.search_space import RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level, Pack, select
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, compile_pack
 from supportable.verdict.judge import Verdict
@@ -52,7 +52,7 @@ def spaces(draw):
     pack, deployment = draw(packs()), draw(deployments())
     rule = Rule("r", Always(Truth.TRUE), Any((Not(Is("workload.service_pack", (3,))), Is("workload.release", ("2007", "2019")))), "made up")
     model = MODEL._replace(rules=draw(st.sampled_from([(), (rule,)])))
-    space = SearchSpace(Requirements([compile_pack(pack)], Level.FULL, (), model.rules), deployment, model, certain=draw(st.booleans()))
+    space = SearchSpace(RequirementSet([compile_pack(pack)], Level.FULL, (), model.rules), deployment, model, certain=draw(st.booleans()))
     fields = [move.field for move in MOVES]
     slots = list(space.fact_refs_of(draw(st.lists(st.sampled_from(fields), unique=True, max_size=5))))
     return space, {slot: draw(st.sampled_from(VALUES[slot[0]])) for slot in slots}
@@ -161,7 +161,7 @@ def _dag(releases: list[str], **whole):
 
 def _requirements(*conditions, rules=(), caps="worst"):
     clauses = tuple(clause(number, "requirement", Always(Truth.TRUE), condition, caps) for number, condition in enumerate(conditions))
-    return Requirements([compile_pack(Pack("p", "issuer", "", "1", TIERS, (DOCUMENT,), clauses))], Level.FULL, (), rules)
+    return RequirementSet([compile_pack(Pack("p", "issuer", "", "1", TIERS, (DOCUMENT,), clauses))], Level.FULL, (), rules)
 
 
 OLD, NEW, BETWEEN = "windows-server-2012-r2", "windows-server-2022", "windows-server-2019"
@@ -261,11 +261,11 @@ def test_the_last_day_at_the_level_matches_evaluating_each_date(pack, release, a
     deployment = _dag([OLD], workload_release=release)
 
     def met(day: str) -> bool:
-        space = SearchSpace(Requirements([compile_pack(select(pack, (), day, known))], Level.FULL), deployment, MODEL)
+        space = SearchSpace(RequirementSet([compile_pack(select(pack, (), day, known))], Level.FULL), deployment, MODEL)
         return blocking(space, deployment) == (set(), False)
 
     assume(met(as_of))
-    requirement_set = Requirements([compile_pack(select(pack, (), as_of, known))], Level.FULL)
+    requirement_set = RequirementSet([compile_pack(select(pack, (), as_of, known))], Level.FULL)
     later = sorted(day for base in DAYS for days in (-1, 0, 1) for day in [add_days(base, days)] if day > as_of)
     first = next((day for day in later if not met(day)), None)
 

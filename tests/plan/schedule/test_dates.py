@@ -8,7 +8,7 @@ from supportable.facts.assembly import assemble
 from supportable.facts.fact import Observation, Source
 from supportable.plan.model.dated_packs import PacksByDay
 from supportable.plan.path.deadlines import ExpiryFinder
-from supportable.plan.search.requirements import Requirements
+from supportable.plan.search.requirements import RequirementSet
 from supportable.policy.engine.clauses import Level, PackSelector
 from supportable.policy.question import PolicyQuery
 
@@ -32,7 +32,7 @@ def test_the_pack_of_a_later_date_has_the_clauses_and_rows_of_that_date():
 def test_the_end_of_support_of_an_assumed_release_is_not_a_deadline():
     """vSphere 8.0 reaches end of support before Windows Server 2022, which sets the deadline only if that release was stated."""
     packs, issuers = PacksByDay(QUESTION), ("microsoft", "broadcom")
-    days = ExpiryFinder(Requirements(packs.on(DAY, issuers), Level.FULL), packs.dated(issuers), DAY)
+    days = ExpiryFinder(RequirementSet(packs.on(DAY, issuers), Level.FULL), packs.dated(issuers), DAY)
 
     def last_day(source: Source, unnamed: tuple[str, ...] = ()) -> str | None:
         stated = [

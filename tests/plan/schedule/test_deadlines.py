@@ -27,7 +27,7 @@ from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.schedule.due_dates import Deadline, earliest
 from supportable.plan.schedule.phases import DueWork
 from supportable.plan.schedule.postponing import with_postponed
-from supportable.plan.search.requirements import Requirements
+from supportable.plan.search.requirements import RequirementSet
 from supportable.policy.engine.clauses import Level, select
 from supportable.policy.engine.compile import compile_pack
 from supportable.policy.question import PolicyQuery
@@ -45,7 +45,7 @@ COMING_RULE = rule(FENCING, True, caps="some", dates=ValidityPeriod(since="2029-
 def finder(*rules, level=Level.FULL, documents=()):
     pack = judgements.pack("acme", (LIFE_CYCLE, *rules), documents)._replace(matrices=(Matrix("ends", (OS_RELEASE,), ROWS, UNKNOWN),))
     today = compile_pack(select(pack, (), DAY, DAY))
-    return ExpiryFinder(Requirements([today], level), [PackHistory(pack, today, None, DAY)], DAY)
+    return ExpiryFinder(RequirementSet([today], level), [PackHistory(pack, today, None, DAY)], DAY)
 
 
 def running(*releases, **values):

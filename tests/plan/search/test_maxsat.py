@@ -11,10 +11,10 @@ from plan_cases import deployment_for, faulty_copies
 from shipped import shipped_packs
 from supportable.plan.make import load_model
 from supportable.plan.search import maxsat
-from supportable.plan.search.alternatives import others
-from supportable.plan.search.conflicts import core_of
+from supportable.plan.search.alternatives import find_equally_cheap
+from supportable.plan.search.conflicts import find_conflict
 from supportable.plan.search.search import Planner
-from supportable.plan.search.search_space import Requirements, SearchSpace
+from supportable.plan.search.search_space import RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.load import prepare
 from supportable.verdict.judge import judge
@@ -35,7 +35,7 @@ def model():
 @pytest.fixture(scope="module")
 def full_support(model):
     """Return the requirements of the built-in policies for the level `full`."""
-    return Requirements(prepare(shipped_packs(), **DATES), Level.FULL, (), model.rules)
+    return RequirementSet(prepare(shipped_packs(), **DATES), Level.FULL, (), model.rules)
 
 
 def random_deployments(requirement_set, model, numbers, copies=4):
@@ -76,10 +76,10 @@ def test_a_planner_that_can_fall_back_proves_every_answer(full_support, model):
         found = planner.cheapest()
         assert found.proven, seed
         assert found.cost == maxsat.cheapest(planner).cost, seed
-        core, _ = core_of(planner, found.cost)
+        core, _ = find_conflict(planner, found.cost)
         assert maxsat.cheapest(planner, found.cost, core).choice is None, seed
         for number in core:
             assert maxsat.cheapest(planner, found.cost, set(core) - {number}).choice is not None, seed
         if found.choice is not None:
-            more, _ = others(planner, found, 3)
+            more, _ = find_equally_cheap(planner, found, 3)
             assert all(planner.cost(choice) == found.cost and not planner.unmet_after(choice) for choice in more), seed

@@ -12,9 +12,9 @@ from small_plans import slots_of, space_of
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
 from supportable.plan.search import maxsat
-from supportable.plan.search.alternatives import others, work_of
-from supportable.plan.search.conflicts import core_of
-from supportable.plan.search.lower_bounds import NEVER, State
+from supportable.plan.search.alternatives import find_equally_cheap, signature_of
+from supportable.plan.search.conflicts import find_conflict
+from supportable.plan.search.lower_bounds import INFINITE_COST, PartialPlan
 from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES
 from supportable.policy.engine.evaluate import evaluate
@@ -80,7 +80,7 @@ class Everything:
 
     @cached_property
     def cheapest(self):
-        return min((cost for cost, _, left in self.choices if not left), default=NEVER)
+        return min((cost for cost, _, left in self.choices if not left), default=INFINITE_COST)
 
     @cached_property
     def cores(self):
@@ -134,7 +134,7 @@ def test_the_cheapest_choice_matches_exhaustive_search(everything, way):
     for seed, every in enumerate(everything):
         found = way(every.planner)
         assert found.proven, seed
-        assert (found.choice is None) == (every.cheapest == NEVER), seed
+        assert (found.choice is None) == (every.cheapest == INFINITE_COST), seed
         assert found.cost == every.cheapest, seed
         if found.choice is not None:
             assert every.cost(found.choice) == every.planner.cost(found.choice) == found.cost, seed
@@ -145,10 +145,10 @@ def test_the_cheapest_choice_matches_exhaustive_search(everything, way):
 
 def bound_at_start(planner, numbers):
     """Return the search's lower bound on the cost of meeting some unmet requirements, before any choice."""
-    state, total = State({}, frozenset(), frozenset()), 0
+    state, total = PartialPlan({}, frozenset(), frozenset()), 0
     for number in numbers:
         bound = planner._bound_for(number, state)
-        total = min(NEVER, total + bound.cost)
+        total = min(INFINITE_COST, total + bound.cost)
         planner._claim(bound, state.claimed_costs)
     return total
 
@@ -158,7 +158,7 @@ def test_a_bound_never_exceeds_what_a_choice_costs(everything):
     for seed, every in enumerate(everything):
         now = every.planner.unmet_after({})
         for number in now:
-            alone = min((cost for cost, _, left in every.choices if number not in left), default=NEVER)
+            alone = min((cost for cost, _, left in every.choices if number not in left), default=INFINITE_COST)
             assert bound_at_start(every.planner, [number]) <= alone, seed
         assert bound_at_start(every.planner, now) <= every.cheapest, seed
 
@@ -166,21 +166,21 @@ def test_a_bound_never_exceeds_what_a_choice_costs(everything):
 def test_the_core_is_a_smallest_set_that_cannot_be_met_for_less(everything):
     """The core of the least cost is one of the smallest sets of requirements that no cheaper choice meets."""
     for seed, every in enumerate(everything):
-        core, smallest = core_of(every.planner, every.cheapest)
+        core, smallest = find_conflict(every.planner, every.cheapest)
         assert smallest, seed
         assert core in every.cores, seed
 
 
-@pytest.mark.parametrize("way", [others, maxsat.others], ids=["search", "maxsat"])
+@pytest.mark.parametrize("way", [find_equally_cheap, maxsat.others], ids=["search", "maxsat"])
 def test_the_alternatives_are_all_plans_of_the_least_cost(everything, way):
     """The first plan and its alternatives are all the cheapest plans without unneeded work, each with distinct work."""
     for seed, every in enumerate(everything):
-        if every.cheapest == NEVER:
+        if every.cheapest == INFINITE_COST:
             continue
         first = every.planner.cheapest()
         more, all_listed = way(every.planner, first, 100)
-        work_sets = [work_of(every.planner, choice) for choice in (first.choice, *more)]
-        every_work = {work_of(every.planner, choice) for cost, choice, left in every.choices if cost == every.cheapest and not left}
+        work_sets = [signature_of(every.planner, choice) for choice in (first.choice, *more)]
+        every_work = {signature_of(every.planner, choice) for cost, choice, left in every.choices if cost == every.cheapest and not left}
         needed = {tasks for tasks in every_work if not any(other < tasks for other in every_work)}
         assert all_listed, seed
         assert len(work_sets) == len(set(work_sets)), seed

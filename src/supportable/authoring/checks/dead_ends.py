@@ -22,9 +22,9 @@ from supportable.facts.dates import NO_DATE, add_days
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import FALSE
 from supportable.plan.model.cost_model import CostModel
-from supportable.plan.search.conflicts import core_of
+from supportable.plan.search.conflicts import find_conflict
 from supportable.plan.search.search import Planner
-from supportable.plan.search.search_space import NO_POLICY_APPLIES, Requirements, SearchSpace
+from supportable.plan.search.search_space import NO_POLICY_APPLIES, RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Clause, Pack, calendar_of, select
 from supportable.policy.engine.compile import compile_pack
 from supportable.policy.engine.evaluate import evaluate
@@ -114,16 +114,16 @@ def _build_query_for_support(packs: Sequence[Pack]) -> WitnessQuery:
     return WitnessQuery([one_applies, *map(not_failed, requirements)], tuple(matrices.values()))
 
 
-def _compile_requirements(packs: Sequence[Pack], model: CostModel, day: str, *, known: str) -> Requirements:
+def _compile_requirements(packs: Sequence[Pack], model: CostModel, day: str, *, known: str) -> RequirementSet:
     """Return the requirements for the issuer's best tier on a date."""
     compiled = [compile_pack(select(pack, as_of=day, known=known)) for pack in packs]
     best_level = max(tier.level for pack in packs for tier in pack.tiers)
-    return Requirements(compiled, best_level, (packs[0].issuer,), model.rules)
+    return RequirementSet(compiled, best_level, (packs[0].issuer,), model.rules)
 
 
 def _find_blocking_clauses(planner: Planner, cost: int) -> tuple[Clause, ...]:
     """Return the clauses that together leave the planner no solution."""
-    numbers, _ = core_of(planner, cost)
+    numbers, _ = find_conflict(planner, cost)
     requirements = planner.space.requirement_set.requirements
     return tuple(requirements[number].clause for number in numbers if number != NO_POLICY_APPLIES)
 

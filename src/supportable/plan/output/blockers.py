@@ -20,7 +20,7 @@ from supportable.plan.output.step_instructions import OMITTED_PAIR
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.hazards import Hazard
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.search.obstacles import ALLOWED, KEPT, Blocked, Obstacle
+from supportable.plan.search.obstacles import ALLOWED, KEPT, BlockedRequirement, Obstacle
 from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 
@@ -37,7 +37,7 @@ def list_blockers(planned: Planned, advice: Advice) -> Iterator[Blocker]:
     if plan.solutions:
         yield from (Blocker(_with_fix(problem.text, problem.fix)) for problem in planned.remaining_problems)
     yield from (Blocker(describe_hazard(hazard)) for hazard in advice.hazards)
-    if not (plan.solutions or plan.first or planned.is_unclear):
+    if not (plan.solutions or plan.identity_checks or planned.is_unclear):
         yield from _list_unmet_requirements(planned, advice)
 
 
@@ -47,7 +47,7 @@ def describe_hazard(hazard: Hazard) -> str:
 
 
 def _list_unmet_requirements(planned: Planned, advice: Advice) -> Iterator[Blocker]:
-    conflict = planned.plan.core
+    conflict = planned.plan.conflict
     problems = _find_unsolved_problems(planned, advice)
     failing_now = [blocked for blocked in conflict if blocked.requirement.clause.id in problems]
     if problems and not failing_now:
@@ -79,7 +79,7 @@ def _with_fix(text: str, fix: str | None) -> str:
     return printable(f"{text} {fix or ''}".strip())
 
 
-def _explain_obstacles(blocked: Blocked, kept_by_user: Collection[str]) -> str:
+def _explain_obstacles(blocked: BlockedRequirement, kept_by_user: Collection[str]) -> str:
     """Return the sentences on why the facts behind a requirement cannot change."""
     clause = blocked.requirement.clause
     conditions = [part for part in walk(clause.requires or clause.applies) if isinstance(part, Is)]

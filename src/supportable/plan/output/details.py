@@ -22,9 +22,9 @@ from supportable.pages.words import and_more, counted, day_in_words, printable
 from supportable.plan.model.cost_model import CostModel, Price
 from supportable.plan.output.words import done_words, either, expected_values, item_names, named, of, value_words
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.search.obstacles import FEATURE_STAYS, Blocked, Obstacle
+from supportable.plan.search.obstacles import FEATURE_STAYS, BlockedRequirement, Obstacle
 from supportable.plan.search.search_space import YOU, Requirement
-from supportable.plan.search.steps import Plan, Solution, Step, StepKind
+from supportable.plan.search.steps import Plan, PlanStep, Solution, StepKind
 from supportable.timeline.words import name_state
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import cite_clause, describe_strict_level
@@ -123,8 +123,8 @@ def details_of(planned: Planned) -> PlanDetails:
     suffix = f" for {', '.join(plan.issuers)}" if plan.issuers else ""
     as_of, known = day_in_words(planned.as_of), day_in_words(planned.known)
     solution = plan.solutions[0] if plan.solutions else None
-    steps = solution.steps if solution else plan.first
-    verdicts_after = solution.verdicts if solution else plan.now
+    steps = solution.steps if solution else plan.identity_checks
+    verdicts_after = solution.verdicts if solution else plan.current_verdicts
     if planned.unread_words:
         outcome = printable(f"no steps, because this was not understood: {'; '.join(planned.unread_words)}")
     elif planned.choices:
@@ -134,8 +134,8 @@ def details_of(planned: Planned) -> PlanDetails:
     return PlanDetails(
         name=printable(plan.deployment.name),
         target=f"target: {target_words(plan.level.word)}{suffix} on {as_of}, with the policies known on {known}",
-        levels_by_issuer=tuple(_levels_by_issuer(plan.now, verdicts_after)),
-        now=_level_lines(plan.now),
+        levels_by_issuer=tuple(_levels_by_issuer(plan.current_verdicts, verdicts_after)),
+        now=_level_lines(plan.current_verdicts),
         answer=outcome,
         changes=tuple(_describe_title(step) for step in steps if step.kind is StepKind.CHANGE),
         has_plan=solution is not None,
@@ -147,7 +147,7 @@ def details_of(planned: Planned) -> PlanDetails:
         duties=tuple(requirement_lines_of(duty) for duty in plan.duties),
         others=_alternatives_note(plan),
         core_reason=_explain_conflict(plan),
-        core=tuple(_describe_blocking(blocker, with_facts=not plan.solutions) for blocker in plan.core),
+        core=tuple(_describe_blocking(blocker, with_facts=not plan.solutions) for blocker in plan.conflict),
         model=_model_note(model),
         unread=tuple((printable(unread.file), printable(unread.reason)) for unread in planned.unread),
     )
@@ -157,7 +157,7 @@ IDENTIFYING_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE, OS_RELEASE)
 """The fields that identify a deployment. If one of them turns out differently, the whole plan is invalid."""
 
 
-def _unknown_facts_note(steps: Sequence[Step]) -> str:
+def _unknown_facts_note(steps: Sequence[PlanStep]) -> str:
     checks = [step for step in steps if step.kind is StepKind.CHECK]
     if not checks:
         return ""
@@ -208,12 +208,12 @@ def _describe_outcome(plan: Plan, certain: bool) -> str:
         if plan.proven:
             return f"the cheapest plan costs {counted(cost, 'point')}"
         return f"this plan costs {counted(cost, 'point')}; a cheaper one may exist, but none costs less than {plan.at_least}"
-    if plan.first:
-        missing_fields = ", ".join(step.field for step in plan.first)
+    if plan.identity_checks:
+        missing_fields = ", ".join(step.field for step in plan.identity_checks)
         return f"the plan depends on the installed software, which is not known ({missing_fields}): find that out and plan again"
     if not plan.proven:
         return "the search reached its limit without finding a plan, but one may exist; use `--keep` or `--allow` to narrow the search"
-    if not any(verdict.applies for verdict in plan.now) and not plan.core:
+    if not any(verdict.applies for verdict in plan.current_verdicts) and not plan.conflict:
         return "no document applies to this deployment; use `--issuer` to plan changes that bring it under a vendor's policies"
     only = " without relying on unknown facts" if certain else ""
     return f"no plan reaches {target_words(plan.level.word)}{only}: the rules below cannot all be met"
@@ -239,15 +239,15 @@ def _alternatives_note(plan: Plan) -> str:
 
 
 def _explain_conflict(plan: Plan) -> str:
-    if not plan.core:
+    if not plan.conflict:
         return ""
-    size = "" if plan.core_smallest else " (a smaller set may exist; the search reached its limit)"
+    size = "" if plan.is_conflict_smallest else " (a smaller set may exist; the search reached its limit)"
     if plan.solutions:
-        reasons = [obstacle.why for blocked in plan.core for obstacle in blocked.obstacles]
+        reasons = [obstacle.why for blocked in plan.conflict for obstacle in blocked.obstacles]
         proviso = " without removing a feature" if FEATURE_STAYS in reasons else ""
-        these = "this rule" if len(plan.core) == 1 else f"these {len(plan.core)} rules together"
+        these = "this rule" if len(plan.conflict) == 1 else f"these {len(plan.conflict)} rules together"
         return f"{these} cannot be met for less{proviso}{size}"
-    these = f"these {len(plan.core)} rules cannot be met together" if len(plan.core) > 1 else "this rule cannot be met"
+    these = f"these {len(plan.conflict)} rules cannot be met together" if len(plan.conflict) > 1 else "this rule cannot be met"
     return f"{these}, whatever is changed{size}"
 
 
@@ -255,7 +255,7 @@ def _list_differences(solution: Solution, first: Solution) -> tuple[str, ...]:
     return tuple(_describe_title(step) for step in solution.steps if not _contains_step(first, step))
 
 
-def _contains_step(solution: Solution, step: Step) -> bool:
+def _contains_step(solution: Solution, step: PlanStep) -> bool:
     for other in solution.steps:
         has_same_subject = (other.kind, other.field, other.items) == (step.kind, step.field, step.items)
         # A check is the same whatever it expects to find.
@@ -264,15 +264,15 @@ def _contains_step(solution: Solution, step: Step) -> bool:
     return False
 
 
-def _describe_step(step: Step, number: int) -> StepLines:
+def _describe_step(step: PlanStep, number: int) -> StepLines:
     is_check = step.kind is StepKind.CHECK
     is_question = is_check or step.kind is StepKind.FIRST
     has_sources = any(fact.sources for _, fact in step.old)
     shows_current_values = has_sources or not is_question
     # Only a check has a `price_otherwise`, and the check of a listing never has.
     otherwise = ""
-    if step.otherwise is not None:
-        otherwise = f"otherwise it costs {_describe_price_parts(step.otherwise)} more"
+    if step.price_otherwise is not None:
+        otherwise = f"otherwise it costs {_describe_price_parts(step.price_otherwise)} more"
     elif is_check and step.field not in LISTINGS:
         otherwise = "otherwise plan again with the actual value"
     return StepLines(
@@ -285,11 +285,11 @@ def _describe_step(step: Step, number: int) -> StepLines:
         cost="included in the step above" if step.kind is StepKind.CHOOSE else _describe_price(step.price, step.cost),
         otherwise=otherwise,
         required_by=() if step.kind is StepKind.FIRST else tuple(map(requirement_lines_of, step.unmet_without)),
-        fixable=step.otherwise is not None,
+        fixable=step.price_otherwise is not None,
     )
 
 
-def _describe_title(step: Step) -> str:
+def _describe_title(step: PlanStep) -> str:
     suffix = of(step.items)
     if step.field in LISTINGS:
         return f"Check whether the list of {step.field} is complete"
@@ -305,7 +305,7 @@ def _describe_title(step: Step) -> str:
     return done_words(step.does, step.field, value) + on_items
 
 
-def _describe_current_values(step: Step) -> Iterable[str]:
+def _describe_current_values(step: PlanStep) -> Iterable[str]:
     grouped: dict[str, list[tuple[str | None, Fact]]] = {}
     for owner, fact in step.old:
         grouped.setdefault(format_fact(fact), []).append((owner, fact))
@@ -319,7 +319,7 @@ def _describe_current_values(step: Step) -> Iterable[str]:
         yield f"currently {subject} is {value}{where}"
 
 
-def _describe_expectation(step: Step) -> str:
+def _describe_expectation(step: PlanStep) -> str:
     if step.kind is StepKind.FIRST:
         return _unmet_by_issuer(step)
     if step.kind is not StepKind.CHECK or step.field in LISTINGS:
@@ -327,14 +327,14 @@ def _describe_expectation(step: Step) -> str:
     return f"the plan assumes: {expected_values(step)}" + (", which is unusual" if step.unusual else "")
 
 
-def _unmet_by_issuer(step: Step) -> str:
+def _unmet_by_issuer(step: PlanStep) -> str:
     """Count the unmet clauses that read an identifying field, by issuer. Nearly all do, so their ids would not help."""
     counts_by_issuer = Counter(requirement.pack.issuer for requirement in step.unmet_without if requirement.pack.issuer)
     shares = ", ".join(f"{number} from {issuer}" for issuer, number in counts_by_issuer.items())
     return f"needed by {counted(counts_by_issuer.total(), 'unmet rule')}: {shares}"
 
 
-def _describe_blocking(blocked: Blocked, *, with_facts: bool) -> Obstruction:
+def _describe_blocking(blocked: BlockedRequirement, *, with_facts: bool) -> Obstruction:
     """Describe a blocking clause. Its facts are listed only if there is no plan; otherwise the steps show them."""
     obstacles = blocked.obstacles if with_facts else ()
     facts = [_describe_obstacle(obstacle) for obstacle in obstacles if obstacle.why or not isinstance(obstacle.fact, Unknown)]

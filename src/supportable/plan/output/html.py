@@ -48,7 +48,7 @@ def render(planned: Planned) -> str:
     content, summary = details_of(planned), summary_of(planned, on_a_page=True)
     solutions = planned.plan.solutions
     initial_answer = planned.advice.before
-    packs = [compiled.pack for verdict in planned.plan.now for compiled in verdict.packs]
+    packs = [compiled.pack for verdict in planned.plan.current_verdicts for compiled in verdict.packs]
     return page(
         "plan/output/page.html.jinja",
         {**FILTERS, **_PLAN_FILTERS},

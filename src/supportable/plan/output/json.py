@@ -29,7 +29,7 @@ from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.plan.search.obstacles import Obstacle
 from supportable.plan.search.search_space import Requirement
-from supportable.plan.search.steps import Solution, Step
+from supportable.plan.search.steps import PlanStep, Solution
 from supportable.policy.engine.clauses import Level
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Verdict
@@ -58,12 +58,12 @@ def render(planned: Planned) -> str:
         "proven": plan.proven,
         "all_told": plan.all_listed,
         "at_least": plan.at_least if plan.solutions or plan.met else None,
-        "now": [_verdict(verdict) for verdict in plan.now if verdict.applies],
-        "first": [_step(step) for step in plan.first],
+        "now": [_verdict(verdict) for verdict in plan.current_verdicts if verdict.applies],
+        "first": [_step(step) for step in plan.identity_checks],
         "ways": [_solution(solution) for solution in plan.solutions],
         "minding": [_requirement(duty) for duty in plan.duties],
-        "core": [{**_requirement(blocked.requirement), "facts": list(map(_obstacle, blocked.obstacles))} for blocked in plan.core],
-        "core_smallest": plan.core_smallest,
+        "core": [{**_requirement(blocked.requirement), "facts": list(map(_obstacle, blocked.obstacles))} for blocked in plan.conflict],
+        "core_smallest": plan.is_conflict_smallest,
         "advice": _advice(planned),
         "path": _path(planned.path) if planned.path is not None else None,
         "read": [{"file": printable(file), "reader": reader} for file, reader in planned.read],
@@ -171,7 +171,7 @@ def _solution(solution: Solution) -> Json:
     }
 
 
-def _step(step: Step) -> Json:
+def _step(step: PlanStep) -> Json:
     return {
         "kind": step.kind,
         "field": step.field,
@@ -182,7 +182,7 @@ def _step(step: Step) -> Json:
         "does": step.does,
         "cost": step.cost,
         "price": step.price.by_key(),
-        "otherwise": step.otherwise.by_key() if step.otherwise is not None else None,
+        "otherwise": step.price_otherwise.by_key() if step.price_otherwise is not None else None,
         "asked_by": [_requirement(needed) for needed in step.unmet_without],
     }
 

@@ -59,9 +59,9 @@ def waits_for_end_dates(advice: Advice) -> bool:
 def _waits_for_answers(planned: Planned, advice: Advice) -> bool:
     """Whether facts must be known first, or the search found neither steps nor an obstacle for a `--want` while the status is open."""
     plan = planned.plan
-    if plan.first:
+    if plan.identity_checks:
         return True
-    if plan.met or plan.solutions or plan.core:
+    if plan.met or plan.solutions or plan.conflict:
         return False
     return bool(planned.limits.want) and advice.before.status == OPEN
 
@@ -102,7 +102,7 @@ def _explain_missing_plan(planned: Planned, advice: Advice, target: str, *, on_a
     if not plan.proven:
         option = "" if on_a_page else " Use `--keep` to narrow the search."
         return f"The search reached its limit without finding a plan, but one may exist.{option}"
-    if not plan.core:
+    if not plan.conflict:
         option = "" if on_a_page else " Use `--issuer NAME` to plan changes that bring it under that vendor's policies."
         return f"No document applies to this deployment.{option}"
     if planned.barriers:
@@ -110,6 +110,6 @@ def _explain_missing_plan(planned: Planned, advice: Advice, target: str, *, on_a
     steps_meanwhile = [scheduled.step for phase in advice.meanwhile for scheduled in phase.steps]
     if any(step.is_wanted for step in steps_meanwhile):
         return f"What you asked for does not lead to {target}. This remains:"
-    if any(is_wish(blocker.requirement.clause) for blocker in plan.core):
+    if any(is_wish(blocker.requirement.clause) for blocker in plan.conflict):
         return f"None of the changes that can be planned leads to what you asked for with {target}. This remains:"
     return f"None of the changes that can be planned leads to {target}. Resolve this first:"

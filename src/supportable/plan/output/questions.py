@@ -32,9 +32,9 @@ def list_open_questions(planned: Planned, advice: Advice) -> tuple[OpenQuestion,
 def _list_questions_on_result(planned: Planned, advice: Advice) -> tuple[OpenQuestion, ...]:
     """Return the questions to check. Known and reset fields are skipped unless the status depends on them."""
     result, plan = advice.last, planned.plan
-    if plan.first and not result.questions:
+    if plan.identity_checks and not result.questions:
         # These facts must be known before anything can be planned.
-        return tuple(open_question(question_of(step.field), (step.field,), plan.deployment) for step in plan.first)
+        return tuple(open_question(question_of(step.field), (step.field,), plan.deployment) for step in plan.identity_checks)
     if not advice.phases or result.status == OPEN:
         # A rule and an assumption may ask for the same fact. The assumption's question is kept: it comes later, and names the product.
         return tuple({question.fields or question.text: question for question in result.questions}.values())

@@ -21,7 +21,7 @@ from supportable.pages.words import printable
 from supportable.plan.model.topics import describe_any_fix
 from supportable.plan.schedule.phases import ROLE
 from supportable.plan.schedule.schedule import ScheduledStep
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 from supportable.policy.engine.fixes import NOT_STATED, Effects, Fix
 from supportable.policy.engine.templates import placeholders_of
 from supportable.policy.tables.products import minor_release_rules
@@ -72,7 +72,7 @@ class StepFixes:
             return _put_in_order((), alternatives=self._list_shown_fixes(step)[:1])
         return Checklist()
 
-    def _list_shown_fixes(self, step: Step) -> list[Fix]:
+    def _list_shown_fixes(self, step: PlanStep) -> list[Fix]:
         return [self._shown_by_clause[rule.clause.id] for rule in step.unmet_without if rule.clause.id in self._shown_by_clause]
 
     def _find_fix(self, scheduled: ScheduledStep) -> Fix | None:
@@ -89,7 +89,7 @@ class StepFixes:
         # A fix with a precaution cannot be the title: the user would read the work before the precaution.
         return None if topic_fix is None or topic_fix.effects.first else topic_fix
 
-    def _complete_topic_fix(self, topic_fix: Fix, step: Step) -> Checklist:
+    def _complete_topic_fix(self, topic_fix: Fix, step: PlanStep) -> Checklist:
         """Return the rest of a fix after its title, and the fixes of the other rules on the same topic."""
         _, rest = split_first_sentence(topic_fix.text)
         others = [_with_impact(fix) for fix in list_own_fixes(step, self._problems) if fix.text != topic_fix.text]
@@ -105,7 +105,7 @@ class StepFixes:
         move = move or f"Update to {scheduled.name}."
         return fix._replace(text=fix.text.replace(f"{move} ", "", 1))
 
-    def _find_command(self, step: Step) -> Fix | None:
+    def _find_command(self, step: PlanStep) -> Fix | None:
         """Return the first fix with a command for a step's field. Any other only repeats the title."""
         for rule in step.unmet_without:
             # A fix that states its values is not the one that this step carries out.
@@ -117,7 +117,7 @@ class StepFixes:
                 return _with_impact(fix)
         return None
 
-    def _list_topic_fixes(self, step: Step) -> Iterator[Fix]:
+    def _list_topic_fixes(self, step: PlanStep) -> Iterator[Fix]:
         """Yield the fixes of the rules that object to a topic itself."""
         for rule in step.unmet_without:
             required = fields_required(rule.clause, rule.pack)
@@ -128,7 +128,7 @@ class StepFixes:
             if fix and objects_to_topic and not _repeats_title(fix, step):
                 yield _with_impact(fix)
 
-    def _list_topic_alternatives(self, step: Step) -> Iterator[Fix]:
+    def _list_topic_alternatives(self, step: PlanStep) -> Iterator[Fix]:
         """Yield the fixes that keep a topic."""
         for rule in step.unmet_without:
             required, fix = fields_required(rule.clause, rule.pack), self._shown_by_clause.get(rule.clause.id)
@@ -137,7 +137,7 @@ class StepFixes:
                 yield fix
 
 
-def _repeats_title(fix: Fix, step: Step) -> bool:
+def _repeats_title(fix: Fix, step: PlanStep) -> bool:
     return fix.describe() == f"{step.does}."
 
 
@@ -174,7 +174,7 @@ def split_sentences(text: str) -> list[str]:
     return _SENTENCE_BREAK.split(printable(text)) if text else []
 
 
-def find_step_fix(step: Step, problems: Sequence[Problem], nodes: Sequence[KnownValues]) -> Fix | None:
+def find_step_fix(step: PlanStep, problems: Sequence[Problem], nodes: Sequence[KnownValues]) -> Fix | None:
     """Return the fix with stated effects that changes a step's field, if one of its rules has it."""
     shown = {problem.clause: problem.remedy for problem in problems}
     failing_first = sorted(step.unmet_without, key=lambda rule: rule.clause.id not in shown)
@@ -198,7 +198,7 @@ def find_step_fix(step: Step, problems: Sequence[Problem], nodes: Sequence[Known
     return None
 
 
-def list_own_fixes(step: Step, problems: Sequence[Problem]) -> list[Fix]:
+def list_own_fixes(step: PlanStep, problems: Sequence[Problem]) -> list[Fix]:
     """Return the fixes of the rules that require a step: those that `check` shows, or else those of the rules that will fail."""
     clauses = {rule.clause.id for rule in step.unmet_without}
     step_problems = [problem for problem in problems if problem.clause in clauses]

@@ -19,8 +19,8 @@ from supportable.pages.words import joined, printable
 from supportable.plan.output.words import done_words, inside, named
 from supportable.plan.schedule.phases import ROLE
 from supportable.plan.schedule.schedule import ScheduledStep
-from supportable.plan.search.baseline import ANOTHER
-from supportable.plan.search.steps import Step
+from supportable.plan.search.baseline import ANOTHER_NODE
+from supportable.plan.search.steps import PlanStep
 from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name
 
 NAMED_MAX = 4
@@ -43,7 +43,7 @@ class Machines(NamedTuple):
             return ""  # These two stand for any number of nodes.
         if self.is_single and is_only_counted(names):
             return ""
-        if names and ANOTHER in items and not self.is_single:
+        if names and ANOTHER_NODE in items and not self.is_single:
             names.append("the other nodes")
         are_only_numbered = len(names) > 1 and is_only_counted(names)
         if is_every and (len(names) > NAMED_MAX or are_only_numbered):
@@ -116,7 +116,7 @@ def _name_work(scheduled: ScheduledStep, machines: Machines, *, value: str, acti
     return f"On {targets}: {inside(action)}" if machines.name(items) else action
 
 
-def _describe_accompanying(main: Step, along: Sequence[Step]) -> str:
+def _describe_accompanying(main: PlanStep, along: Sequence[PlanStep]) -> str:
     """Describe the changes that come with a step, as a suffix: an update as part of the name, the rest in brackets."""
     steps = [step for step in along if _belongs_in_title(step)]
     updates = "".join(_describe_update(main, step) for step in steps if step.field in RELEASE_FIELD_OF)
@@ -131,7 +131,7 @@ def _describe_accompanying(main: Step, along: Sequence[Step]) -> str:
     return updates + brackets + topology
 
 
-def _belongs_in_title(step: Step) -> bool:
+def _belongs_in_title(step: PlanStep) -> bool:
     target = step.values[0]
     # Component versions come with the release; the details list them.
     if FIELDS[step.field].kind == "version" or target is ABSENT:
@@ -140,7 +140,7 @@ def _belongs_in_title(step: Step) -> bool:
     return target != 0 or step.field == OS_MINOR_RELEASE
 
 
-def _describe_update(main: Step, update: Step) -> str:
+def _describe_update(main: PlanStep, update: PlanStep) -> str:
     """Return what an update adds to the name of a release: `.4`, or ` SP7`."""
     value = update.values[0]
     if main.field == OS_RELEASE == RELEASE_FIELD_OF[update.field]:

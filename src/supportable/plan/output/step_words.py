@@ -43,7 +43,7 @@ class StepWords:
         self._names = [node.name for node in deployment.nodes]
         self._machines = Machines(len(self._names), is_counted=advice.start.node_list.complete, is_single=advice.machine)
         self._fixes = StepFixes([problem for problem in advice.before.findings if not problem.application], deployment.node_views())
-        self._packs = [compiled for verdict in planned.plan.now for compiled in verdict.packs]
+        self._packs = [compiled for verdict in planned.plan.current_verdicts for compiled in verdict.packs]
 
     def describe(self, scheduled: ScheduledStep, number: int, phase: Sequence[ScheduledStep], label: str = "") -> StepSummary:
         is_single_machine = scheduled.program.is_alone if scheduled.program else self._machines.is_single

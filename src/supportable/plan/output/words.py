@@ -9,8 +9,8 @@ from supportable.facts.fact import ABSENT, Absence, Value, spell_value
 from supportable.facts.fields import FIELDS, Field
 from supportable.facts.item_names import is_only_counted, is_placeholder_name
 from supportable.pages.words import and_more, capitalised, joined, printable, shortened
-from supportable.plan.search.baseline import ANOTHER, PLACEHOLDER_NODES
-from supportable.plan.search.steps import Step
+from supportable.plan.search.baseline import ANOTHER_NODE, PLACEHOLDER_NODES
+from supportable.plan.search.steps import PlanStep
 from supportable.verdict.deciding import OTHER_TEXTS
 
 _ITEMS_MAX = 6
@@ -59,12 +59,12 @@ def describe_duty(says: str, issuer: str) -> str:
 def named(items: Iterable[str]) -> list[str]:
     """Return the names of items, without placeholders. Numbered nodes get none if there are more of them.
 
-    >>> named(["db1", ANOTHER]), named(["node 1", "node 2", ANOTHER])
+    >>> named(["db1", ANOTHER_NODE]), named(["node 1", "node 2", ANOTHER_NODE])
     (['db1'], [])
     """
     items = tuple(items)
     names = [printable(item) for item in items if item not in PLACEHOLDER_NODES and not is_placeholder_name(item)]
-    return [] if ANOTHER in items and is_only_counted(names) else names
+    return [] if ANOTHER_NODE in items and is_only_counted(names) else names
 
 
 def value_words(value: Value | Absence) -> str:
@@ -81,7 +81,7 @@ def value_words(value: Value | Absence) -> str:
     return {"0.0.1": "earlier than any named", "999999": "later than any named"}.get(text, printable(text))
 
 
-def expected_values(step: Step) -> str:
+def expected_values(step: PlanStep) -> str:
     """Describe the results of a check with which the plan works: as a range if possible, otherwise by the shorter list."""
     good, bad, field = step.values, step.other_values, FIELDS[step.field]
     if not bad:

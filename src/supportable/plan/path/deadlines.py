@@ -20,7 +20,7 @@ from supportable.facts.fact import Absence, Known, Unknown, Value
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
-from supportable.plan.search.search_space import Requirement, Requirements
+from supportable.plan.search.search_space import Requirement, RequirementSet
 from supportable.policy.engine.clauses import Pack, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, NOT_APPLICABLE, Listings, Outcomes, listings_of
 from supportable.policy.tables.products import minor_release_rules, release_fields
@@ -44,12 +44,12 @@ LastDayOf = Callable[[Deployment], LastDay]
 
 
 class ExpiryFinder:
-    """Finds when deployments drop below the level of one `Requirements`.
+    """Finds when deployments drop below the level of one `RequirementSet`.
 
     Only a definite failure counts, not a requirement that becomes unknown.
     """
 
-    def __init__(self, requirement_set: Requirements, packs: Iterable[PackHistory], as_of: str) -> None:
+    def __init__(self, requirement_set: RequirementSet, packs: Iterable[PackHistory], as_of: str) -> None:
         self.requirement_set, self.as_of = requirement_set, as_of
         pack_ids = {compiled.pack.id for compiled in requirement_set.packs}
         self._packs = [pack for pack in packs if pack.whole.id in pack_ids]
@@ -114,7 +114,7 @@ class ExpiryFinder:
     def _is_uncovered(self, day: str, deployment: Deployment, listings: Listings) -> bool:
         """Whether on a date no requirement applies to the deployment, or none of an issuer that the user named."""
         applicable = {pack.whole.issuer for pack in self._packs if pack.on(day).run(deployment.values, listings).applies}
-        return not applicable or not applicable.issuperset(self.requirement_set.named)
+        return not applicable or not applicable.issuperset(self.requirement_set.named_issuers)
 
 
 class _ChangeDates:

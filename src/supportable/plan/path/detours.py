@@ -125,7 +125,7 @@ def _list_values_to_try(tasks: Tasks, field: str, fact_refs: list[FactRef]) -> I
 def _unmet_count(tasks: Tasks, effects: Mapping[FactRef, FactValue]) -> int:
     """Count the unmet requirements with these fact values. A broken compatibility rule counts as 1000."""
     deployment = tasks.base_with(effects)
-    numbers = tasks.space.blocking(deployment.values, listings_of(deployment))
+    numbers = tasks.space.list_unmet(deployment.values, listings_of(deployment))
     return sum(1000 if number in tasks.rules else 1 for number in numbers)
 
 

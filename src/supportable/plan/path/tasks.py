@@ -21,7 +21,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import FactValue, with_chosen_values
 from supportable.plan.model.cost_model import Move
 from supportable.plan.search.search import Choice
-from supportable.plan.search.search_space import Requirements, SearchSpace
+from supportable.plan.search.search_space import RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Listings, listings_of
 from supportable.verdict.deciding import FactRef
@@ -106,7 +106,7 @@ class Tasks:
         requirement_set = space.requirement_set
         self.full_requirement_set = requirement_set
         if requirement_set.level is not Level.FULL:
-            self.full_requirement_set = Requirements(requirement_set.packs, Level.FULL, requirement_set.named, space.model.rules)
+            self.full_requirement_set = RequirementSet(requirement_set.packs, Level.FULL, requirement_set.named_issuers, space.model.rules)
         self.rules = requirement_set.rule_numbers
         self.recording = CHANGE in requirement_set.fields
         validation = space.model.moves.get(RUN)
@@ -278,7 +278,7 @@ class Tasks:
         key = (deployment_progress, present, node_count, records)
         violations = self._violations.get(key)
         if violations is None:
-            unmet = self.space.blocking(*self._build_pack_inputs(deployment_progress, present, node_count, records))
+            unmet = self.space.list_unmet(*self._build_pack_inputs(deployment_progress, present, node_count, records))
             blocking = tuple(rule for rule in unmet if rule not in self.rules)
             broken = tuple(rule for rule in unmet if rule in self.rules)
             violations = self._violations[key] = Violations(blocking, broken)

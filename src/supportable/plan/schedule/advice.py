@@ -34,8 +34,8 @@ from supportable.plan.schedule.timetable import Phase as Phase
 from supportable.plan.schedule.timetable import schedule_at_once as schedule_at_once
 from supportable.plan.schedule.timetable import schedule_phases
 from supportable.plan.search.search import Planner
-from supportable.plan.search.simplify import settled, simplified
-from supportable.plan.search.steps import Solution, Step, StepKind, build_solution
+from supportable.plan.search.simplify import complete_choice, simplify_choice
+from supportable.plan.search.steps import PlanStep, Solution, StepKind, build_solution
 from supportable.upgrades.releases import is_later
 
 OFFER_DAYS_MIN = 30
@@ -99,7 +99,7 @@ class Advice(NamedTuple):
         return None
 
     @property
-    def first(self) -> tuple[Step, ...]:
+    def first(self) -> tuple[PlanStep, ...]:
         """The steps of the leading phase."""
         leading = self.leading
         if leading is None:
@@ -198,9 +198,11 @@ def _find_newer_release(solution: Solution | None, planner: Planner) -> Value | 
     for release in reversed(FIELDS[WORKLOAD_RELEASE].values):
         if not is_later(WORKLOAD_RELEASE, solution.choice[fact_ref], release) or release in planner.space.avoided(fact_ref):
             continue
-        if release in planner.space.not_yet(WORKLOAD_RELEASE) or planner.space.requirement_set.is_placeholder(WORKLOAD_RELEASE, release):
+        if release in planner.space.unreleased_values(WORKLOAD_RELEASE) or planner.space.requirement_set.is_placeholder(
+            WORKLOAD_RELEASE, release
+        ):
             continue
-        if settled(planner, {**solution.choice, fact_ref: release}) is not None:
+        if complete_choice(planner, {**solution.choice, fact_ref: release}) is not None:
             return release
     return None
 
@@ -276,7 +278,7 @@ def phases_for(result: TargetResult, evaluator: ResultEvaluator, route: Route = 
     """Yield the phases of a search result; none if it changes nothing."""
     planner = result.planner
     if result.choice:
-        solution = build_solution(planner, simplified(planner, result.choice), evaluator.packs, issuers=())
+        solution = build_solution(planner, simplify_choice(planner, result.choice), evaluator.packs, issuers=())
         order = Order(tuple(schedule_phases(solution, planner, evaluator=evaluator, route=route)))
         yield from make_safe(order, solution, planner, evaluator, route).phases
 
@@ -286,7 +288,7 @@ def as_advised(solution: Solution, advice: Advice) -> Solution:
     fact_refs = [fact_ref for scheduled in _steps_of(advice.phases) for fact_ref in fact_refs_set_by(scheduled.step)]
     positions = {fact_ref: position for position, fact_ref in enumerate(fact_refs)}
 
-    def rank(step: Step) -> tuple[bool, int]:
+    def rank(step: PlanStep) -> tuple[bool, int]:
         # Checks come first, and steps that the advice leaves out come last.
         position = positions.get(fact_refs_set_by(step)[0], len(fact_refs))
         return step.kind is not StepKind.CHECK, position

@@ -23,7 +23,7 @@ from supportable.plan.schedule.phases import DueWork
 from supportable.plan.schedule.route import ON_NEW_MACHINES
 from supportable.plan.schedule.schedule import Schedule
 from supportable.plan.schedule.scheduled_step import ScheduledStep
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 
 
 def alternative_in_place(at_start: Schedule, due: DueWork, planned: Sequence[ScheduledStep]) -> tuple[ScheduledStep, ...]:
@@ -79,7 +79,7 @@ def _fork_after_other_steps(schedule: Schedule, due: DueWork, planned: Sequence[
     return fork_after(schedule, [step for step in due.steps if step.field in fields])
 
 
-def _can_migration_wait(schedule: Schedule, migration: Sequence[Step], by: str | None) -> bool:
+def _can_migration_wait(schedule: Schedule, migration: Sequence[PlanStep], by: str | None) -> bool:
     """Return whether all that a migration replaces is now supported well beyond its deadline."""
     evaluator = schedule.answers
     ended = {dated_field(failure.outcome) for failure in evaluator.failures(schedule.result()) if not failure.bought}

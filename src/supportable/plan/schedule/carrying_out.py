@@ -25,7 +25,7 @@ from supportable.plan.schedule.migration import (
 from supportable.plan.schedule.partial_work import new_value, new_values
 from supportable.plan.schedule.schedule import Schedule
 from supportable.plan.schedule.scheduled_step import ScheduledStep
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 from supportable.upgrades.catching_up import find_catch_up_among
 from supportable.upgrades.parts import Hop, Method
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, releases_between
@@ -33,9 +33,9 @@ from supportable.upgrades.routes import changed_field
 from supportable.upgrades.way import can_skip_short_term
 
 
-def carry_out(schedule: Schedule, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
+def carry_out(schedule: Schedule, phase: Sequence[PlanStep]) -> Iterator[ScheduledStep]:
     """Yield the steps of one phase with their intermediate hops, without their answers."""
-    on_new_cluster: list[Step] = []
+    on_new_cluster: list[PlanStep] = []
     if needs_new_cluster(schedule, phase):
         phase, on_new_cluster = _arrange_move(schedule, phase)
     for step in phase:
@@ -47,14 +47,14 @@ def carry_out(schedule: Schedule, phase: Sequence[Step]) -> Iterator[ScheduledSt
         yield from schedule.finish(step, phase, beside=beside)
 
 
-def fork_after(schedule: Schedule, steps: Sequence[Step]) -> Schedule:
+def fork_after(schedule: Schedule, steps: Sequence[PlanStep]) -> Schedule:
     """Return a copy of a schedule in which these steps are done."""
     fork = schedule.fork()
     list(carry_out(fork, steps))
     return fork
 
 
-def fork_until(schedule: Schedule, day: str, steps: Sequence[Step]) -> Schedule:
+def fork_until(schedule: Schedule, day: str, steps: Sequence[PlanStep]) -> Schedule:
     """Return a copy of a schedule in which these steps are done. A step goes only to its first stop, if that lasts until `day`."""
     stops = [(step, schedule.route.first_stop(step.field, day)) for step in steps]
     fork = fork_after(schedule, [step for step, stop in stops if not stop])
@@ -65,7 +65,7 @@ def fork_until(schedule: Schedule, day: str, steps: Sequence[Step]) -> Schedule:
     return fork
 
 
-def needs_new_cluster(schedule: Schedule, phase: Sequence[Step]) -> bool:
+def needs_new_cluster(schedule: Schedule, phase: Sequence[PlanStep]) -> bool:
     """Return whether the steps of a phase replace the cluster."""
     os_steps = [step for step in phase if step.field == OS_RELEASE]
     if not os_steps or schedule.route.in_place:
@@ -81,11 +81,11 @@ def needs_new_cluster(schedule: Schedule, phase: Sequence[Step]) -> bool:
     return Method.NEW_CLUSTER in methods or migrates_application(phase)
 
 
-def _arrange_move(schedule: Schedule, phase: Sequence[Step]) -> tuple[list[Step], list[Step]]:
+def _arrange_move(schedule: Schedule, phase: Sequence[PlanStep]) -> tuple[list[PlanStep], list[PlanStep]]:
     """Return the steps of a phase that builds a new cluster in their order, and those of them that are done on the new cluster."""
     steps = move_together(phase, new_cluster=True)
 
-    def is_on_new_cluster(step: Step) -> bool:
+    def is_on_new_cluster(step: PlanStep) -> bool:
         if step.field == WORKLOAD_RELEASE and step not in from_system_on(steps):
             return False  # The application is upgraded in place, before the move.
         return step.field == OS_RELEASE or is_for_new_system(step, steps, planner=schedule.planner)
@@ -103,7 +103,7 @@ def _arrange_move(schedule: Schedule, phase: Sequence[Step]) -> tuple[list[Step]
     return ordered, on_new_cluster + moved_updates
 
 
-def _prepare_old_cluster(schedule: Schedule, on_new_cluster: Sequence[Step], phase: Sequence[Step]) -> Iterator[ScheduledStep]:
+def _prepare_old_cluster(schedule: Schedule, on_new_cluster: Sequence[PlanStep], phase: Sequence[PlanStep]) -> Iterator[ScheduledStep]:
     """Yield what the old cluster needs before the new one is built, as Exchange 2016 needs CU23 before a migration to Exchange SE."""
     for step in on_new_cluster:
         # If the first stop leaves no problem, the new cluster can wait.
@@ -114,7 +114,7 @@ def _prepare_old_cluster(schedule: Schedule, on_new_cluster: Sequence[Step], pha
             yield schedule.on_the_way(hop, step)
 
 
-def _prepare_in_place(schedule: Schedule, step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
+def _prepare_in_place(schedule: Schedule, step: PlanStep, phase: Sequence[PlanStep]) -> Iterator[ScheduledStep]:
     """Yield all that comes before the last hop of a step on the present machines."""
     yield from _catch_up(schedule, step)
     if schedule.route.in_place and step.field == WORKLOAD_RELEASE:
@@ -124,7 +124,7 @@ def _prepare_in_place(schedule: Schedule, step: Step, phase: Sequence[Step]) -> 
         yield schedule.on_the_way(hop, step)
 
 
-def _catch_up(schedule: Schedule, step: Step) -> Iterator[ScheduledStep]:
+def _catch_up(schedule: Schedule, step: PlanStep) -> Iterator[ScheduledStep]:
     """Bring the nodes of a step to one release before any of them goes further. Minor releases may be skipped."""
     if step.field not in RELEASES_OF_A_NODE or step.field == OS_MINOR_RELEASE:
         return
@@ -137,13 +137,13 @@ def _catch_up(schedule: Schedule, step: Step) -> Iterator[ScheduledStep]:
             yield schedule.on_the_way(hop, step._replace(items=catch_up.behind))
 
 
-def go_to_first_stop(schedule: Schedule, step: Step) -> Iterator[ScheduledStep]:
+def go_to_first_stop(schedule: Schedule, step: PlanStep) -> Iterator[ScheduledStep]:
     """Yield the hops to a step's first stop: the release that `check` names, if the step goes further than that."""
     for hop in _hops_to_first_stop(schedule, step):
         yield schedule.on_the_way(hop, step)
 
 
-def _hops_to_first_stop(schedule: Schedule, step: Step) -> tuple[Hop, ...]:
+def _hops_to_first_stop(schedule: Schedule, step: PlanStep) -> tuple[Hop, ...]:
     field = step.field
     stop = schedule.route.first_stop(field)
     if not stop:
@@ -157,7 +157,7 @@ def _hops_to_first_stop(schedule: Schedule, step: Step) -> tuple[Hop, ...]:
     return schedule.way_to(stop, step.items).hops
 
 
-def _upgrade_os_for(schedule: Schedule, release_step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
+def _upgrade_os_for(schedule: Schedule, release_step: PlanStep, phase: Sequence[PlanStep]) -> Iterator[ScheduledStep]:
     """Upgrade the operating system until the new release of the application runs on it."""
     if _hops_to_first_stop(schedule, release_step):
         return  # `check` has tried the application's first stop on the present operating system.
@@ -177,7 +177,7 @@ def _upgrade_os_for(schedule: Schedule, release_step: Step, phase: Sequence[Step
                 yield schedule.on_the_way(hop, os_step)
 
 
-def _update_application(schedule: Schedule, release_step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
+def _update_application(schedule: Schedule, release_step: PlanStep, phase: Sequence[PlanStep]) -> Iterator[ScheduledStep]:
     """Install the updates that begin the upgrade path to a release. Without them, the present one may run on no later OS."""
     for hop in schedule.way_of(release_step, phase).through:
         is_update = RELEASE_FIELD_OF.get(changed_field(hop.change)) == WORKLOAD_RELEASE
@@ -186,7 +186,7 @@ def _update_application(schedule: Schedule, release_step: Step, phase: Sequence[
         yield schedule.on_the_way(hop, release_step)
 
 
-def _next_os_hop(schedule: Schedule, os_step: Step) -> Hop | None:
+def _next_os_hop(schedule: Schedule, os_step: PlanStep) -> Hop | None:
     """Return the next hop of an upgrade, if one is left. It skips no more releases than the present application allows."""
     hops = schedule.way_of(os_step).hops
     if not hops or not schedule.left_of([os_step]):
@@ -200,19 +200,19 @@ def _next_os_hop(schedule: Schedule, os_step: Step) -> Hop | None:
     return longest
 
 
-def _runs_after(schedule: Schedule, hop: Hop, step: Step) -> bool:
+def _runs_after(schedule: Schedule, hop: Hop, step: PlanStep) -> bool:
     """Return whether the application would run on its operating system after a hop."""
     trial = schedule.fork()
     trial.on_the_way(hop, step)
     return trial.runs_on_system()
 
 
-def move_together(steps: Sequence[Step], *, new_cluster: bool = False) -> list[Step]:
+def move_together(steps: Sequence[PlanStep], *, new_cluster: bool = False) -> list[PlanStep]:
     """Return one step for all nodes of a product, the oldest first. The search has a step for each old release.
 
     A `new_cluster` also replaces the nodes of other products.
     """
-    merged: list[Step] = []
+    merged: list[PlanStep] = []
     for step in steps:
         for position, other in enumerate(merged):
             if step.field not in RELEASES_OF_A_NODE or (step.field, step.values) != (other.field, other.values):
@@ -228,12 +228,12 @@ def move_together(steps: Sequence[Step], *, new_cluster: bool = False) -> list[S
     return merged
 
 
-def _is_older(step: Step, other: Step) -> bool:
+def _is_older(step: PlanStep, other: PlanStep) -> bool:
     (_, old_fact), (_, other_old_fact) = step.old[0], other.old[0]
     return isinstance(old_fact, Known) and isinstance(other_old_fact, Known) and is_later(step.field, old_fact.value, other_old_fact.value)
 
 
-def _merge_steps(first: Step, second: Step) -> Step:
+def _merge_steps(first: PlanStep, second: PlanStep) -> PlanStep:
     needed = {rule.number: rule for rule in (*first.unmet_without, *second.unmet_without)}
     return first._replace(
         items=first.items + second.items,

@@ -16,13 +16,13 @@ from supportable.facts.fields import FIELDS
 from supportable.plan.schedule.node_states import NodeStates
 from supportable.plan.schedule.partial_work import fact_refs_set_by, new_value
 from supportable.plan.search.search_space import SearchSpace
-from supportable.plan.search.steps import Solution, Step, StepKind
+from supportable.plan.search.steps import PlanStep, Solution, StepKind
 from supportable.policy.tables.release_dates import numbers_in
 from supportable.upgrades.outdated import carries_over
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later
 
 
-def list_chosen_with(step: Step, solution: Solution, space: SearchSpace) -> list[Step]:
+def list_chosen_with(step: PlanStep, solution: Solution, space: SearchSpace) -> list[PlanStep]:
     """Return the choices for the fields that a step resets."""
     changed_facts = set(fact_refs_set_by(step))
     choices = []
@@ -34,7 +34,7 @@ def list_chosen_with(step: Step, solution: Solution, space: SearchSpace) -> list
     return choices
 
 
-def list_changed_along(step: Step, solution: Solution, space: SearchSpace, nodes: NodeStates) -> list[Step]:
+def list_changed_along(step: PlanStep, solution: Solution, space: SearchSpace, nodes: NodeStates) -> list[PlanStep]:
     """Return what changes along with a step: the topology, the updates of a new release, and choices that replace a known value."""
     along = []
     if step.field == WORKLOAD_RELEASE:
@@ -50,7 +50,7 @@ def list_changed_along(step: Step, solution: Solution, space: SearchSpace, nodes
     return along
 
 
-def is_relied_on(choice_step: Step, space: SearchSpace) -> bool:
+def is_relied_on(choice_step: PlanStep, space: SearchSpace) -> bool:
     """Return whether the result relies on a choice for a field whose present value is neither known nor assumed."""
     is_yes_for_each_node = bool(choice_step.items) and new_value(choice_step) is True
     if is_yes_for_each_node or choice_step.field == NODE_WORKLOAD_RELEASE:
@@ -60,7 +60,7 @@ def is_relied_on(choice_step: Step, space: SearchSpace) -> bool:
     )
 
 
-def is_left_open(step: Step, solution: Solution) -> bool:
+def is_left_open(step: PlanStep, solution: Solution) -> bool:
     """Return whether a step's value must not be taken as a fact afterwards: it is only checked, or is an earlier release's version."""
     if step.kind is StepKind.CHECK:
         return True

@@ -21,7 +21,7 @@ from supportable.plan.path.deadlines import fields_of_releases
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.result import result_of
 from supportable.plan.search.search import Choice, Planner
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.engine.templates import placeholders_of, render_template
 from supportable.policy.tables.products import ending_of
@@ -49,7 +49,7 @@ def first_deadline(choice: Choice, planner: Planner, evaluator: ResultEvaluator)
     return earliest([expiry_of(choice, planner, evaluator), Deadline(end.day, end.text) if end else None])
 
 
-def deadline_of(step: Step, choice: Choice, planner: Planner, evaluator: ResultEvaluator) -> Deadline | None:
+def deadline_of(step: PlanStep, choice: Choice, planner: Planner, evaluator: ResultEvaluator) -> Deadline | None:
     """Return the last day on which the rules that require a step are met, if only the work of a choice is done."""
     clauses = {requirement.clause.id for requirement in step.unmet_without}
     ends = [end for end in evaluator.end_dates(result_of(evaluator.read, planner, choice)) if end.rule.clause.id in clauses]
@@ -57,7 +57,7 @@ def deadline_of(step: Step, choice: Choice, planner: Planner, evaluator: ResultE
     return earliest([listed, _find_unlisted_end(choice, planner, evaluator, clauses)])
 
 
-def end_of_replaced(steps: Iterable[Step], choice: Choice, planner: Planner, evaluator: ResultEvaluator) -> Deadline | None:
+def end_of_replaced(steps: Iterable[PlanStep], choice: Choice, planner: Planner, evaluator: ResultEvaluator) -> Deadline | None:
     """Return the first end of what some steps replace, after the work of a choice. A later phase of a life cycle does not count."""
     fields = {step.field for step in steps}
     for end in evaluator.end_dates(result_of(evaluator.read, planner, choice)):

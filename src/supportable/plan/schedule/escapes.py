@@ -14,7 +14,7 @@ from supportable.facts.fields import FIELDS
 from supportable.plan.schedule.migration import ARCHITECTURE, MIGRATION_FIELDS
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
 from supportable.plan.search.requirements import Requirement
-from supportable.plan.search.search_space import CHECKED, SearchSpace
+from supportable.plan.search.search_space import CHECK_ONLY, SearchSpace
 from supportable.policy.engine.compile import CODE_TRUE, listings_of
 from supportable.verdict.deciding import FactRef
 
@@ -77,10 +77,10 @@ def follow_fixes(search: TargetSearch, result: TargetResult) -> TargetResult:
     excluded_before, with_fixes = search.excluded, result
     while substitute_fields := [field for field in with_fixes.changed_fields if _replaces_a_fix(field, with_fixes)]:
         fact_refs = with_fixes.planner.space.fact_refs_of(substitute_fields)
-        search.excluded = search.excluded | {(fact_ref, CHECKED) for fact_ref in fact_refs}
+        search.excluded = search.excluded | {(fact_ref, CHECK_ONLY) for fact_ref in fact_refs}
         with_fixes = search.cheapest(inconclusive=result.opened)
     more_work = with_fixes.changed_fields - result.changed_fields
-    if with_fixes.exists and more_work.issubset(result.planner.space.exceptions.fixed):
+    if with_fixes.exists and more_work.issubset(result.planner.space.exceptions.values_from_fixes):
         return with_fixes
     # The user's options, or another rule, stand against the fix.
     search.excluded = excluded_before
@@ -90,7 +90,7 @@ def follow_fixes(search: TargetSearch, result: TargetResult) -> TargetResult:
 def _replaces_a_fix(field: str, result: TargetResult) -> bool:
     """Return whether a setting is changed only for rules whose fixes set other fields."""
     space = result.planner.space
-    move, values_from_fixes = space.move(field), space.exceptions.fixed
+    move, values_from_fixes = space.move(field), space.exceptions.values_from_fixes
     if not values_from_fixes or field in values_from_fixes or field in space.allow:
         return False
     if move is None or field in PLATFORMS:
@@ -118,7 +118,7 @@ def keep_features(search: TargetSearch, result: TargetResult) -> TargetResult:
             continue
         excluded_before = search.excluded
         # Excluding `CHECK_ONLY` for a fact takes away all its options, so the feature stays as it is.
-        search.excluded = excluded_before | {(feature, CHECKED) for feature in features}
+        search.excluded = excluded_before | {(feature, CHECK_ONLY) for feature in features}
         with_features = search.cheapest(inconclusive=result.opened)
         further_moves = map(with_features.planner.space.move, with_features.changed_fields - result.changed_fields)
         if with_features.exists and all(move is not None and move.work in CORRECTIONS for move in further_moves):

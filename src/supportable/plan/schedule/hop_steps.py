@@ -14,18 +14,18 @@ from supportable.facts.field_names import (
 )
 from supportable.plan.model.cost_model import CostModel, Price
 from supportable.plan.search.search_space import SearchSpace
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 from supportable.policy.tables.procedures import Procedure
 from supportable.upgrades.parts import Hop
 from supportable.verdict.deciding import FactRef
 
 
-def steps_for_hop(hop: Hop, leading_to: Step, space: SearchSpace) -> list[Step]:
+def steps_for_hop(hop: Hop, leading_to: PlanStep, space: SearchSpace) -> list[PlanStep]:
     """Return a step for each field that a hop changes, the main one first."""
     return [_make_step(field, value, leading_to, space) for field, value in hop.change.items()]
 
 
-def _make_step(field: str, value: Value | Absence, leading_to: Step, space: SearchSpace) -> Step:
+def _make_step(field: str, value: Value | Absence, leading_to: PlanStep, space: SearchSpace) -> PlanStep:
     names = [owner for _, owner in fact_refs_on_nodes(field, leading_to.items, space)]
     owners: dict[str | None, Deployment | Item] = {None: space.deployment, **{node.name: node for node in space.deployment.nodes}}
     nodes = tuple(name for name in names if name is not None)
@@ -53,7 +53,7 @@ def is_reached(owner: str | None, items: Sequence[str]) -> bool:
     return not items or owner is None or owner in items
 
 
-def price_of(step: Step, procedure: Procedure | None, model: CostModel, *, beside: bool, is_cutover: bool) -> tuple[Price, bool]:
+def price_of(step: PlanStep, procedure: Procedure | None, model: CostModel, *, beside: bool, is_cutover: bool) -> tuple[Price, bool]:
     """Return a step's price and whether it is per node. Of the steps on a new cluster (`beside`), the cutover moves the service there."""
     item_count = max(1, len(step.items))
     price = Price(*(round(points / item_count) for points in step.price))

@@ -22,7 +22,7 @@ from supportable.plan.schedule.partial_work import new_value, new_values
 from supportable.plan.schedule.route import main_field, with_its_updates
 from supportable.plan.schedule.schedule import Schedule
 from supportable.plan.schedule.scheduled_step import ScheduledStep
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Hop, Method, Prerequisite
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, releases_between
@@ -32,7 +32,7 @@ WORTH_DAYS = 365
 """A rolling upgrade or an update is offered if it postpones the migration by at least this many days."""
 
 
-def minor_update(schedule: Schedule, *, template: Step) -> ScheduledStep | None:
+def minor_update(schedule: Schedule, *, template: PlanStep) -> ScheduledStep | None:
     """Update nodes to a minor release that still gets fixes and that breaks no rule. The step is made from `template`."""
     behind, minors = _possible_updates(schedule)
     if not minors:
@@ -52,7 +52,9 @@ def can_update(schedule: Schedule) -> bool:
     return bool(minors)
 
 
-def postponing_update(schedule: Schedule, migration: Step, *, along: Sequence[Step]) -> tuple[Schedule, ScheduledStep, Deadline] | None:
+def postponing_update(
+    schedule: Schedule, migration: PlanStep, *, along: Sequence[PlanStep]
+) -> tuple[Schedule, ScheduledStep, Deadline] | None:
     """Return an update of the minor release that restores support long enough to postpone a migration.
 
     With it come the schedule after it, and the new deadline of the migration and the steps that go `along`.
@@ -91,7 +93,7 @@ def _possible_updates(schedule: Schedule) -> tuple[tuple[str, ...], list[int]]:
     return tuple(minors_by_node), first
 
 
-def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[ScheduledStep, ...]:
+def rolling_upgrade(schedule: Schedule, step: PlanStep, by: str | None) -> tuple[ScheduledStep, ...]:
     """Return the in-place upgrades that postpone a migration step well beyond its deadline, or that reach its wanted release."""
     today = schedule.answers.as_of
     upgrades: list[ScheduledStep] = []
@@ -117,7 +119,7 @@ def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[Sch
     return ()
 
 
-def upgrades_of_check(schedule: Schedule, replaced: Sequence[Step]) -> tuple[ScheduledStep, ...]:
+def upgrades_of_check(schedule: Schedule, replaced: Sequence[PlanStep]) -> tuple[ScheduledStep, ...]:
     """Return the upgrades in place that `check` names for what some steps move to new machines; none unless it names one for all.
 
     They go on to the releases that the user wants.

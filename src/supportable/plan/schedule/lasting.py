@@ -19,7 +19,7 @@ from supportable.plan.schedule.longest import LongestSearch, count_upgrades, fin
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.route import Route, main_fact
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
-from supportable.plan.search.assumed_slots import SETTINGS
+from supportable.plan.search.assumed_slots import SMALL_WORK_KINDS
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import RELEASE_FIELD_OF, releases_for
 from supportable.upgrades.releases import is_later as is_later_release
@@ -154,7 +154,7 @@ class _LongTermSearch:
         release_fact_refs = [(field, owner) for field, owner in best.choice if field in MIGRATION_FIELDS]
         has_same_releases = all(same_edition.choice.get(other) == best.choice[other] for other in release_fact_refs)
         more_work = same_edition.changed_fields - best.changed_fields
-        follows_fixes = bool(more_work) and more_work.issubset(best.planner.space.exceptions.fixed)
+        follows_fixes = bool(more_work) and more_work.issubset(best.planner.space.exceptions.values_from_fixes)
         return same_edition if has_same_releases and follows_fixes else best
 
     def _cheapest_lasting(self, later_horizons: Sequence[str]) -> TargetResult:
@@ -185,5 +185,5 @@ class _LongTermSearch:
     def _count_questions(self, plan: TargetResult) -> int:
         """Count the questions that remain after a plan, except those that a setting resolves."""
         answer = plan.answer(self.evaluator)
-        settings = {field for field, move in self.search.terms.model.moves.items() if move.work in SETTINGS}
+        settings = {field for field, move in self.search.terms.model.moves.items() if move.work in SMALL_WORK_KINDS}
         return len(answer.not_covered) + sum(not settings.issuperset(question.fields) for question in answer.questions)

@@ -12,7 +12,7 @@ from itertools import dropwhile
 from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.plan.schedule.partial_work import unmet_today
 from supportable.plan.search.search import Planner
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 
 ROLE, VALIDATION, CLUSTER_VERSION = "nodes.domain_role", "cluster.validation", "cluster.version"
 ARCHITECTURE = "nodes.os.architecture"
@@ -20,27 +20,27 @@ MIGRATION_FIELDS = (OS_RELEASE, SERVICE, WORKLOAD_RELEASE)
 """The fields whose change is a migration, lowest layer first."""
 
 
-def has_step_for(field: str, steps: Iterable[Step]) -> bool:
+def has_step_for(field: str, steps: Iterable[PlanStep]) -> bool:
     """Whether one of the steps changes a field."""
     return any(step.field == field for step in steps)
 
 
-def list_migration_steps(steps: Iterable[Step]) -> list[Step]:
+def list_migration_steps(steps: Iterable[PlanStep]) -> list[PlanStep]:
     """Return the steps that change one of the `MIGRATION_FIELDS`."""
     return [step for step in steps if step.field in MIGRATION_FIELDS]
 
 
-def from_system_on(phase: Sequence[Step]) -> list[Step]:
+def from_system_on(phase: Sequence[PlanStep]) -> list[PlanStep]:
     """Return the change of the operating system in an ordered phase, and the steps after it."""
     return list(dropwhile(lambda step: step.field != OS_RELEASE, phase))
 
 
-def migrates_application(phase: Sequence[Step]) -> bool:
+def migrates_application(phase: Sequence[PlanStep]) -> bool:
     """Whether an ordered phase installs a new release of the application on its new operating system."""
     return has_step_for(WORKLOAD_RELEASE, from_system_on(phase))
 
 
-def is_for_new_system(step: Step, phase: Iterable[Step], *, planner: Planner) -> bool:
+def is_for_new_system(step: PlanStep, phase: Iterable[PlanStep], *, planner: Planner) -> bool:
     """Whether a step is part of setting up its phase's new operating system, rather than a change to the old one."""
     if step.field == OS_RELEASE or not has_step_for(OS_RELEASE, phase):
         return False
@@ -49,12 +49,12 @@ def is_for_new_system(step: Step, phase: Iterable[Step], *, planner: Planner) ->
     return step.field.startswith("cluster.") and not is_needed_for(unmet_today(planner, {}), step)
 
 
-def is_needed_for(requirement_numbers: set[int], step: Step) -> bool:
+def is_needed_for(requirement_numbers: set[int], step: PlanStep) -> bool:
     """Whether one of these requirements is unmet without a step."""
     return any(requirement.number in requirement_numbers for requirement in step.unmet_without)
 
 
-def is_for_new_application(step: Step) -> bool:
+def is_for_new_application(step: PlanStep) -> bool:
     """Whether a step updates the cluster software only because a new release of the application needs that."""
     fields = {field for requirement in step.unmet_without for field in requirement.fields}
     return step.field == CLUSTER_VERSION and WORKLOAD_RELEASE in fields and OS_RELEASE not in fields

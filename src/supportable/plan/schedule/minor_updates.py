@@ -49,14 +49,14 @@ def find_due_update(choice: Choice, planner: Planner, evaluator: ResultEvaluator
 def with_due_update(plan: Plan, planner: Planner, evaluator: ResultEvaluator, until: str) -> Plan:
     """Give a plan without work the update that it needs to last until a day. The search takes such updates for granted."""
     # A machine needs the update whatever its unknown cluster software is.
-    only_lacks_identity = bool(plan.first) and set(planner.unmet_after({})) <= {NO_POLICY_APPLIES}
+    only_lacks_identity = bool(plan.identity_checks) and set(planner.unmet_after({})) <= {NO_POLICY_APPLIES}
     update = find_due_update({}, planner, evaluator, before=until) if plan.met or only_lacks_identity else None
     if update is None:
         return plan
     solution = build_solution(planner, {(OS_MINOR_RELEASE, name): update.minor for name in update.nodes}, evaluator.packs, plan.issuers)
     # Any other value would meet today's rules too, but not last.
     solution = solution._replace(steps=tuple(step._replace(values=(update.minor,), other_values=()) for step in solution.steps))
-    return plan._replace(met=False, first=(), proven=True, solutions=(solution,), all_listed=False, at_least=solution.cost)
+    return plan._replace(met=False, identity_checks=(), proven=True, solutions=(solution,), all_listed=False, at_least=solution.cost)
 
 
 def prefer_newest_minor(search: TargetSearch, plan: TargetResult, as_of: str) -> TargetResult:

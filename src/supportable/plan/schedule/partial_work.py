@@ -13,21 +13,21 @@ from supportable.facts.field_names import TOPOLOGY, WORKLOAD_RELEASE
 from supportable.plan.model.future_rules import is_future_pack
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 from supportable.verdict.deciding import FactRef
 
 
-def new_value(step: Step) -> Value | Absence:
+def new_value(step: PlanStep) -> Value | Absence:
     """Return the value that a step sets: the first of those that would do."""
     return step.values[0]
 
 
-def new_values(steps: Iterable[Step]) -> dict[str, Value | Absence]:
+def new_values(steps: Iterable[PlanStep]) -> dict[str, Value | Absence]:
     """Return the values that steps set, by field. Of several steps for one field, the last counts."""
     return {step.field: new_value(step) for step in steps}
 
 
-def fact_refs_set_by(step: Step) -> tuple[FactRef, ...]:
+def fact_refs_set_by(step: PlanStep) -> tuple[FactRef, ...]:
     """Return the facts that a step sets."""
     return tuple((step.field, owner) for owner, _ in step.old)
 
@@ -39,7 +39,7 @@ def unmet_today(planner: Planner, choice: Choice) -> set[int]:
     return {number for number in unmet if not is_future_pack(requirements[number].pack)}
 
 
-def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
+def part_of(planner: Planner, choice: Choice, steps: Sequence[PlanStep]) -> Choice:
     """Return the part of a plan's choice that holds once these steps are done."""
     finished = {fact_ref for step in steps for fact_ref in fact_refs_set_by(step)}
     if any(step.field == WORKLOAD_RELEASE for step in steps):

@@ -31,7 +31,7 @@ from supportable.plan.schedule.route import Route, main_fact
 from supportable.plan.schedule.step_order import order_steps
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.search_space import Requirement
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 from supportable.policy.engine.evaluate import evaluate
 from supportable.upgrades.parts import Method
 from supportable.upgrades.way import find_upgrade_path
@@ -47,11 +47,11 @@ class DueWork(NamedTuple):
 
     by: str | None
     because: str
-    steps: tuple[Step, ...]
+    steps: tuple[PlanStep, ...]
 
 
 def phases_of(
-    choice: Choice, work: Sequence[Step], *, planner: Planner, evaluator: ResultEvaluator, bought: Sequence[Offer], route: Route
+    choice: Choice, work: Sequence[PlanStep], *, planner: Planner, evaluator: ResultEvaluator, bought: Sequence[Offer], route: Route
 ) -> list[DueWork]:
     """Group steps by the end of support of what they replace, or by the end of the extended support `bought` for it.
 
@@ -59,7 +59,7 @@ def phases_of(
     """
     due_today = _list_due_today(planner, choice, work)
     later = [step for step in work if step not in due_today]
-    own_deadlines: list[tuple[Step, Deadline | None]] = []
+    own_deadlines: list[tuple[PlanStep, Deadline | None]] = []
     for step in later:
         all_others = part_of(planner, choice, [other for other in work if other is not step])
         own_deadlines.append((step, _end_of_extended_support(step, bought) or deadline_of(step, all_others, planner, evaluator)))
@@ -79,7 +79,7 @@ def phases_of(
         if _should_migrate_at_once(due_today, later, on_new_servers, route, is_soon=is_soon):
             migration_deadline = None
 
-    def choose_deadline(step: Step, own_deadline: Deadline | None) -> Deadline | None:
+    def choose_deadline(step: PlanStep, own_deadline: Deadline | None) -> Deadline | None:
         if own_deadline is not None:
             joins_migration = step.field in MIGRATION_FIELDS and not are_separate
             return migration_deadline if joins_migration else own_deadline
@@ -90,7 +90,7 @@ def phases_of(
             return deadline_by_field[OS_RELEASE] or migration_deadline
         return migration_deadline
 
-    steps_by_deadline: dict[Deadline | None, list[Step]] = {None: list(due_today)}
+    steps_by_deadline: dict[Deadline | None, list[PlanStep]] = {None: list(due_today)}
     for step, own_deadline in own_deadlines:
         steps_by_deadline.setdefault(choose_deadline(step, own_deadline), []).append(step)
     phases = []
@@ -102,7 +102,7 @@ def phases_of(
     return sorted(phases, key=lambda phase: phase.by or "")
 
 
-def _list_due_today(planner: Planner, choice: Choice, work: Sequence[Step]) -> list[Step]:
+def _list_due_today(planner: Planner, choice: Choice, work: Sequence[PlanStep]) -> list[PlanStep]:
     """Return the steps needed today: as few and as cheap as possible."""
     failing = unmet_today(planner, {})
     migration = list_migration_steps(work)
@@ -132,7 +132,7 @@ def _awaits_version(rule: Requirement, planner: Planner, choice: Choice) -> bool
     return outcome.truth is UNKNOWN and VERSION not in after.values
 
 
-def _end_of_extended_support(step: Step, bought: Iterable[Offer]) -> Deadline | None:
+def _end_of_extended_support(step: PlanStep, bought: Iterable[Offer]) -> Deadline | None:
     """Return the end of the extended support bought for the release that a step replaces."""
     for offer in bought:
         if offer.until and any(requirement.clause.id in offer.lifts for requirement in step.unmet_without):
@@ -140,14 +140,14 @@ def _end_of_extended_support(step: Step, bought: Iterable[Offer]) -> Deadline | 
     return None
 
 
-def _list_on_new_servers(work: Sequence[Step], planner: Planner) -> list[Step]:
+def _list_on_new_servers(work: Sequence[PlanStep], planner: Planner) -> list[PlanStep]:
     """Return the migration steps whose procedure builds a new cluster."""
     nodes = planner.space.deployment.node_views()
     return [step for step in list_migration_steps(work) if find_upgrade_path(nodes, new_values([step])).method is Method.NEW_CLUSTER]
 
 
 def _can_upgrade_separately(
-    planner: Planner, choice: Choice, work: Sequence[Step], deadlines: Mapping[str, Deadline | None], route: Route
+    planner: Planner, choice: Choice, work: Sequence[PlanStep], deadlines: Mapping[str, Deadline | None], route: Route
 ) -> bool:
     """Whether the application or the operating system, whichever is due first, can be upgraded without the other.
 
@@ -171,14 +171,14 @@ def _can_upgrade_separately(
     return unmet_today(planner, part_of(planner, choice, first_steps)) <= unmet_today(planner, {})
 
 
-def _can_precede_new_os(step: Step, work: Sequence[Step], planner: Planner) -> bool:
+def _can_precede_new_os(step: PlanStep, work: Sequence[PlanStep], planner: Planner) -> bool:
     if step.field == WORKLOAD_RELEASE or is_for_new_application(step):
         return True
     return step.field != OS_RELEASE and not is_for_new_system(step, work, planner=planner)
 
 
 def _should_migrate_at_once(
-    due_today: Sequence[Step], later: Sequence[Step], on_new_servers: Sequence[Step], route: Route, *, is_soon: bool
+    due_today: Sequence[PlanStep], later: Sequence[PlanStep], on_new_servers: Sequence[PlanStep], route: Route, *, is_soon: bool
 ) -> bool:
     """Whether the later part of a migration is brought forward to join the part that is due today."""
     if not list_migration_steps(due_today) or not list_migration_steps(later):

@@ -70,13 +70,13 @@ class Planned(NamedTuple):
     def result(self) -> GateResult:
         """Whether the plan meets its target. Every interface takes that from here."""
         plan = self.plan
-        if plan.first or self.is_unclear:
+        if plan.identity_checks or self.is_unclear:
             return GateResult.UNDECIDED
         if plan.met and self.open_now and not self.falls_short:
             return GateResult.UNDECIDED
         if plan.met or plan.solutions:
             return GateResult.NOT_MET if self.falls_short else GateResult.MET
-        if not any(verdict.applies for verdict in plan.now):
+        if not any(verdict.applies for verdict in plan.current_verdicts):
             return GateResult.NOTHING
         return GateResult.NOT_MET if plan.proven else GateResult.UNDECIDED
 

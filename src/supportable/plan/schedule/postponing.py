@@ -15,10 +15,10 @@ from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.phases import DueWork
 from supportable.plan.schedule.schedule import Schedule
 from supportable.plan.search.search_space import YOU
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 
 
-def work_that_can_wait(schedule: Schedule, reached: Step, due: DueWork, later: Sequence[DueWork]) -> DueWork | None:
+def work_that_can_wait(schedule: Schedule, reached: PlanStep, due: DueWork, later: Sequence[DueWork]) -> DueWork | None:
     """Return the steps of a phase that can wait after the intermediate step `reached`, with their new deadline.
 
     These are all that remain, or else only the rest of that upgrade. `later` are the phases that follow.
@@ -35,7 +35,7 @@ def work_that_can_wait(schedule: Schedule, reached: Step, due: DueWork, later: S
     return _try_to_postpone(same_upgrade, schedule, due, later)
 
 
-def _try_to_postpone(steps: tuple[Step, ...], schedule: Schedule, due: DueWork, later: Sequence[DueWork]) -> DueWork | None:
+def _try_to_postpone(steps: tuple[PlanStep, ...], schedule: Schedule, due: DueWork, later: Sequence[DueWork]) -> DueWork | None:
     """Return the steps with a later deadline, if that gains enough time and no work until then needs them."""
     # Neither what the user wants nor the end of a begun upgrade can wait.
     if any(rule.pack.issuer == YOU for step in steps for rule in step.unmet_without):
@@ -54,7 +54,7 @@ def _try_to_postpone(steps: tuple[Step, ...], schedule: Schedule, due: DueWork, 
     return DueWork(deadline.day, deadline.because, steps)
 
 
-def _is_needed(steps: Sequence[Step], without: Schedule) -> bool:
+def _is_needed(steps: Sequence[PlanStep], without: Schedule) -> bool:
     """Whether these steps resolve a problem, or a question that no rule answers, at this point of a plan."""
     answer_without = without.answer()
     if not (answer_without.findings or answer_without.not_covered):

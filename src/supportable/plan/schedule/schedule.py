@@ -27,7 +27,7 @@ from supportable.plan.schedule.result import result_of
 from supportable.plan.schedule.route import Route
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.search import Choice, Planner
-from supportable.plan.search.steps import Solution, Step
+from supportable.plan.search.steps import PlanStep, Solution
 from supportable.policy.tables.procedures import Setting, new_system_settings
 from supportable.upgrades.outdated import carries_over
 from supportable.upgrades.pairs import PairStatus, look_up_pair
@@ -48,7 +48,7 @@ class Schedule:
     def __init__(self, solution: Solution, planner: Planner, evaluator: ResultEvaluator, route: Route) -> None:
         self.solution, self.planner, self.answers, self.route = solution, planner, evaluator, route
         self.nodes = states_before_plan(planner.space.deployment, evaluator.known)
-        self._finished: tuple[Step, ...] = ()
+        self._finished: tuple[PlanStep, ...] = ()
         self._interim_values: Choice = {}
         """The values that intermediate hops have set, until a later hop replaces them."""
         self._settings: Choice = {}
@@ -89,11 +89,11 @@ class Schedule:
         result = self.result()
         return scheduled._replace(after=self.answers.answer_for(result), failures=self.answers.failures(result), result=result)
 
-    def left_of(self, steps: Sequence[Step]) -> tuple[Step, ...]:
+    def left_of(self, steps: Sequence[PlanStep]) -> tuple[PlanStep, ...]:
         """Return the steps that are not finished."""
         return tuple(step for step in steps if not _is_part_of_any(step, self._finished))
 
-    def runs_on_system(self, *upgrades: Step) -> bool:
+    def runs_on_system(self, *upgrades: PlanStep) -> bool:
         """Return whether the application, after any upgrades, would meet the rules on its operating system at this point."""
         choice = {**self._interim_values, **part_of(self.planner, self.solution.choice, (*self._finished, *upgrades))}
         unmet = self.planner.space.requirements(unmet_today(self.planner, choice))
@@ -104,7 +104,7 @@ class Schedule:
         pair_rules = [rule for rule in os_rules if not _APPLICATION_FIELDS.isdisjoint(rule.fields)]
         return all(rule.clause.life_cycle for rule in pair_rules)
 
-    def way_to(self, change: KnownValues, items: Sequence[str], phase: Sequence[Step] = (), *, beside: bool = False) -> HopChain:
+    def way_to(self, change: KnownValues, items: Sequence[str], phase: Sequence[PlanStep] = (), *, beside: bool = False) -> HopChain:
         """Return the upgrade path from this point to a change of some nodes, which is one of the steps in `phase`.
 
         With `beside`, the change is made on a new cluster.
@@ -118,21 +118,21 @@ class Schedule:
         )
         return find_path(views, change, goal=new_values(phase), new_cluster=beside, any_source=has_begun)
 
-    def way_of(self, step: Step, phase: Sequence[Step] = (), *, beside: bool = False) -> HopChain:
+    def way_of(self, step: PlanStep, phase: Sequence[PlanStep] = (), *, beside: bool = False) -> HopChain:
         """Return the upgrade path to a step's value, and to the update that was chosen with it."""
         updates = [chosen for chosen in self._chosen_with(step) if RELEASE_FIELD_OF.get(chosen.field) == step.field]
         if self.route.rebuilds and step.field == WORKLOAD_RELEASE:
             beside = True
         return self.way_to(new_values([step, *updates]), step.items, phase, beside=beside)
 
-    def changed_along(self, step: Step) -> list[Step]:
+    def changed_along(self, step: PlanStep) -> list[PlanStep]:
         """Return what would change along with a step at this point."""
         return list_changed_along(step, self.solution, self.planner.space, self.nodes)
 
-    def _chosen_with(self, step: Step) -> list[Step]:
+    def _chosen_with(self, step: PlanStep) -> list[PlanStep]:
         return list_chosen_with(step, self.solution, self.planner.space)
 
-    def on_the_way(self, hop: Hop, step: Step) -> ScheduledStep:
+    def on_the_way(self, hop: Hop, step: PlanStep) -> ScheduledStep:
         """Apply an intermediate hop that leads to a step, on those of its nodes that lack it."""
         space = self.planner.space
         step = step._replace(items=self.nodes.list_lacking(hop.change, step.items) or step.items)
@@ -159,7 +159,7 @@ class Schedule:
         scheduled = self._apply(main_step, tuple(along), hop, (main_step, *along), beside=False)
         return scheduled._replace(path=hop.path, interim=True)
 
-    def finish(self, step: Step, phase: Sequence[Step] = (), *, beside: bool = False) -> Iterator[ScheduledStep]:
+    def finish(self, step: PlanStep, phase: Sequence[PlanStep] = (), *, beside: bool = False) -> Iterator[ScheduledStep]:
         """Mark a step as finished. Apply and yield its last hop, unless the upgrade path of another step has already led there."""
         hops = self.way_of(step, phase, beside=beside).hops
         self._interim_values = self._interim_without(step)
@@ -177,11 +177,11 @@ class Schedule:
             update, *with_update = steps_for_hop(hop, step, self.planner.space)
             yield self._apply(update, tuple(with_update), hop, phase, beside=beside)
 
-    def _fields_reset_by(self, step: Step) -> Sequence[str]:
+    def _fields_reset_by(self, step: PlanStep) -> Sequence[str]:
         move = self.planner.space.model.moves.get(step.field)
         return move.resets if move is not None else ()
 
-    def _interim_without(self, step: Step) -> Choice:
+    def _interim_without(self, step: PlanStep) -> Choice:
         """Return the values of intermediate hops, without those that a step sets or resets."""
         replaced_fields = (step.field, *self._fields_reset_by(step))
         remaining = {}
@@ -190,7 +190,7 @@ class Schedule:
                 remaining[field, owner] = value
         return remaining
 
-    def _apply(self, step: Step, along: tuple[Step, ...], hop: Hop, phase: Sequence[Step], *, beside: bool) -> ScheduledStep:
+    def _apply(self, step: PlanStep, along: tuple[PlanStep, ...], hop: Hop, phase: Sequence[PlanStep], *, beside: bool) -> ScheduledStep:
         """Change the nodes' facts by one hop, and return its record."""
         before, change = self.facts(step.items), new_values([step, *along])
         self.nodes = self.nodes.after(change, step.items)
@@ -235,7 +235,7 @@ class Schedule:
         )
 
 
-def _is_part_of_any(step: Step, merged_steps: Sequence[Step]) -> bool:
+def _is_part_of_any(step: PlanStep, merged_steps: Sequence[PlanStep]) -> bool:
     """Return whether a step is included in one of `merged_steps`, which may merge the steps of several nodes."""
     same_work = [merged for merged in merged_steps if (step.kind, step.field, step.values) == (merged.kind, merged.field, merged.values)]
     return any(set(step.items) <= set(merged.items) for merged in same_work)

@@ -24,7 +24,7 @@ from supportable.plan.model.cost_model import Price
 from supportable.plan.schedule.migration import (
     MIGRATION_FIELDS,
 )
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 from supportable.policy.tables.procedures import Procedure, Setting, UpgradePath, numbered_releases
 from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Prerequisite
@@ -46,8 +46,8 @@ class ProgramChange(NamedTuple):
 class ScheduledStep(NamedTuple):
     """A step with its procedure, its price and the state after it."""
 
-    step: Step
-    along: tuple[Step, ...]
+    step: PlanStep
+    along: tuple[PlanStep, ...]
     """The changes that come with it, such as the update level of a new release."""
     after: Answer | None
     """The answer of `check` after it. `None` if it was not evaluated, as in the middle of a move to a new cluster."""
@@ -70,7 +70,7 @@ class ScheduledStep(NamedTuple):
     """Whether the search did not choose it: it is a stop on the way to another release, or an update for the meantime."""
     reinstalls: bool = False
     """Whether nodes catch up with the others by a new installation."""
-    needs: tuple[Step, ...] = ()
+    needs: tuple[PlanStep, ...] = ()
     """The values that the result relies on, in fields whose present value is not known."""
     pair: PairStatus | None = None
     """What the vendor's tables say about the application on its operating system, if the step makes a new pair of them."""

@@ -17,7 +17,7 @@ from supportable.plan.schedule.migration import (
 )
 from supportable.plan.schedule.partial_work import part_of, unmet_today
 from supportable.plan.search.search import Choice, Planner
-from supportable.plan.search.steps import Step
+from supportable.plan.search.steps import PlanStep
 from supportable.policy.engine.clauses import Level
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import RELEASE_FIELD_OF
@@ -36,7 +36,7 @@ class _Rank(IntEnum):
     HOSTS_THAT_CAN_WAIT = auto()
 
 
-def order_steps(planner: Planner, choice: Choice, steps: Sequence[Step], *, application_first: bool) -> list[Step]:
+def order_steps(planner: Planner, choice: Choice, steps: Sequence[PlanStep], *, application_first: bool) -> list[PlanStep]:
     """Order steps by rank, then urgency, then cost, except where the cost model's `after` says otherwise.
 
     With `application_first`, the application is upgraded on the old operating system.
@@ -44,14 +44,14 @@ def order_steps(planner: Planner, choice: Choice, steps: Sequence[Step], *, appl
     less_urgent = _list_less_urgent(planner, choice, steps)
     ranks = _rank_fields(steps, less_urgent, application_first=application_first)
 
-    def sort_key(step: Step) -> tuple[_Rank, bool, int]:
+    def sort_key(step: PlanStep) -> tuple[_Rank, bool, int]:
         default = _Rank.SETUP_OF_NEW_OS if is_for_new_system(step, steps, planner=planner) else _Rank.SMALL_CHANGE
         # An upgrade of the hosts takes days, so it never overtakes a cheaper step.
         can_wait = step in less_urgent or step.field in host_fields()
         return ranks.get(step.field, default), can_wait, step.cost
 
     remaining = sorted(steps, key=sort_key)
-    ordered: list[Step] = []
+    ordered: list[PlanStep] = []
     while remaining:
         fields_left = {step.field for step in remaining}
         ready = [step for step in remaining if not _must_wait(step, fields_left, planner)]
@@ -61,7 +61,7 @@ def order_steps(planner: Planner, choice: Choice, steps: Sequence[Step], *, appl
     return ordered
 
 
-def _rank_fields(steps: Sequence[Step], less_urgent: Sequence[Step], *, application_first: bool) -> dict[str, _Rank]:
+def _rank_fields(steps: Sequence[PlanStep], less_urgent: Sequence[PlanStep], *, application_first: bool) -> dict[str, _Rank]:
     ranks = {
         OS_RELEASE: _Rank.NEW_OS,
         SERVICE: _Rank.CLUSTER_SOFTWARE,
@@ -77,13 +77,13 @@ def _rank_fields(steps: Sequence[Step], less_urgent: Sequence[Step], *, applicat
     return ranks
 
 
-def _must_wait(step: Step, fields_left: set[str], planner: Planner) -> bool:
+def _must_wait(step: PlanStep, fields_left: set[str], planner: Planner) -> bool:
     """Whether the cost model puts a step after another field that is still to be changed."""
     move = planner.space.model.moves.get(step.field)
     return move is not None and not fields_left.isdisjoint(set(move.after) - {step.field})
 
 
-def _choose_next(planner: Planner, choice: Choice, ready: Sequence[Step], *, finished: Sequence[Step]) -> Step:
+def _choose_next(planner: Planner, choice: Choice, ready: Sequence[PlanStep], *, finished: Sequence[PlanStep]) -> PlanStep:
     """Return the first step that is ready. An update that would break a rule gives way to one that does not."""
     updates = [step for step in ready if step.field in RELEASE_FIELD_OF]
     if len(updates) < 2 or ready[0] not in updates:
@@ -95,11 +95,11 @@ def _choose_next(planner: Planner, choice: Choice, ready: Sequence[Step], *, fin
     return ready[0]
 
 
-def _list_less_urgent(planner: Planner, choice: Choice, steps: Sequence[Step]) -> list[Step]:
+def _list_less_urgent(planner: Planner, choice: Choice, steps: Sequence[PlanStep]) -> list[PlanStep]:
     """Return the steps that only resolve a milder problem than another step does, and that no other step needs."""
     failing = unmet_today(planner, {})
 
-    def levels_resolved_by(step: Step) -> set[Level]:
+    def levels_resolved_by(step: PlanStep) -> set[Level]:
         return {rule.level for rule in step.unmet_without if rule.number in failing}
 
     worst = min((level for step in steps for level in levels_resolved_by(step)), default=None)

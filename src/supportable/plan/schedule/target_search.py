@@ -21,11 +21,11 @@ from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.in_place import list_unreachable
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.result import result_of
-from supportable.plan.search.baseline import Baseline, exceptions_of
-from supportable.plan.search.conflicts import core_of
+from supportable.plan.search.baseline import Baseline, build_search_exceptions
+from supportable.plan.search.conflicts import find_conflict
 from supportable.plan.search.requirements import may_be_silent
 from supportable.plan.search.search import NODES_MAX, Choice, Planner, SearchResult
-from supportable.plan.search.search_space import CHECKED, Requirement, Requirements, SearchSpace
+from supportable.plan.search.search_space import CHECK_ONLY, Requirement, RequirementSet, SearchSpace
 from supportable.plan.search.slots import SearchExceptions
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled, Outcomes
@@ -101,11 +101,11 @@ class TargetResult(NamedTuple):
         """If it is proven that there is no plan, return a smallest set of requirements that cannot all be met."""
         if not self.found.proven:
             return []
-        numbers, _ = core_of(self.planner, self.cost, NODES_MAX // 3)
+        numbers, _ = find_conflict(self.planner, self.cost, NODES_MAX // 3)
         return self.planner.space.requirements(numbers)
 
 
-RequirementsByDate = dict[tuple[str | None, Ending] | None, Requirements]
+RequirementsByDate = dict[tuple[str | None, Ending] | None, RequirementSet]
 """Requirements by target date. The key `None` holds today's requirements without those from `--want`."""
 
 
@@ -127,7 +127,7 @@ class TargetSearch:
         """`requirement_sets` is a cache that all deployments with the same packs and constraints may share."""
         self.baseline, self.packs, self.packs_on, self.terms, self.planner_for = baseline, packs, packs_on, constraints, planner_for
         if None not in requirement_sets:
-            requirement_sets[None] = Requirements(packs, constraints.level, constraints.issuers, constraints.model.rules)
+            requirement_sets[None] = RequirementSet(packs, constraints.level, constraints.issuers, constraints.model.rules)
             if not constraints.wanted:
                 requirement_sets[None, NOTHING_ENDS] = requirement_sets[None]
         self.requirement_set = requirement_sets[None]
@@ -155,7 +155,7 @@ class TargetSearch:
     def exclude_changes(self, field: str) -> None:
         """Keep later searches from changing a field where its value is known."""
         space = self.planner(day=None, inconclusive=frozenset()).space
-        self.excluded |= {(fact_ref, CHECKED) for fact_ref in space.fact_refs_of((field,)) if space.is_change(fact_ref)}
+        self.excluded |= {(fact_ref, CHECK_ONLY) for fact_ref in space.fact_refs_of((field,)) if space.is_change(fact_ref)}
 
     def cheapest(self, day: str | None = None, inconclusive: frozenset[str] = frozenset(), ending: Ending = NOTHING_ENDS) -> TargetResult:
         """Return the cheapest plan that reaches the level today and, if given, on `day`."""
@@ -183,7 +183,9 @@ class TargetSearch:
     def _search_again(self, result: TargetResult, day: str | None, *, must_hold: set[int]) -> TargetResult:
         """Repeat a search, without exceptions for the requirements with these numbers."""
         space = self.planner(day, result.opened, result.ending).space
-        space.exceptions = space.exceptions._replace(open=space.exceptions.open - must_hold, lifted=space.exceptions.lifted - must_hold)
+        space.exceptions = space.exceptions._replace(
+            may_stay_unknown=space.exceptions.may_stay_unknown - must_hold, lifted=space.exceptions.lifted - must_hold
+        )
         planner = self.planner_for(space)
         return result._replace(planner=planner, found=planner.cheapest())
 
@@ -193,7 +195,9 @@ class TargetSearch:
         releases = {field: value for (field, _), value in result.choice.items() if field in (WORKLOAD_RELEASE, OS_RELEASE)}
         if not releases or look_up_pair({**space.deployment.node_views()[0], **releases}, self.packs) is not PairStatus.OMITTED:
             return set()
-        about_pairs = [rule for rule in space.requirements(space.exceptions.open) if {WORKLOAD_RELEASE, OS_RELEASE}.issubset(rule.fields)]
+        about_pairs = [
+            rule for rule in space.requirements(space.exceptions.may_stay_unknown) if {WORKLOAD_RELEASE, OS_RELEASE}.issubset(rule.fields)
+        ]
         return {rule.number for rule in about_pairs if may_be_silent(rule)}
 
     def _lapsed_extended_support(self, result: TargetResult, day: str | None) -> set[int]:
@@ -208,7 +212,7 @@ class TargetSearch:
                 lapsed.add(rule.number)
         return lapsed
 
-    def requirements_on(self, day: str | None, ending: Ending = NOTHING_ENDS) -> Requirements:
+    def requirements_on(self, day: str | None, ending: Ending = NOTHING_ENDS) -> RequirementSet:
         """Return the requirements of today, of `--want` and, if given, of `day`."""
         if (day, ending) not in self._requirement_sets:
             packs = list(self.packs)
@@ -217,7 +221,7 @@ class TargetSearch:
             if ending.day is not None:
                 packs += later_packs(self.packs, self.packs_on(ending.day), ending.day, only=ending.clauses)
             constraints = self.terms
-            self._requirement_sets[day, ending] = Requirements(
+            self._requirement_sets[day, ending] = RequirementSet(
                 [*packs, *constraints.wanted], constraints.level, constraints.issuers, constraints.model.rules
             )
         return self._requirement_sets[day, ending]
@@ -254,11 +258,11 @@ class TargetSearch:
         return SearchSpace(self.requirement_set, start, model, constraints.keep, constraints.allow, exceptions=exceptions), work
 
     def _build_exceptions(
-        self, requirement_set: Requirements, inconclusive: frozenset[str], may_fail: frozenset[str] = frozenset()
+        self, requirement_set: RequirementSet, inconclusive: frozenset[str], may_fail: frozenset[str] = frozenset()
     ) -> SearchExceptions:
-        exceptions = exceptions_of(self.baseline, requirement_set)
+        exceptions = build_search_exceptions(self.baseline, requirement_set)
         return exceptions._replace(
-            open=exceptions.open | _numbers_of(inconclusive, requirement_set),
+            may_stay_unknown=exceptions.may_stay_unknown | _numbers_of(inconclusive, requirement_set),
             lifted=exceptions.lifted | _numbers_of(may_fail, requirement_set),
         )
 
@@ -277,7 +281,7 @@ def _changes_design_needlessly(result: TargetResult) -> bool:
     return bool(rules) and all(fields and TOPOLOGY not in fields for fields in required)
 
 
-def _numbers_of(clauses: frozenset[str], requirement_set: Requirements) -> set[int]:
+def _numbers_of(clauses: frozenset[str], requirement_set: RequirementSet) -> set[int]:
     if not clauses:
         return set()
     return {rule.number for rule in requirement_set.requirements if rule.clause.id in clauses}

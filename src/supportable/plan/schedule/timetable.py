@@ -28,7 +28,7 @@ from supportable.plan.schedule.route import Route
 from supportable.plan.schedule.schedule import Schedule
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.search import Choice, Planner
-from supportable.plan.search.steps import Solution, Step, StepKind
+from supportable.plan.search.steps import PlanStep, Solution, StepKind
 from supportable.upgrades.catching_up import CatchUp
 from supportable.upgrades.releases import RELEASE_FIELD_OF
 
@@ -117,11 +117,13 @@ def schedule_at_once(solution: Solution, planner: Planner, evaluator: ResultEval
     return _make_phase(steps, schedule)._replace(at_latest=_find_imminent_end(steps, schedule))
 
 
-def _list_changes(solution: Solution) -> list[Step]:
+def _list_changes(solution: Solution) -> list[PlanStep]:
     return move_together([step for step in solution.steps if step.kind is StepKind.CHANGE])
 
 
-def _carry_out_phase(schedule: Schedule, due: DueWork, later: list[DueWork], work: Sequence[Step]) -> tuple[Phase | None, list[DueWork]]:
+def _carry_out_phase(
+    schedule: Schedule, due: DueWork, later: list[DueWork], work: Sequence[PlanStep]
+) -> tuple[Phase | None, list[DueWork]]:
     """Advance the schedule by the part of all `work` that is `due`. Return its phase, if it has steps, and the work that is left."""
     at_start = schedule.fork()
     steps, later = _carry_out_urgent(schedule, due, later, answer_each=len(work) <= JUDGED_MAX)
@@ -181,7 +183,7 @@ def _find_imminent_end(steps: Sequence[ScheduledStep], schedule: Schedule) -> De
     return deadline if is_soon else None
 
 
-def _update_in_time(schedule: Schedule, *, template: Step, before: str) -> Iterator[Phase]:
+def _update_in_time(schedule: Schedule, *, template: PlanStep, before: str) -> Iterator[Phase]:
     """Apply and yield the update of a minor release whose fixes end before a day. Its step is made from a copy of `template`."""
     update = find_due_update(schedule.choice(), schedule.planner, schedule.answers, before=before)
     if update is not None:
@@ -236,5 +238,5 @@ def _update_at_stream_end(schedule: Schedule, waiting: Sequence[DueWork]) -> _Po
     return _Postponement(update, updated, with_postponed(later, DueWork(day, because, due.steps)))
 
 
-def _find_os_step(due: DueWork) -> Step | None:
+def _find_os_step(due: DueWork) -> PlanStep | None:
     return next((step for step in due.steps if step.field == OS_RELEASE), None)

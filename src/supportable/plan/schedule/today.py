@@ -14,8 +14,8 @@ from supportable.plan.schedule.escapes import find_escapes, follow_fixes, keep_f
 from supportable.plan.schedule.minor_updates import prefer_newest_minor
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
 from supportable.plan.search.requirements import may_be_silent
-from supportable.plan.search.search_space import CHECKED, YOU
-from supportable.plan.search.simplify import simplified
+from supportable.plan.search.search_space import CHECK_ONLY, YOU
+from supportable.plan.search.simplify import simplify_choice
 
 OPENED_MAX = 5
 """The most rounds in which undecidable clauses are turned into questions for the vendor."""
@@ -39,7 +39,7 @@ def plan_for_today(search: TargetSearch, evaluator: ResultEvaluator, before: Ans
             break
         if len({value for (field, _), value in result.choice.items() if field == OS_MINOR_RELEASE}) > 1:
             # Minor releases of equal cost may be mixed, which would raise a question of its own.
-            result = result._replace(found=result.found._replace(choice=simplified(result.planner, result.choice)))
+            result = result._replace(found=result.found._replace(choice=simplify_choice(result.planner, result.choice)))
         changed_fact_refs = result.planner.direct_changes(result.choice)
         new_platforms = {
             (fact_ref, result.choice[fact_ref]) for fact_ref in changed_fact_refs if fact_ref[0] in (*PLATFORMS, OS_MINOR_RELEASE)
@@ -98,7 +98,7 @@ def _cheapest_fix(search: TargetSearch) -> TargetResult:
             # Later searches may still replace a release because its support ends.
             search.excluded = excluded_before
             return result
-        search.excluded = search.excluded | {(fact_ref, CHECKED) for fact_ref in escapes}
+        search.excluded = search.excluded | {(fact_ref, CHECK_ONLY) for fact_ref in escapes}
 
 
 def _with_inconclusive_clauses(search: TargetSearch, blocked: TargetResult) -> TargetResult:

@@ -24,7 +24,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import atoms_of, fits, is_family_test
 from supportable.facts.vocabulary import per_catalogue
 from supportable.plan.model.cost_model import CostModel
-from supportable.plan.search.search_space import Requirements
+from supportable.plan.search.search_space import RequirementSet
 from supportable.policy.tables.defaults import AS_REQUIRED, Default, defaults
 from supportable.policy.tables.products import cluster_service
 from supportable.verdict.deciding import FactRef
@@ -37,7 +37,7 @@ ValuesByFact = dict[FactRef, tuple[Value | Absence, ...]]
 RELEASES = (WORKLOAD_RELEASE, OS_RELEASE)
 """The fields that plans change most often. After such a change, the new release's defaults apply."""
 
-SETTINGS = ("setting", "cluster-setting", "fencing", "offline-setting", "update")
+SMALL_WORK_KINDS = ("setting", "cluster-setting", "fencing", "offline-setting", "update")
 """The kinds of work that are small enough to do without first checking whether they are needed."""
 
 
@@ -119,7 +119,7 @@ def _derived_fields() -> frozenset[str]:
 
 
 def find_usual_values(
-    deployment: Deployment, defaults_by_field: DefaultsByField, unassumed: Collection[str], requirement_set: Requirements
+    deployment: Deployment, defaults_by_field: DefaultsByField, unassumed: Collection[str], requirement_set: RequirementSet
 ) -> ValuesByFact:
     """Return all usual values of each fact that has a default now or after a change."""
     values_by_fact_ref: ValuesByFact = {}
@@ -136,7 +136,7 @@ def find_usual_values(
     return values_by_fact_ref
 
 
-def _list_usual_values(default: Default, field: str, requirement_set: Requirements) -> Iterable[Value | Absence]:
+def _list_usual_values(default: Default, field: str, requirement_set: RequirementSet) -> Iterable[Value | Absence]:
     """Return a default's usual values; for `as-required`, the values that the documents name."""
     if default.values[field] is AS_REQUIRED:
         return [value for value in requirement_set.values(field) if not requirement_set.is_placeholder(field, value)]
@@ -159,7 +159,7 @@ def find_doubted_fields(deployment: Deployment, model: CostModel, certain: bool)
             continue
         for field in default.values:
             move = model.moves.get(field)
-            if move is not None and move.work in SETTINGS:
+            if move is not None and move.work in SMALL_WORK_KINDS:
                 yield field
 
 
@@ -169,7 +169,7 @@ def _has_unusual_switch(default: Default, values: Values) -> bool:
     return any(values[field] not in default.usual(field) for field in switches)
 
 
-def find_doubted_facts(deployment: Deployment, doubted: Collection[str], requirement_set: Requirements) -> ValuesByFact:
+def find_doubted_facts(deployment: Deployment, doubted: Collection[str], requirement_set: RequirementSet) -> ValuesByFact:
     """Return the unknown facts of the `doubted` fields, each with the usual values that a plan may set."""
     values_by_fact_ref: ValuesByFact = {}
     if not doubted:

@@ -51,7 +51,7 @@ from supportable.plan.search.assumed_slots import (
     kind_of_node,
 )
 from supportable.plan.search.excused_requirements import find_unknown_and_lifted, needs_more_nodes, reads_reset_fact
-from supportable.plan.search.search_space import Requirement, Requirements
+from supportable.plan.search.search_space import Requirement, RequirementSet
 from supportable.plan.search.slots import SearchExceptions
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.fixes import Fix
@@ -60,10 +60,10 @@ from supportable.upgrades.releases import is_later
 from supportable.upgrades.unfinished import find_unfinished_upgrade, nodes_differ_in
 from supportable.verdict.judge import judge
 
-ANOTHER = "another node"
+ANOTHER_NODE = "another node"
 """The name of the placeholder for the nodes other than the only named one."""
 
-PLACEHOLDER_NODES = frozenset((UNNAMED, ANOTHER))
+PLACEHOLDER_NODES = frozenset((UNNAMED, ANOTHER_NODE))
 """The names of placeholder nodes."""
 
 
@@ -79,9 +79,9 @@ class Baseline(NamedTuple):
     context: RuleContext
     failures: tuple[Failure, ...]
     deployment: Deployment
-    unassumed: frozenset[str]
-    doubted: frozenset[str]
-    first: tuple[str, ...]
+    unassumed_fields: frozenset[str]
+    doubted_fields: frozenset[str]
+    missing_identity: tuple[str, ...]
     defaults_by_field: DefaultsByField
     successor: Baseline | None = None
     updated: Deployment | None = None
@@ -99,7 +99,7 @@ class Baseline(NamedTuple):
         return any(failure.basis is FailureBasis.ON_EVERY_SYSTEM for failure in self.failures)
 
 
-def baseline_of(
+def build_baseline(
     judgement: Judgement, model: CostModel, wanted: Collection[str] = (), certain: bool = False, *, memory: SharedCache | None = None
 ) -> Baseline:
     """Return the starting point for a judged deployment. Nothing is assumed for the `wanted` fields.
@@ -119,7 +119,7 @@ def baseline_of(
     successor = None
     if on_successor_os is not None:
         packs = judgement.packs
-        successor = baseline_of(
+        successor = build_baseline(
             judgement._replace(deployment=on_successor_os, verdicts=judge(on_successor_os, packs)), model, wanted, certain
         )
     return Baseline(
@@ -127,9 +127,9 @@ def baseline_of(
         context=context,
         failures=assessment.failures,
         deployment=expanded,
-        unassumed=with_defaults.unsolved.union(wanted, doubted, _find_derived_faults(assessment)),
-        doubted=doubted,
-        first=_missing_identity(known, context),
+        unassumed_fields=with_defaults.unsolved.union(wanted, doubted, _find_derived_faults(assessment)),
+        doubted_fields=doubted,
+        missing_identity=_missing_identity(known, context),
         defaults_by_field=find_defaults_by_field(expanded),
         successor=successor,
         updated=with_newest_software(expanded, model),
@@ -195,7 +195,7 @@ def _on_oldest_release(deployment: Deployment) -> Deployment:
 
 
 def _expand_to_all_nodes(known: Deployment, with_defaults: WithDefaults, unassumed: Collection[str]) -> Deployment:
-    """Return the deployment with its defaults on all named nodes, except for the `unassumed` fields.
+    """Return the deployment with its defaults on all named nodes, except for the `unassumed_fields` fields.
 
     The answer keeps only one of several identical nodes, but a plan names each.
     """
@@ -206,42 +206,44 @@ def _expand_to_all_nodes(known: Deployment, with_defaults: WithDefaults, unassum
     if not items:
         items = list(nodes.items)
     if isinstance(nodes.items, CollapsedNodes) and len(nodes.items) > len(items):
-        items.append(items[0]._replace(name=ANOTHER))
+        items.append(items[0]._replace(name=ANOTHER_NODE))
     expanded = with_defaults.deployment.with_nodes(items)
     return expanded.filter_facts(lambda field, fact: field not in unassumed or not is_assumed(fact))
 
 
-def exceptions_of(baseline: Baseline, requirement_set: Requirements) -> SearchExceptions:
+def build_search_exceptions(baseline: Baseline, requirement_set: RequirementSet) -> SearchExceptions:
     """Return the exceptions for a search: requirements that may stay unknown, those lifted by extended support, and assumed facts."""
     deployment = baseline.deployment
     packaged_until = min((end.day for end in baseline.assessment.main_package_ends), default="")
     unknown, lifted = find_unknown_and_lifted(deployment, requirement_set, packaged_until)
-    successor_exceptions = SearchExceptions() if baseline.successor is None else exceptions_of(baseline.successor, requirement_set)
+    successor_exceptions = (
+        SearchExceptions() if baseline.successor is None else build_search_exceptions(baseline.successor, requirement_set)
+    )
     failed_ids = {failure.outcome.clause.id for failure in baseline.failures if not failure.bought}
     if not baseline.assessment.stated.node_list.complete:
         # The number of nodes is only a guess, which is no reason to give up a replica or a feature.
         for requirement in requirement_set.requirements:
             if requirement.clause.id not in failed_ids and needs_more_nodes(requirement):
                 lifted.append(requirement.number)
-    may_stay_unknown = _find_allowed_unknowns(baseline, requirement_set, unknown, successor_exceptions.open)
+    may_stay_unknown = _find_allowed_unknowns(baseline, requirement_set, unknown, successor_exceptions.may_stay_unknown)
     # A failure may evaluate to unknown, if it occurs with every value of a missing fact. It must be resolved all the same.
     hidden_failures = [requirement for requirement in unknown if requirement.clause.id in failed_ids]
-    usual = find_usual_values(deployment, baseline.defaults_by_field, baseline.unassumed, requirement_set)
+    usual = find_usual_values(deployment, baseline.defaults_by_field, baseline.unassumed_fields, requirement_set)
     return SearchExceptions(
-        open=frozenset(may_stay_unknown - _numbers_of(hidden_failures)),
+        may_stay_unknown=frozenset(may_stay_unknown - _numbers_of(hidden_failures)),
         lifted=frozenset(lifted),
         usual={**successor_exceptions.usual, **usual},
-        doubted=find_doubted_facts(deployment, baseline.doubted, requirement_set),
+        doubted=find_doubted_facts(deployment, baseline.doubted_fields, requirement_set),
         supposed=_find_supposed_values(baseline, hidden_failures),
-        fixed=_find_values_from_fixes((*baseline.failures, *_failures_on_oldest_release(baseline)), deployment),
+        values_from_fixes=_find_values_from_fixes((*baseline.failures, *_failures_on_oldest_release(baseline)), deployment),
     )
 
 
 def _find_allowed_unknowns(
-    baseline: Baseline, requirement_set: Requirements, unknown: Sequence[Requirement], open_on_successor: frozenset[int]
+    baseline: Baseline, requirement_set: RequirementSet, unknown: Sequence[Requirement], open_on_successor: frozenset[int]
 ) -> set[int]:
     """Return the requirements that may stay unknown. One that reads a doubted field may not, because the plan sets that field."""
-    numbers = {requirement.number for requirement in unknown if baseline.doubted.isdisjoint(requirement.fields)} | open_on_successor
+    numbers = {requirement.number for requirement in unknown if baseline.doubted_fields.isdisjoint(requirement.fields)} | open_on_successor
     if baseline.updated is not None:
         # If newer cluster software decides a requirement, the plan updates it. That is better than a question for the vendor.
         still_unknown, _ = find_unknown_and_lifted(baseline.updated, requirement_set)
@@ -254,7 +256,7 @@ def _numbers_of(requirements: Iterable[Requirement]) -> set[int]:
     return {requirement.number for requirement in requirements}
 
 
-def find_extended_life_cycles(want: AllowedValues, baseline: Baseline, requirement_set: Requirements) -> set[str]:
+def find_extended_life_cycles(want: AllowedValues, baseline: Baseline, requirement_set: RequirementSet) -> set[str]:
     """Return the life cycles that have ended for a wanted service pack, and that the system's edition extends."""
     if len(want.get(OS_SERVICE_PACK, ())) != 1:
         return set()

@@ -7,11 +7,11 @@ from collections.abc import Sequence
 from supportable.plan.search.search import NODES_MAX, Choice, Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES
 
-CALLS_MAX = 150
+SEARCHES_MAX = 150
 """The most searches spent on a smallest set, before settling for an irreducible one."""
 
 
-def core_of(planner: Planner, cost: int, nodes_max: int = NODES_MAX) -> tuple[tuple[int, ...], bool]:
+def find_conflict(planner: Planner, cost: int, nodes_max: int = NODES_MAX) -> tuple[tuple[int, ...], bool]:
     """Return a smallest set of requirements that cannot all be met for less than `cost`, and whether it is proven smallest.
 
     If that takes too long, the set is only irreducible. It uses hitting sets: every cheaper choice leaves some requirements unmet, and
@@ -28,7 +28,7 @@ def core_of(planner: Planner, cost: int, nodes_max: int = NODES_MAX) -> tuple[tu
         if not unmet:
             return tuple(sorted(hitting_set)), False
         searches += 1 + len(unmet)
-        if searches > CALLS_MAX:
+        if searches > SEARCHES_MAX:
             return _find_irreducible_core(planner, cost, unmet.union(*unmet_sets), nodes_max), False
         unmet_sets.append(_shrink_unmet(planner, cost, unmet, nodes_max))
 

@@ -1,7 +1,7 @@
 """Finds the requirements that a plan need not meet.
 
 Some may stay unknown, though they must not fail. A "lifted" one may even fail: an ended life cycle, for example, while extended support
-covers it. Requirements are identified by their numbers in `Requirements`.
+covers it. Requirements are identified by their numbers in `RequirementSet`.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ from supportable.facts.field_names import (
     WORKLOAD_RELEASE,
 )
 from supportable.plan.model.future_rules import day_of
-from supportable.plan.search.search_space import YOU, Requirement, Requirements
+from supportable.plan.search.search_space import YOU, Requirement, RequirementSet
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS, listings_of
 from supportable.policy.tables.products import minor_release_rules
 
 
 def find_unknown_and_lifted(
-    deployment: Deployment, requirement_set: Requirements, packaged_until: str = ""
+    deployment: Deployment, requirement_set: RequirementSet, packaged_until: str = ""
 ) -> tuple[list[Requirement], list[int]]:
     """Return the requirements that are unknown, and the numbers of the failed ones that are lifted on their date.
 

@@ -32,7 +32,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.plan.model.changing import FactValue
-from supportable.plan.search.requirements import KNOWN_MAX, Option
+from supportable.plan.search.requirements import CACHE_MAX, Option
 from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.clauses import Pack
 from supportable.verdict.deciding import FactRef
@@ -60,7 +60,7 @@ HOLDS.opposite, FAILS.opposite = FAILS, HOLDS
 NOT_TRUE.opposite, NOT_FALSE.opposite = NOT_FALSE, NOT_TRUE
 
 
-class Leaf:
+class FactGoal:
     """A goal for one fact: it must take one of the `accepted` values.
 
     `direct` is the cheapest option that sets one. `after_reset` is the cheapest once other work has reset the fact.
@@ -72,7 +72,7 @@ class Leaf:
         self.fact_ref, self.accepted, self.direct, self.after_reset = fact_ref, accepted, direct, after_reset
 
 
-class Joined:
+class GoalGroup:
     """All of these goals if `needs_all`, otherwise at least one."""
 
     __slots__ = ("needs_all", "parts")
@@ -81,19 +81,19 @@ class Joined:
         self.needs_all, self.parts = needs_all, parts
 
 
-Goal = Leaf | Joined
-YES, NO = Joined(needs_all=True, parts=()), Joined(needs_all=False, parts=())
+Goal = FactGoal | GoalGroup
+YES, NO = GoalGroup(needs_all=True, parts=()), GoalGroup(needs_all=False, parts=())
 """The goals that every choice meets, and that none meets."""
 
 
 def fact_refs_in(goal: Goal) -> Mapping[FactRef, None]:
     """Return the facts of a goal, each once."""
-    if isinstance(goal, Leaf):
+    if isinstance(goal, FactGoal):
         return {goal.fact_ref: None}
     return {fact_ref: None for part in goal.parts for fact_ref in fact_refs_in(part)}
 
 
-class Goals:
+class GoalBuilder:
     """Builds and caches the goals of one search space."""
 
     def __init__(self, space: SearchSpace) -> None:
@@ -115,7 +115,7 @@ class Goals:
         self._pack = requirement.pack
         clause = requirement.clause
         assert clause.requires is not None
-        may_stay_unknown = number in self.requirement_set.rule_numbers or number in self.space.exceptions.open
+        may_stay_unknown = number in self.requirement_set.rule_numbers or number in self.space.exceptions.may_stay_unknown
         yield self._goal(clause.applies, NOT_TRUE if may_stay_unknown else FAILS, item=None)
         yield self._goal(clause.requires, NOT_FALSE if may_stay_unknown else HOLDS, item=None)
 
@@ -135,10 +135,10 @@ class Goals:
 
     def covered_by_policy(self) -> Goal:
         """Return the goal that every named issuer, or else any issuer, has a requirement that applies."""
-        if not self.requirement_set.named:
+        if not self.requirement_set.named_issuers:
             return self.policy_applies(self.requirement_set.issuers)
         if "covered" not in self._cache:
-            self._cache["covered"] = _all_of(self.policy_applies((issuer,)) for issuer in self.requirement_set.named)
+            self._cache["covered"] = _all_of(self.policy_applies((issuer,)) for issuer in self.requirement_set.named_issuers)
         return self._cache["covered"]
 
     def _list_applies_goals(self, issuers: Iterable[str]) -> Iterable[Goal]:
@@ -190,7 +190,7 @@ class Goals:
         key = (atom, target, states)
         accepted = self.requirement_set.fitting.get(key)
         if accepted is None:
-            if len(self.requirement_set.fitting) > KNOWN_MAX:
+            if len(self.requirement_set.fitting) > CACHE_MAX:
                 self.requirement_set.fitting.clear()
             accepted = frozenset(state for state in states if target.fits(UNKNOWN if state is None else holds(atom, state)))
             self.requirement_set.fitting[key] = accepted
@@ -209,7 +209,7 @@ class Goals:
             if after_reset is None and None in accepted and self.space.facts_that_reset(fact_ref):
                 # The reset itself leaves the fact unknown, at no further cost.
                 after_reset = Option(ABSENT, 0)
-            leaf = self._cache[key] = Leaf(fact_ref, accepted, direct, after_reset)
+            leaf = self._cache[key] = FactGoal(fact_ref, accepted, direct, after_reset)
         return leaf
 
     def _fact_goal(self, fact_ref: FactRef, accepts: Callable[[FactValue], bool]) -> Goal:
@@ -302,10 +302,10 @@ def _join(needs_all: bool, goals: Iterable[Goal]) -> Goal:
     for goal in goals:
         if goal is decisive:
             return decisive
-        if isinstance(goal, Joined) and goal.needs_all is needs_all:
+        if isinstance(goal, GoalGroup) and goal.needs_all is needs_all:
             distinct.update(dict.fromkeys(goal.parts))
         elif goal is not neutral:
             distinct[goal] = None
     if not distinct:
         return neutral
-    return next(iter(distinct)) if len(distinct) == 1 else Joined(needs_all, tuple(distinct))
+    return next(iter(distinct)) if len(distinct) == 1 else GoalGroup(needs_all, tuple(distinct))

@@ -9,11 +9,11 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from supportable.plan.model.changing import FactValue
-from supportable.plan.search.goals import Goal, Leaf
+from supportable.plan.search.goals import FactGoal, Goal
 from supportable.plan.search.search_space import SearchSpace
 from supportable.verdict.deciding import FactRef
 
-NEVER = 1 << 60
+INFINITE_COST = 1 << 60
 """The cost of an impossible goal."""
 
 
@@ -29,10 +29,10 @@ class LowerBound(NamedTuple):
     fact_bits: int = 0
 
 
-DONE, IMPOSSIBLE = LowerBound(cost=0, fact_ref=None), LowerBound(cost=NEVER, fact_ref=None)
+DONE, IMPOSSIBLE = LowerBound(cost=0, fact_ref=None), LowerBound(cost=INFINITE_COST, fact_ref=None)
 
 
-class State:
+class PartialPlan:
     """A partial plan: the new values, the facts that are decided or reset, and the cost that other bounds have claimed for each fact."""
 
     __slots__ = ("claimed_costs", "decided", "new_values", "reset")
@@ -59,26 +59,26 @@ class Bounds:
             yield self._fact_refs[lowest_bit.bit_length() - 1]
             bits ^= lowest_bit
 
-    def ask(self, goal: Goal, state: State) -> LowerBound:
+    def bound_of(self, goal: Goal, state: PartialPlan) -> LowerBound:
         self.evaluations += 1
-        if isinstance(goal, Leaf):
+        if isinstance(goal, FactGoal):
             fact_ref = goal.fact_ref
             value = state.new_values.get(fact_ref)
             if fact_ref not in state.new_values and fact_ref not in state.reset:
                 value = self.space.current_value(fact_ref)
             return DONE if value in goal.accepted else self._bound_of_fact(goal, state)
         # Lazy, because one part often decides.
-        bounds = (self.ask(part, state) for part in goal.parts)
+        bounds = (self.bound_of(part, state) for part in goal.parts)
         return _bound_of_all(bounds) if goal.needs_all else _bound_of_any(bounds)
 
-    def _bound_of_fact(self, goal: Leaf, state: State) -> LowerBound:
+    def _bound_of_fact(self, goal: FactGoal, state: PartialPlan) -> LowerBound:
         """Return the lowest cost of a fact: by changing it directly, or through work that resets it."""
         fact_ref, direct, after_reset = goal.fact_ref, goal.direct, goal.after_reset
         if fact_ref in state.decided:
             return IMPOSSIBLE
         if fact_ref in state.reset:
             return IMPOSSIBLE if after_reset is None else LowerBound(0, fact_ref, after_reset.value)
-        cost, branch_on, value = NEVER, fact_ref, None
+        cost, branch_on, value = INFINITE_COST, fact_ref, None
         bits = self._bit(fact_ref)
         if direct is not None:
             cost, value = max(0, direct.cost - state.claimed_costs.get(fact_ref, 0)), direct.value
@@ -89,7 +89,7 @@ class Bounds:
                     reset_cost = max(0, self.space.options(resetter)[0].cost - state.claimed_costs.get(resetter, 0))
                     if reset_cost < cost:
                         cost, branch_on, value = reset_cost, resetter, None
-        return IMPOSSIBLE if cost == NEVER else LowerBound(cost=cost, fact_ref=branch_on, value=value, fact_bits=bits)
+        return IMPOSSIBLE if cost == INFINITE_COST else LowerBound(cost=cost, fact_ref=branch_on, value=value, fact_bits=bits)
 
     def _bit(self, fact_ref: FactRef) -> int:
         bit = self._bits.get(fact_ref)
@@ -115,7 +115,7 @@ def _bound_of_all(bounds: Iterable[LowerBound]) -> LowerBound:
     """Return the bound for a conjunction: the sum over parts that share no fact, most expensive first."""
     unmet = []
     for bound in bounds:
-        if bound.cost == NEVER:
+        if bound.cost == INFINITE_COST:
             return IMPOSSIBLE
         if bound is not DONE:
             unmet.append(bound)

@@ -19,11 +19,11 @@ from typing import NamedTuple
 
 from supportable.facts.fact import Absence, Value
 from supportable.plan.model.changing import FactValue
-from supportable.plan.search.alternatives import work_of
-from supportable.plan.search.goals import Goal, Leaf
-from supportable.plan.search.lower_bounds import NEVER
+from supportable.plan.search.alternatives import signature_of
+from supportable.plan.search.goals import FactGoal, Goal
+from supportable.plan.search.lower_bounds import INFINITE_COST
 from supportable.plan.search.search import Choice, Planner, SearchResult, select_requirements
-from supportable.plan.search.search_space import CHECKED, NO_POLICY_APPLIES
+from supportable.plan.search.search_space import CHECK_ONLY, NO_POLICY_APPLIES
 from supportable.verdict.deciding import FactRef
 
 YES, NO = 1, -1
@@ -33,12 +33,12 @@ PAIRS_MAX = 6
 """Up to this many states, "at most one" is encoded pairwise."""
 
 
-def installed() -> bool:
+def is_installed() -> bool:
     """Whether python-sat, from the extra `plan`, is installed."""
     return find_spec("pysat") is not None
 
 
-def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None = None, *, priced: bool = True) -> SearchResult:
+def cheapest(planner: Planner, below: int = INFINITE_COST, only: Collection[int] | None = None, *, priced: bool = True) -> SearchResult:
     """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts. Unless `priced`, all is free."""
     rounds = 0
     with closing(_Formula(planner, priced=priced)) as formula:
@@ -46,17 +46,17 @@ def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None 
             rounds += 1
             choice = formula.cheapest()
             if choice is None or formula.cost >= below:
-                return SearchResult(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=rounds)
+                return SearchResult(choice=None, cost=INFINITE_COST, proven=True, at_least=below, states_visited=rounds)
             unmet = select_requirements(planner.unmet_after(choice), only)
             if not unmet:
-                return SearchResult(choice=choice, cost=formula.cost, proven=True, at_least=formula.cost, looked_at=rounds)
+                return SearchResult(choice=choice, cost=formula.cost, proven=True, at_least=formula.cost, states_visited=rounds)
             formula.add(unmet)
 
 
 def others(planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Choice, ...], bool]:
     """Return up to `limit` other choices with the same cost as the first, and whether that is all of them."""
     assert first.choice is not None
-    first_work = work_of(planner, first.choice)
+    first_work = signature_of(planner, first.choice)
     plans = {first_work: first.choice}
     with closing(_Formula(planner)) as formula:
         formula.exclude_work(first_work)
@@ -68,7 +68,7 @@ def others(planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Cho
             if unmet:
                 formula.add(unmet)
                 continue
-            work = work_of(planner, choice)
+            work = signature_of(planner, choice)
             plans.setdefault(work, choice)
             formula.exclude_work(work)
         return tuple(plans.values())[1:], False
@@ -146,7 +146,7 @@ class _Formula:
         # Facts are numbered on first use and the solver breaks ties by number, so sort for a stable result.
         for fact_ref, value in sorted(work, key=str):
             states = self._encode_fact_ref(fact_ref)
-            if value is CHECKED:
+            if value is CHECK_ONLY:
                 literals.append(self._takes_option[fact_ref])
                 continue
             _unchanged, *new_states = states
@@ -159,7 +159,7 @@ class _Formula:
     def _literal(self, goal: Goal) -> int:
         """Return a literal that implies the goal."""
         if goal not in self._literals:
-            if isinstance(goal, Leaf):
+            if isinstance(goal, FactGoal):
                 literals = [state.literal for state in self._encode_fact_ref(goal.fact_ref) if state.value in goal.accepted]
                 self._literals[goal] = self._join(needs_all=False, literals=literals)
             else:

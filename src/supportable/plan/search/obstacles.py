@@ -11,7 +11,7 @@ from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import FactValue
 from supportable.plan.model.cost_model import CostModel, can_reach, release_family
-from supportable.plan.search.search_space import CHECKED, Requirement, SearchSpace
+from supportable.plan.search.search_space import CHECK_ONLY, Requirement, SearchSpace
 from supportable.plan.search.slots import owners_of
 from supportable.verdict.deciding import FactRef
 
@@ -34,14 +34,14 @@ class Obstacle(NamedTuple):
     """The values that are not released yet, with their dates."""
 
 
-class Blocked(NamedTuple):
+class BlockedRequirement(NamedTuple):
     """A requirement from the smallest set that cannot all be met, and the facts that block it."""
 
     requirement: Requirement
     obstacles: tuple[Obstacle, ...]
 
 
-def explain_blocked(space: SearchSpace, requirement: Requirement) -> Blocked:
+def explain_blocked(space: SearchSpace, requirement: Requirement) -> BlockedRequirement:
     """Return a requirement with its obstacles. Items in the same situation share one."""
     fields = [field for field in requirement.fields if field not in LISTINGS]
     by_situation: dict[object, Obstacle] = {}
@@ -55,7 +55,7 @@ def explain_blocked(space: SearchSpace, requirement: Requirement) -> Blocked:
             )
         obstacle = by_situation[situation]
         by_situation[situation] = obstacle._replace(items=obstacle.items + owners_of([fact_ref]))
-    return Blocked(requirement, tuple(by_situation.values()))
+    return BlockedRequirement(requirement, tuple(by_situation.values()))
 
 
 def _list_unreleased(model: CostModel, field: str, current: FactValue) -> tuple[tuple[Value, str], ...]:
@@ -72,7 +72,7 @@ def _explain_unchangeable(space: SearchSpace, fact_ref: FactRef) -> str:
     field, _ = fact_ref
     if field in space.keep:
         return KEPT
-    if CHECKED in space.excluded.get(fact_ref, ()):
+    if CHECK_ONLY in space.excluded.get(fact_ref, ()):
         return FEATURE_STAYS if FIELDS[field].feature else ONLY_ESCAPES
     if space.options(fact_ref):
         return ""
@@ -80,7 +80,7 @@ def _explain_unchangeable(space: SearchSpace, fact_ref: FactRef) -> str:
     if move is None:
         return space.model.unchangeable.get(field, "no way to change it is known; a file for `--cost` can add one")
     current = space.current_value(fact_ref)
-    if any(can_reach(move, current, value) for value in space.not_yet(field)):
+    if any(can_reach(move, current, value) for value in space.unreleased_values(field)):
         return "no suitable value has been released yet"
     if field in space.allow:
         return ALLOWED

@@ -20,7 +20,7 @@ from supportable.policy.tables.procedures import NumberedReleases, numbered_rele
 from supportable.upgrades.releases import RELEASE_SPECIFIC, is_later, is_update, release_of
 from supportable.verdict.deciding import FactRef
 
-CHECKED = "looked at"
+CHECK_ONLY = "looked at"
 """Stands in for the value of a fact that a plan only looks up, and does not change."""
 
 
@@ -78,7 +78,7 @@ class OptionFinder:
             values = [
                 value for value in values if not any(is_later(WORKLOAD_RELEASE, value, release) for release in self.facts.node_releases)
             ]
-        left_out = self.facts.not_yet(self.field) | self.facts.avoided(self.fact_ref)
+        left_out = self.facts.unreleased_values(self.field) | self.facts.avoided(self.fact_ref)
         return [value for value in values if value not in left_out]
 
     def _list_product_releases(self) -> list[Value | Absence] | None:
@@ -148,7 +148,7 @@ class OptionFinder:
             return [Option(value, 0) for value in self._list_values_after_reset()]
         if self.fact_ref in self.facts.exceptions.usual:
             # The current value is only assumed, so another usual value is no work.
-            unreleased = self.facts.not_yet(self.field)
+            unreleased = self.facts.unreleased_values(self.field)
             other_values = [value for value in self.facts.exceptions.usual[self.fact_ref] if value != self.current]
             return [Option(value, 0) for value in other_values if value not in unreleased]
         if self._is_only_checked():
@@ -194,7 +194,7 @@ class OptionFinder:
     def _without_excluded(self, options: list[Option]) -> list[Option]:
         """Drop the options that are in the class of an excluded value."""
         excluded = self.facts.excluded[self.fact_ref]
-        if CHECKED in excluded:
+        if CHECK_ONLY in excluded:
             return []
         excluded_classes = [self._class_of(value) for value in excluded]
         return [option for option in options if self._class_of(option.value) not in excluded_classes]

@@ -103,7 +103,7 @@ class _PackIndex:
                 self.applicability_tests.add(clause._replace(requires=None), pack)
 
 
-class Requirements:
+class RequirementSet:
     """The relevant packs, with the requirements that can keep a deployment below a level.
 
     Each of the `named_issuers` must have an applicable requirement and be at the level. If none is named, every issuer with an applicable
@@ -113,7 +113,7 @@ class Requirements:
     def __init__(self, packs: Sequence[Compiled], level: Level, named: Sequence[str] = (), rules: tuple[Rule, ...] = ()) -> None:
         self.packs = [pack for pack in packs if not named or pack.pack.issuer in (*named, YOU)]
         self.level = level
-        self.named = tuple(named)
+        self.named_issuers = tuple(named)
         self.rules = _compiled_rules(rules)
         """The cost model's rules on what is impossible, as one more pack."""
         self.packs_and_rules = (*self.packs, self.rules)
@@ -133,7 +133,7 @@ class Requirements:
         self._model_of_options: CostModel | None = None
         self._unmet: dict[tuple[int, bytes], list[tuple[int, int]]] = {}
         self.fitting: dict[object, frozenset[FactValue]] = {}
-        """The cache of `Goals` for which values satisfy a condition. It depends only on the packs."""
+        """The cache of `GoalBuilder` for which values satisfy a condition. It depends only on the packs."""
 
     def _number_requirements(self, pack_indexes: Sequence[_PackIndex], rules_index: _PackIndex) -> None:
         """Put the requirements of the packs and then the model's rules into one list, and record what they test."""
@@ -220,7 +220,7 @@ class Requirements:
 
     def options_of(self, model: CostModel) -> dict[object, tuple[Option, ...]]:
         """Return the cache of options for a cost model, dropping that of the previous model."""
-        if self._model_of_options is not model or len(self._options) > KNOWN_MAX:
+        if self._model_of_options is not model or len(self._options) > CACHE_MAX:
             self._model_of_options = model
             self._options = {}
         return self._options
@@ -237,7 +237,7 @@ class Requirements:
 UNMET_MAX = 300
 """Roughly the number of distinct pack outcomes that one plan encounters."""
 
-KNOWN_MAX = 100_000
+CACHE_MAX = 100_000
 """The size at which a cache shared by many deployments is cleared."""
 
 

@@ -15,8 +15,8 @@ from typing import NamedTuple, Protocol
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.plan.model.changing import FactValue
-from supportable.plan.search.goals import Goals, fact_refs_in
-from supportable.plan.search.lower_bounds import DONE, NEVER, Bounds, LowerBound, State
+from supportable.plan.search.goals import GoalBuilder, fact_refs_in
+from supportable.plan.search.lower_bounds import DONE, INFINITE_COST, Bounds, LowerBound, PartialPlan
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, SearchSpace
 from supportable.policy.engine.compile import Listings
 from supportable.verdict.deciding import FactRef
@@ -30,7 +30,7 @@ EVALUATIONS_MAX = 500
 GREED = 5
 """The weight of the heuristic in the greedy search."""
 
-DIVE_MAX = 400
+GREEDY_NODES_MAX = 400
 """The most states that the greedy search visits, after the exact search has reached its limit."""
 
 Choice = Mapping[FactRef, Value | Absence]
@@ -47,7 +47,7 @@ class SearchResult(NamedTuple):
     cost: int
     proven: bool
     at_least: int
-    looked_at: int
+    states_visited: int
 
 
 class _NodeEvaluation(NamedTuple):
@@ -77,10 +77,10 @@ class Planner:
 
     def __init__(self, space: SearchSpace, solver: Solver | None = None) -> None:
         self.space = space
-        self.fall_back = solver
+        self.solver = solver
         self._solver_started = False
         self.bounds = Bounds(space)
-        self.goals = Goals(space)
+        self.goals = GoalBuilder(space)
         base = space.deployment
         self._values = base.values
         self._items = {
@@ -95,33 +95,33 @@ class Planner:
         self._runs = space.runs
 
     def cheapest(
-        self, below: int = NEVER, only: Collection[int] | None = None, nodes_max: int = NODES_MAX, quickly: bool = True
+        self, below: int = INFINITE_COST, only: Collection[int] | None = None, nodes_max: int = NODES_MAX, quickly: bool = True
     ) -> SearchResult:
         """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts.
 
         After `nodes_max` states, the result is unproven: whatever a greedy search finds if `quickly`, otherwise no choice.
         """
-        if self._solver_started and self.fall_back is not None:
-            return self.fall_back.cheapest(self, below, only)
-        evaluations_max = None if self.fall_back is None else self.bounds.evaluations + EVALUATIONS_MAX
+        if self._solver_started and self.solver is not None:
+            return self.solver.cheapest(self, below, only)
+        evaluations_max = None if self.solver is None else self.bounds.evaluations + EVALUATIONS_MAX
         result = self._search(below, only, nodes_max, greed=1, evaluations_max=evaluations_max)
         if result.proven:
             return result
-        if self.fall_back is not None:
+        if self.solver is not None:
             self._solver_started = True
-            solver_result = self.fall_back.cheapest(self, below, only)
-            return solver_result._replace(looked_at=result.looked_at + solver_result.looked_at)
+            solver_result = self.solver.cheapest(self, below, only)
+            return solver_result._replace(states_visited=result.states_visited + solver_result.states_visited)
         if not quickly:
             return result
-        greedy_result = self._search(below, only, DIVE_MAX, greed=GREED)
-        nodes_visited = result.looked_at + greedy_result.looked_at
-        return greedy_result._replace(proven=greedy_result.cost <= result.at_least, at_least=result.at_least, looked_at=nodes_visited)
+        greedy_result = self._search(below, only, GREEDY_NODES_MAX, greed=GREED)
+        nodes_visited = result.states_visited + greedy_result.states_visited
+        return greedy_result._replace(proven=greedy_result.cost <= result.at_least, at_least=result.at_least, states_visited=nodes_visited)
 
     def find_any(self, below: int, only: Collection[int], nodes_max: int) -> SearchResult:
         """Search for a choice that meets these requirements for less than `below`. It need not be the cheapest."""
-        if self._solver_started and self.fall_back is not None:
+        if self._solver_started and self.solver is not None:
             # For many nodes, the proof that nothing is cheaper can take minutes.
-            return self.fall_back.cheapest(self, below, only, priced=below < NEVER)
+            return self.solver.cheapest(self, below, only, priced=below < INFINITE_COST)
         return self.cheapest(below, only, nodes_max, quickly=False)
 
     def _search(
@@ -138,13 +138,13 @@ class Planner:
                 nodes_visited += 1
                 is_time_for_solver = evaluations_max is not None and self.bounds.evaluations > evaluations_max
                 if nodes_visited > nodes_max or is_time_for_solver:
-                    return SearchResult(choice=None, cost=NEVER, proven=False, at_least=rank, looked_at=nodes_visited)
+                    return SearchResult(choice=None, cost=INFINITE_COST, proven=False, at_least=rank, states_visited=nodes_visited)
                 evaluation = self._evaluate(node, only)
                 if evaluation is None or node.cost + evaluation.bound >= below:
                     continue
                 if not evaluation.unmet_bounds:
                     return SearchResult(
-                        choice=node.new_values, cost=node.cost, proven=greed == 1, at_least=node.cost, looked_at=nodes_visited
+                        choice=node.new_values, cost=node.cost, proven=greed == 1, at_least=node.cost, states_visited=nodes_visited
                     )
                 estimate = node.cost + greed * evaluation.bound
                 if estimate > rank and queue and queue[0][0] < estimate:
@@ -158,7 +158,7 @@ class Planner:
                     pushed += 1
                     child_rank = max(rank, child.cost) if greed == 1 else rank
                     heappush(queue, (child_rank, -len(child.decided), -pushed, child, None))
-        return SearchResult(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=nodes_visited)
+        return SearchResult(choice=None, cost=INFINITE_COST, proven=True, at_least=below, states_visited=nodes_visited)
 
     def cost(self, choice: Choice) -> int:
         direct_changes = self.direct_changes(choice)
@@ -181,7 +181,7 @@ class Planner:
     def unmet_after(self, choice: Choice) -> list[int]:
         return self._list_unmet(choice, self.direct_changes(choice))
 
-    def first(self) -> tuple[FactRef, ...]:
+    def list_unknown_identity(self) -> tuple[FactRef, ...]:
         """Return the identifying facts that are unknown and that unmet requirements read. They must be known before planning."""
         unmet = self.unmet_after({})
         unknown = self.space.unknown_identity()
@@ -227,7 +227,7 @@ class Planner:
                 inputs = inputs or self._build_pack_inputs(changes)
                 run = self._runs[key] = compiled.run(*inputs)
             runs.append(run)
-        return self.space.left_by(runs)
+        return self.space.unmet_from_runs(runs)
 
     def _build_pack_inputs(self, changes: Mapping[FactRef, FactValue]) -> tuple[Mapping[str, Value | Absence], Listings]:
         """Return the deployment's values and listings with these changes, in the form that a compiled pack reads."""
@@ -250,14 +250,14 @@ class Planner:
         """Evaluate a node, or return `None` if it is a dead end."""
         unmet = select_requirements(self._list_unmet(node.new_values, node.direct_changes), only)
         reset_fact_refs = frozenset(fact_ref for change in node.direct_changes for fact_ref in self._facts_reset_by(change))
-        state = State(node.new_values, node.decided, reset_fact_refs)
+        state = PartialPlan(node.new_values, node.decided, reset_fact_refs)
         # Each bound claims its cost in `state.claimed_costs`, so that no later bound counts the same work again.
         bounds, outdated = self._inherit_bounds(unmet, node)
         for bound in bounds.values():
             self._claim(bound, state.claimed_costs)
         for number in outdated:
             bound = bounds[number] = self._bound_for(number, state)
-            if bound.cost == NEVER:
+            if bound.cost == INFINITE_COST:
                 return None
             self._claim(bound, state.claimed_costs)
 
@@ -294,15 +294,15 @@ class Planner:
             for fact_ref in self.bounds.fact_refs_in(bound.fact_bits):
                 claimed_costs[fact_ref] = claimed_costs.get(fact_ref, 0) + bound.cost
 
-    def _bound_for(self, number: int, state: State) -> LowerBound:
+    def _bound_for(self, number: int, state: PartialPlan) -> LowerBound:
         """Return a lower bound on the cost of meeting one requirement."""
         if number == NO_POLICY_APPLIES:
-            return self.bounds.ask(self.goals.covered_by_policy(), state)
-        bound = self.bounds.ask(self.goals.requirement(number), state)
+            return self.bounds.bound_of(self.goals.covered_by_policy(), state)
+        bound = self.bounds.bound_of(self.goals.requirement(number), state)
         if bound is DONE:
             # It holds but may not apply, so another requirement of its issuer must. Other bounds may already include that cost.
-            bound = self.bounds.ask(self.goals.harmless(number), state)
-            return bound if bound.cost == NEVER else bound._replace(cost=0, fact_bits=0)
+            bound = self.bounds.bound_of(self.goals.harmless(number), state)
+            return bound if bound.cost == INFINITE_COST else bound._replace(cost=0, fact_bits=0)
         return bound
 
     def _facts_of_requirement(self, number: int) -> Mapping[FactRef, None]:
@@ -376,7 +376,7 @@ class Solver(Protocol):
     """An exact solver for searches that take too long. `others` works like `alternatives.find_equally_cheap`."""
 
     def cheapest(
-        self, planner: Planner, below: int = NEVER, only: Collection[int] | None = None, *, priced: bool = True
+        self, planner: Planner, below: int = INFINITE_COST, only: Collection[int] | None = None, *, priced: bool = True
     ) -> SearchResult: ...
 
     def others(self, planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Choice, ...], bool]: ...

@@ -2,7 +2,7 @@
 
 A fact is a field of the deployment or of one item, such as the operating system of one node. An option is a value for it, with its cost
 (`options.py`). A change can reset other facts: after a new operating system, the node's service pack is unknown until the plan chooses one.
-Requirements are identified by their numbers in `Requirements`.
+Requirements are identified by their numbers in `RequirementSet`.
 """
 
 from __future__ import annotations
@@ -15,13 +15,13 @@ from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import FactValue, with_chosen_values
 from supportable.plan.model.cost_model import CostModel, Move
-from supportable.plan.search.options import CHECKED, OptionFinder
-from supportable.plan.search.requirements import YOU, Atom, Option, Requirement, Requirements, is_number_of_topic
+from supportable.plan.search.options import CHECK_ONLY, OptionFinder
+from supportable.plan.search.requirements import YOU, Atom, Option, Requirement, RequirementSet, is_number_of_topic
 from supportable.plan.search.slots import SearchExceptions, SearchFacts
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Listings, Outcomes, listings_of
 from supportable.verdict.deciding import FactRef
 
-__all__ = ["CHECKED", "NO_POLICY_APPLIES", "YOU", "Atom", "Option", "Requirement", "Requirements", "SearchSpace"]
+__all__ = ["CHECK_ONLY", "NO_POLICY_APPLIES", "YOU", "Atom", "Option", "Requirement", "RequirementSet", "SearchSpace"]
 
 NO_POLICY_APPLIES = -1
 """A pseudo requirement number: an issuer that must have an applicable requirement has none."""
@@ -32,7 +32,7 @@ class SearchSpace(SearchFacts):
 
     def __init__(
         self,
-        requirement_set: Requirements,
+        requirement_set: RequirementSet,
         deployment: Deployment,
         model: CostModel,
         keep: Iterable[str] = (),
@@ -53,7 +53,7 @@ class SearchSpace(SearchFacts):
 
         # The options of these facts and fields depend on this space, so other spaces cannot share them.
         self._unshared_fact_refs = {*exceptions.usual, *exceptions.doubted}
-        self._unshared_fields = {*LISTINGS, *self.keep, *self.allow, *exceptions.supposed, *exceptions.fixed}
+        self._unshared_fields = {*LISTINGS, *self.keep, *self.allow, *exceptions.supposed, *exceptions.values_from_fixes}
         if self.node_releases:
             self._unshared_fields.add(WORKLOAD_RELEASE)
 
@@ -112,7 +112,7 @@ class SearchSpace(SearchFacts):
         return shared[key]
 
     def _find_unmet_now(self) -> list[Requirement]:
-        return self.requirements(self.blocking(self.deployment.values, listings_of(self.deployment)))
+        return self.requirements(self.list_unmet(self.deployment.values, listings_of(self.deployment)))
 
     def options_after_reset(self, fact_ref: FactRef) -> tuple[Option, ...]:
         """Return a fact's options after a reset; none if no work resets it."""
@@ -168,16 +168,16 @@ class SearchSpace(SearchFacts):
         unset = [fact_ref for fact_ref in reset if fact_ref not in chosen]
         return with_chosen_values(self.deployment, chosen, unset)
 
-    def blocking(self, values: Mapping[str, Value | Absence], listings: Listings) -> list[int]:
+    def list_unmet(self, values: Mapping[str, Value | Absence], listings: Listings) -> list[int]:
         """Return the numbers of the unmet requirements, possibly with `NO_POLICY_APPLIES`.
 
         A requirement that may or may not apply is unmet too, unless it holds and another of its issuer surely applies. So is a
         compatibility rule that a change breaks.
         """
-        return self.left_by([compiled.run(values, listings) for compiled in self.requirement_set.packs_and_rules])
+        return self.unmet_from_runs([compiled.run(values, listings) for compiled in self.requirement_set.packs_and_rules])
 
-    def left_by(self, runs: Sequence[Outcomes]) -> list[int]:
-        """Return the unmet requirements from the outcomes of the packs, in the order of `Requirements.packs_and_rules`."""
+    def unmet_from_runs(self, runs: Sequence[Outcomes]) -> list[int]:
+        """Return the unmet requirements from the outcomes of the packs, in the order of `RequirementSet.packs_and_rules`."""
         unmet: list[int] = []
         policy_applies = dict.fromkeys(self.requirement_set.applicability, False)
         harmless: dict[str, list[int]] = {}  # By issuer, the requirements that hold, but may or may not apply.
@@ -185,7 +185,7 @@ class SearchSpace(SearchFacts):
             issuer = compiled.pack.issuer
             policy_applies[issuer] = policy_applies[issuer] or run.applies
             for number, code in self.requirement_set.unmet(position, run.outcomes):
-                may_stay_unknown = code != CODE_FALSE and number in self.exceptions.open
+                may_stay_unknown = code != CODE_FALSE and number in self.exceptions.may_stay_unknown
                 if may_stay_unknown or number in self.exceptions.lifted:
                     continue
                 if code in (CODE_FALSE, CODE_UNKNOWN):
@@ -205,6 +205,6 @@ class SearchSpace(SearchFacts):
 
     def _is_covered(self, policy_applies: Mapping[str, bool]) -> bool:
         """Whether the policy of every issuer that the user named applies or, if none is named, that of any issuer."""
-        if self.requirement_set.named:
-            return all(policy_applies[issuer] for issuer in self.requirement_set.named)
+        if self.requirement_set.named_issuers:
+            return all(policy_applies[issuer] for issuer in self.requirement_set.named_issuers)
         return any(policy_applies[issuer] for issuer in self.requirement_set.issuers)

@@ -18,7 +18,7 @@ from supportable.upgrades.releases import RELEASE_SPECIFIC
 from supportable.verdict.deciding import FactRef
 
 
-def simplified(planner: Planner, choice: Choice) -> Choice:
+def simplify_choice(planner: Planner, choice: Choice) -> Choice:
     """Return a choice with the same cost, without unneeded values, and with one value for all items where possible."""
     direct_changes = planner.direct_changes(choice)
     assumed_fact_refs = [fact_ref for fact_ref in choice if fact_ref in planner.space.exceptions.usual]
@@ -28,7 +28,7 @@ def simplified(planner: Planner, choice: Choice) -> Choice:
     return _unify_changes(planner, choice)
 
 
-def settled(planner: Planner, choice: Choice) -> Choice | None:
+def complete_choice(planner: Planner, choice: Choice) -> Choice | None:
     """Return the choice if it meets all requirements, adding one usual value if that suffices; otherwise `None`."""
     unmet = planner.unmet_after(choice)
     if not unmet:
@@ -60,7 +60,7 @@ def _unify_reset_fact_refs(planner: Planner, choice: Choice, reset_fact_refs: It
         if not fact_refs:
             continue
         for value in _list_values_after_reset(planner.space, field, fact_refs):
-            uniform = settled(planner, {**choice, **dict.fromkeys(fact_refs, value)})
+            uniform = complete_choice(planner, {**choice, **dict.fromkeys(fact_refs, value)})
             if uniform is not None:
                 choice = uniform
                 break
@@ -78,7 +78,9 @@ def _list_values_after_reset(space: SearchSpace, field: str, fact_refs: Sequence
     for fact_ref in fact_refs[1:]:
         possible = {option.value for option in space.options(fact_ref, reset=True)}
         common = [value for value in common if value in possible]
-    if is_version and any(field in rule.fields and not rule.is_for_some_versions for rule in space.requirements(space.exceptions.open)):
+    if is_version and any(
+        field in rule.fields and not rule.is_for_some_versions for rule in space.requirements(space.exceptions.may_stay_unknown)
+    ):
         # A requirement that stays unknown for lack of another fact cannot reject an old version, so the newest is the safest.
         common.sort(key=lambda value: version_order(FIELDS[field], value), reverse=True)
     return dict.fromkeys([*current_values, *common])
@@ -93,7 +95,7 @@ def _unify_changes(planner: Planner, choice: Choice) -> Choice:
         for value in values:
             if not all(_is_option(planner.space, fact_ref, value) for fact_ref in fact_refs):
                 continue
-            uniform = settled(planner, {**choice, **dict.fromkeys(fact_refs, value)})
+            uniform = complete_choice(planner, {**choice, **dict.fromkeys(fact_refs, value)})
             if uniform is not None and planner.cost(uniform) == planner.cost(choice):
                 choice = uniform
                 break

@@ -15,7 +15,7 @@ from supportable.facts.fact import Absence, Fact, Known, Value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import FactValue
 from supportable.plan.model.cost_model import CostModel, Move, Price, release_family
-from supportable.plan.search.requirements import Requirements
+from supportable.plan.search.requirements import RequirementSet
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
 from supportable.upgrades.releases import later_releases, releases_for
 from supportable.upgrades.successors import releases_to_avoid
@@ -25,7 +25,7 @@ from supportable.verdict.deciding import FactRef
 class SearchExceptions(NamedTuple):
     """What a search may ignore or assume, beyond the known facts."""
 
-    open: frozenset[int] = frozenset()
+    may_stay_unknown: frozenset[int] = frozenset()
     """Requirements that may stay unknown, because no change can answer what a document leaves open."""
     lifted: frozenset[int] = frozenset()
     """Requirements that extended support waives."""
@@ -35,7 +35,7 @@ class SearchExceptions(NamedTuple):
     """Unknown facts that the plan sets to one of these values instead of checking them."""
     supposed: Mapping[str, Value | Absence] = MappingProxyType({})
     """Unknown fields, each with the value with which the answer found a failure. Hoping for another value does not resolve that."""
-    fixed: Mapping[str, tuple[Value | Absence, ...]] = MappingProxyType({})
+    values_from_fixes: Mapping[str, tuple[Value | Absence, ...]] = MappingProxyType({})
     """The values that the fixes of the failed rules offer. A plan changes these fields to no others."""
 
 
@@ -48,7 +48,7 @@ class SearchFacts:
 
     def __init__(
         self,
-        requirement_set: Requirements,
+        requirement_set: RequirementSet,
         deployment: Deployment,
         model: CostModel,
         keep: Iterable[str],
@@ -124,8 +124,8 @@ class SearchFacts:
         move = None if field in self.unlisted_fields else self.model.moves.get(field)
         if field in self.allow:
             return (move or Move(field, "allowed"))._replace(to=self.allow[field])
-        if move is not None and field in self.exceptions.fixed and field not in self.requirement_set.wanted:
-            return move.limit_to(self.exceptions.fixed[field])
+        if move is not None and field in self.exceptions.values_from_fixes and field not in self.requirement_set.wanted:
+            return move.limit_to(self.exceptions.values_from_fixes[field])
         return move
 
     def price(self, fact_ref: FactRef, old: FactValue, new: Value | Absence) -> Price:
@@ -169,7 +169,7 @@ class SearchFacts:
         families = {release_family(field, value) for value in self._known_values(field, listing)}
         return frozenset() if None in families else frozenset(families)
 
-    def not_yet(self, field: str) -> frozenset[Value | Absence]:
+    def unreleased_values(self, field: str) -> frozenset[Value | Absence]:
         """Return the values of a field that are released after the date of the plan, except those that the user allows."""
         return frozenset(self.model.unreleased_values.get(field, ())).difference(self.allow.get(field, ()))
 

@@ -19,12 +19,12 @@ from supportable.facts.fields import LISTINGS, sort_field_names
 from supportable.plan.model.changing import FactValue, with_chosen_values
 from supportable.plan.model.cost_model import CostModel, Move, Price
 from supportable.plan.model.releases import choose_new_minors
-from supportable.plan.search.alternatives import others
-from supportable.plan.search.conflicts import core_of
-from supportable.plan.search.obstacles import Blocked, explain_blocked
+from supportable.plan.search.alternatives import find_equally_cheap
+from supportable.plan.search.conflicts import find_conflict
+from supportable.plan.search.obstacles import BlockedRequirement, explain_blocked
 from supportable.plan.search.search import NODES_MAX, Choice, Planner, SearchResult
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, Requirement
-from supportable.plan.search.simplify import simplified
+from supportable.plan.search.simplify import simplify_choice
 from supportable.plan.search.slots import group_by_field, owners_of
 from supportable.plan.search.target import is_wish
 from supportable.policy.engine.clauses import Level
@@ -32,7 +32,7 @@ from supportable.policy.engine.compile import CODE_TRUE, Compiled, listings_of
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Verdict, judge
 
-OTHERS_MAX = 8
+ALTERNATIVES_MAX = 8
 """The most alternatives with the same cost that are listed."""
 
 
@@ -48,7 +48,7 @@ class StepKind(StrEnum):
     """Give one of the step's `values` to a fact that other work resets."""
 
 
-class Step(NamedTuple):
+class PlanStep(NamedTuple):
     """One piece of work, for all items on which it is the same.
 
     `does` is the template of its title. `unmet_without` are the requirements that are unmet without the step. `price_otherwise` is the
@@ -65,7 +65,7 @@ class Step(NamedTuple):
     cost: int = 0
     unmet_without: tuple[Requirement, ...] = ()
     other_values: tuple[Value | Absence, ...] = ()
-    otherwise: Price | None = None
+    price_otherwise: Price | None = None
     unusual: bool = False
 
     @property
@@ -77,7 +77,7 @@ class Step(NamedTuple):
 class Solution(NamedTuple):
     """One solution of the search: its steps and cost, the chosen values, and the resulting deployment with its verdicts."""
 
-    steps: tuple[Step, ...]
+    steps: tuple[PlanStep, ...]
     price: Price
     cost: int
     choice: Choice
@@ -94,7 +94,7 @@ class Plan(NamedTuple):
     deployment: Deployment
     level: Level
     issuers: tuple[str, ...]
-    now: tuple[Verdict, ...]
+    current_verdicts: tuple[Verdict, ...]
     met: bool = False
     """Whether the deployment needs no change."""
     solutions: tuple[Solution, ...] = ()
@@ -103,16 +103,16 @@ class Plan(NamedTuple):
     """Whether the search has proven that nothing is cheaper."""
     all_listed: bool = True
     at_least: int = 0
-    core: tuple[Blocked, ...] = ()
+    conflict: tuple[BlockedRequirement, ...] = ()
     """Requirements that cannot all be met more cheaply, or at all if there is no plan."""
-    core_smallest: bool = True
-    first: tuple[Step, ...] = ()
+    is_conflict_smallest: bool = True
+    identity_checks: tuple[PlanStep, ...] = ()
     """The facts that must be known before planning."""
     duties: tuple[Requirement, ...] = ()
     """The customer's duties before or after the changes, except those in a support case."""
 
 
-def plan_of(
+def build_plan(
     planner: Planner, packs: Sequence[Compiled], search_result: SearchResult, *, first: Sequence[str], must_ask: bool, reasons: bool
 ) -> Plan:
     """Return the plan for a search result. `packs` are used for the verdicts before and after.
@@ -122,21 +122,23 @@ def plan_of(
     Without `reasons`, neither alternatives nor the reason against a cheaper plan are searched for.
     """
     space = planner.space
-    level, issuers = space.requirement_set.level, space.requirement_set.named
+    level, issuers = space.requirement_set.level, space.requirement_set.named_issuers
     now = judge_for(space.deployment, packs, issuers)
-    plan = Plan(space.deployment, level, issuers=issuers, now=now)
+    plan = Plan(space.deployment, level, issuers=issuers, current_verdicts=now)
     unmet = planner.unmet_after({})
     has_unmet_requirement = any(number != NO_POLICY_APPLIES for number in unmet)
     if first and (must_ask or not has_unmet_requirement):
-        return plan._replace(proven=False, all_listed=False, first=tuple(_list_identity_checks(planner, space.fact_refs_of(first))))
+        return plan._replace(
+            proven=False, all_listed=False, identity_checks=tuple(_list_identity_checks(planner, space.fact_refs_of(first)))
+        )
     if not unmet:
         return plan._replace(met=True)
     if not issuers and not any(verdict.applies for verdict in now):
         # The user did not ask for changes that merely make some policy apply.
         return plan
-    unknown = tuple(_list_identity_checks(planner, planner.first()))
+    unknown = tuple(_list_identity_checks(planner, planner.list_unknown_identity()))
     if unknown:
-        return plan._replace(proven=False, all_listed=False, first=unknown)
+        return plan._replace(proven=False, all_listed=False, identity_checks=unknown)
     return _with_search_result(plan, planner, packs, search_result, reasons=reasons)
 
 
@@ -147,28 +149,28 @@ def _with_search_result(plan: Plan, planner: Planner, packs: Sequence[Compiled],
     if search_result.choice is not None:
         choices.append(search_result.choice)
         if search_result.proven and reasons:
-            equally_cheap, all_listed = others(planner, search_result, OTHERS_MAX, NODES_MAX // 3)
+            equally_cheap, all_listed = find_equally_cheap(planner, search_result, ALTERNATIVES_MAX, NODES_MAX // 3)
             choices += equally_cheap
-    simple_choices = [simplified(planner, choice) for choice in choices]
+    simple_choices = [simplify_choice(planner, choice) for choice in choices]
     solutions = tuple(build_solution(planner, choice, packs, plan.issuers) for choice in simple_choices)
 
     conflict: tuple[int, ...] = ()
     is_smallest = False
     # That no plan exists is explained even without `reasons`.
     if search_result.proven and (reasons or search_result.choice is None):
-        conflict, is_smallest = core_of(planner, search_result.cost, NODES_MAX // 3)
+        conflict, is_smallest = find_conflict(planner, search_result.cost, NODES_MAX // 3)
     blocked = tuple(explain_blocked(planner.space, requirement) for requirement in planner.space.requirements(conflict))
 
     duties: tuple[Requirement, ...] = ()
     if solutions and any(step.kind is StepKind.CHANGE for step in solutions[0].steps):
-        duties = tuple(list_duties((*plan.now, *solutions[0].verdicts)))
+        duties = tuple(list_duties((*plan.current_verdicts, *solutions[0].verdicts)))
     return plan._replace(
         solutions=solutions,
         proven=search_result.proven,
         all_listed=all_listed,
         at_least=search_result.at_least,
-        core=blocked,
-        core_smallest=is_smallest,
+        conflict=blocked,
+        is_conflict_smallest=is_smallest,
         duties=duties,
     )
 
@@ -216,7 +218,7 @@ def build_solution(planner: Planner, choice: Choice, packs: Sequence[Compiled], 
     return Solution(steps=steps, price=price, cost=sum(step.cost for step in steps), choice=choice, after=after, verdicts=verdicts)
 
 
-def _list_identity_checks(planner: Planner, asked_facts: Iterable[FactRef]) -> Iterator[Step]:
+def _list_identity_checks(planner: Planner, asked_facts: Iterable[FactRef]) -> Iterator[PlanStep]:
     """Yield the facts that must be known before planning, one step per field."""
     space = planner.space
     unmet = space.requirements(planner.unmet_after({}))
@@ -224,7 +226,7 @@ def _list_identity_checks(planner: Planner, asked_facts: Iterable[FactRef]) -> I
         unmet_without = tuple(requirement for requirement in unmet if field in requirement.fields)
         price = space.model.check_price.times(len(fact_refs))
         old = _facts_by_owner(planner, fact_refs)
-        yield Step(
+        yield PlanStep(
             StepKind.FIRST,
             field,
             owners_of(fact_refs),
@@ -245,7 +247,7 @@ class _Work(NamedTuple):
     old: FactValue
 
 
-def _list_steps(planner: Planner, choice: Choice) -> Iterable[Step]:
+def _list_steps(planner: Planner, choice: Choice) -> Iterable[PlanStep]:
     """Yield the steps of a choice: checks, then changes, then reset fields, each in catalogue order."""
     space = planner.space
     fields = [*LISTINGS, *sort_field_names({field for field, _ in choice})]
@@ -281,7 +283,7 @@ def _working_values(planner: Planner, choice: Choice, fact_ref: FactRef) -> tupl
     return fitting or (choice[fact_ref],)
 
 
-def _make_step(planner: Planner, choice: Choice, work: _Work, fact_refs: Sequence[FactRef]) -> Step:
+def _make_step(planner: Planner, choice: Choice, work: _Work, fact_refs: Sequence[FactRef]) -> PlanStep:
     space, field = planner.space, work.field
     move = space.move(field) if field not in LISTINGS else None
     price = Price()
@@ -291,7 +293,7 @@ def _make_step(planner: Planner, choice: Choice, work: _Work, fact_refs: Sequenc
         elif work.kind is StepKind.CHANGE:
             price = price.plus(space.price(fact_ref, work.old, choice[fact_ref]))
     without_step = {fact_ref: value for fact_ref, value in choice.items() if fact_ref not in fact_refs}
-    step = Step(
+    step = PlanStep(
         kind=work.kind,
         field=field,
         items=owners_of(fact_refs),
@@ -308,12 +310,12 @@ def _make_step(planner: Planner, choice: Choice, work: _Work, fact_refs: Sequenc
     price_otherwise = _price_of_correcting(step, move, space.model, times=len(fact_refs)) if move is not None else None
     return step._replace(
         other_values=tuple(value for value in possible if value not in work.values),
-        otherwise=price_otherwise,
+        price_otherwise=price_otherwise,
         unusual=any(space.model.is_unusual(field, choice[fact_ref]) for fact_ref in fact_refs),
     )
 
 
-def _price_of_correcting(check: Step, move: Move, model: CostModel, *, times: int) -> Price | None:
+def _price_of_correcting(check: PlanStep, move: Move, model: CostModel, *, times: int) -> Price | None:
     """Return the price of the cheapest change to a value that a check accepts, or `None` if none can be reached."""
     prices = [model.price(move, None, value) for value in check.values if move.to is None or value in move.to]
     return min(prices, key=model.cost).times(times) if prices else None

@@ -23,7 +23,7 @@ from supportable.upgrades.releases import find_end_of_updates
 _WANT_PREFIX = "--want "
 
 
-def wanted(values: Mapping[str, tuple[Value | Absence, ...]], alike: tuple[Condition, ...] = ()) -> Compiled:
+def build_want_pack(values: Mapping[str, tuple[Value | Absence, ...]], alike: tuple[Condition, ...] = ()) -> Compiled:
     """Return the pack that requires one of these values for each field. `alike` are conditions that the nodes end on one release."""
     tiers = (
         Tier(id="wanted", label="as wanted", level=Level.FULL, why=""),

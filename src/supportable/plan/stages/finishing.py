@@ -204,11 +204,11 @@ def prepend_work(preliminary: PreliminaryWork, rest: Planned, request: Request) 
 
 def _join_plans(preliminary: PreliminaryWork, rest: Plan) -> Plan:
     solution, start = preliminary.solution, preliminary.planner.space.deployment
-    plan = rest._replace(deployment=start, now=judge_for(start, preliminary.scope.answers.packs, rest.issuers), met=False)
-    if rest.met or rest.first:
+    plan = rest._replace(deployment=start, current_verdicts=judge_for(start, preliminary.scope.answers.packs, rest.issuers), met=False)
+    if rest.met or rest.identity_checks:
         # The rest needs no change, or cannot be planned until more facts are known. The preliminary steps are the whole plan then.
-        duties = tuple(list_duties((*plan.now, *solution.verdicts)))
-        return plan._replace(solutions=(solution,), first=(), proven=True, at_least=solution.cost, duties=duties)
+        duties = tuple(list_duties((*plan.current_verdicts, *solution.verdicts)))
+        return plan._replace(solutions=(solution,), identity_checks=(), proven=True, at_least=solution.cost, duties=duties)
     solutions = []
     for later in rest.solutions:
         combined = later._replace(steps=solution.steps + later.steps, choice={**solution.choice, **later.choice})

@@ -54,7 +54,7 @@ def find_kept_obstacles(targets: Targets) -> set[str]:
         return any(update.out <= evaluator.as_of <= update.until for update in updates)
 
     fields = set()
-    for blocked in targets.plan.core:
+    for blocked in targets.plan.conflict:
         required = fields_required(blocked.requirement.clause, blocked.requirement.pack)
         for obstacle in blocked.obstacles:
             release = RELEASE_FIELD_OF.get(obstacle.field)

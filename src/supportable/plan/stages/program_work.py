@@ -39,7 +39,7 @@ from supportable.plan.schedule.limits import Limits
 from supportable.plan.schedule.offers import Offer
 from supportable.plan.schedule.planned import Planned, is_below
 from supportable.plan.schedule.scheduled_step import ProgramChange, ScheduledStep, follow_steps
-from supportable.plan.search.steps import Step, StepKind
+from supportable.plan.search.steps import PlanStep, StepKind
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.upgrades.releases import is_later
 from supportable.upgrades.successors import longest_lasting
@@ -248,7 +248,7 @@ def _choose_target(judged_program: DatedProgram, limits: Limits) -> str:
 
 
 def _make_step_without_procedure(program: Program, name: str, need: _Need, *, field: str, value: Value | Absence) -> ScheduledStep:
-    step = Step(StepKind.CHANGE, field, items=(), old=(), values=(value,))
+    step = PlanStep(StepKind.CHANGE, field, items=(), old=(), values=(value,))
     change = ProgramChange(program, program._replace(name=name, version=""), " ".join(need.reasons), is_alone=True)
     return ScheduledStep(
         step, along=(), after=None, price=Price(), per_node=False, procedure=None, beside=False, settings=(), program=change

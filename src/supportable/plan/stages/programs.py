@@ -136,16 +136,16 @@ def _account_for_programs(main: Planned, *, has_steps: bool, before: Answer) -> 
     """Return the main search result, corrected for the programs. If the main application needs no change, their steps are the plan."""
     plan = main.plan
     has_own_problem = any(not problem.application for problem in before.findings)
-    is_blocked = not plan.met and bool(plan.core or main.limits.want or has_own_problem)
+    is_blocked = not plan.met and bool(plan.conflict or main.limits.want or has_own_problem)
     if plan.solutions or is_blocked:
         return plan
     if not has_steps and before.findings:
-        return plan._replace(met=True, first=())  # No answer to a question fixes the problem of a program.
+        return plan._replace(met=True, identity_checks=())  # No answer to a question fixes the problem of a program.
     if not has_steps:
         # No document applies to an appliance, and yet its date shows that it is supported.
-        return plan._replace(met=plan.met or (before.status == SUPPORTED and not plan.first))
-    empty_solution = Solution(steps=(), price=Price(), cost=0, choice={}, after=plan.deployment, verdicts=plan.now)
-    return plan._replace(met=False, first=(), proven=True, solutions=(empty_solution,), at_least=0)
+        return plan._replace(met=plan.met or (before.status == SUPPORTED and not plan.identity_checks))
+    empty_solution = Solution(steps=(), price=Price(), cost=0, choice={}, after=plan.deployment, verdicts=plan.current_verdicts)
+    return plan._replace(met=False, identity_checks=(), proven=True, solutions=(empty_solution,), at_least=0)
 
 
 def _find_limits(limits: Limits, program: Program, whole_system: Deployment) -> Limits:

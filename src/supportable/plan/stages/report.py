@@ -68,7 +68,7 @@ def _keeps_minor_release(advice: Advice) -> bool:
 
 def without_steps(planned: Planned) -> Planned:
     """Return only the system's answer, for a request that is unclear."""
-    plan = planned.plan._replace(met=False, solutions=(), proven=False, all_listed=False, core=(), first=(), duties=())
+    plan = planned.plan._replace(met=False, solutions=(), proven=False, all_listed=False, conflict=(), identity_checks=(), duties=())
     advice = Advice(planned.advice.start, planned.advice.before, phases=())
     return planned._replace(plan=plan, advice=advice, path=None, barriers=(), kept_in_the_way=frozenset(), ended_targets=())
 

@@ -31,7 +31,7 @@ from supportable.plan.schedule.target_search import Constraints, TargetSearch
 from supportable.plan.search.baseline import find_extended_life_cycles
 from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import SearchSpace
-from supportable.plan.search.target import wanted
+from supportable.plan.search.target import build_want_pack
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import Start, answer_with_warnings, refuse_disputes
@@ -67,7 +67,7 @@ def apply_limits(shared: SharedWork, start: Start, *, in_place: bool, joining: t
     constraints = _build_constraints(request, start, same_release_conditions, in_place=in_place)
     if constraints.issuers:
         involved = constraints.issuers
-    elif start.missing == baseline.first:
+    elif start.missing == baseline.missing_identity:
         involved = (*baseline.involved, *joining)
     else:
         # The cost model lets plans guess the fields that identify the system, so any vendor may turn out to be involved.
@@ -151,7 +151,7 @@ def _build_constraints(request: Request, start: Start, same_release_conditions: 
         keep=extend_kept_fields((*request.keep, *kept_updates, *_releases_of_wanted_updates(request, deployment)), deployment),
         allow={**_find_unplanned_versions(request, deployment, start.model), **request.allow},
         model=start.model,
-        wanted=(wanted(request.want, same_release_conditions),) if has_wanted_values else (),
+        wanted=(build_want_pack(request.want, same_release_conditions),) if has_wanted_values else (),
         has_own_prices=request.cost is not None,
         in_place=in_place,
     )
@@ -192,4 +192,4 @@ def planner_for(space: SearchSpace) -> Planner:
     """Return a planner that falls back on the MaxSAT solver if the extra `plan` is installed."""
     from supportable.plan.search import maxsat
 
-    return Planner(space, maxsat if maxsat.installed() else None)
+    return Planner(space, maxsat if maxsat.is_installed() else None)

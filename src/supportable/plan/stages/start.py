@@ -21,7 +21,7 @@ from supportable.facts.fields import FIELDS
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.releases import without_false_resets
 from supportable.plan.model.topics import with_origins_reset, without_guessed_numbers
-from supportable.plan.search.baseline import Baseline, baseline_of
+from supportable.plan.search.baseline import Baseline, build_baseline
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.policy.engine.topics import with_unused
 
@@ -41,7 +41,7 @@ class Start(NamedTuple):
     @property
     def missing(self) -> tuple[str, ...]:
         """The fields that must be known before planning. A cost model may let plans guess them."""
-        return self.baseline.first if self.model.identity_fields else ()
+        return self.baseline.missing_identity if self.model.identity_fields else ()
 
 
 def find_start(shared: SharedWork, deployment: Deployment, answer: Answer | None, *, among_many: bool) -> Start:
@@ -50,7 +50,7 @@ def find_start(shared: SharedWork, deployment: Deployment, answer: Answer | None
     model = without_false_resets(without_guessed_numbers(shared.model, deployment), deployment)
     judgement = shared.judge(with_unused(deployment, shared.topics))
     cache = shared.shared_on(question.as_of, brief=among_many).memory
-    baseline = baseline_of(judgement, model, request.want, request.certain, memory=cache)
+    baseline = build_baseline(judgement, model, request.want, request.certain, memory=cache)
     model = with_origins_reset(model, deployment, {field for failure in baseline.failures for field in failure.outcome.fields})
     # The answer and the route are those of `check`, which is not told of unused topics.
     return Start(judgement._replace(deployment=deployment), judgement.in_effect, baseline, model, among_many, answer)

@@ -24,7 +24,7 @@ from supportable.plan.schedule.route import Route, choose_route, without_targets
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult
 from supportable.plan.schedule.today import plan_despite_blockers, plan_for_today
 from supportable.plan.search.search import Planner
-from supportable.plan.search.steps import Plan, Solution, build_solution, plan_of
+from supportable.plan.search.steps import Plan, Solution, build_plan, build_solution
 from supportable.plan.stages.request import LONGER, Request
 from supportable.plan.stages.scope import Scope, apply_limits
 from supportable.plan.stages.shared_work import SharedWork
@@ -65,12 +65,12 @@ def choose_targets(shared: SharedWork, scope: Scope, on_progress: Callable[[str]
     if request.reasons:
         on_progress("searching for alternatives and ruling out cheaper plans")
     must_ask = start.baseline.waits_for_system
-    plan = plan_of(long_term.planner, evaluator.packs, long_term.found, first=start.missing, must_ask=must_ask, reasons=request.reasons)
+    plan = build_plan(long_term.planner, evaluator.packs, long_term.found, first=start.missing, must_ask=must_ask, reasons=request.reasons)
     plan = with_due_update(plan, long_term.planner, evaluator, scope.until)
     plan = plan._replace(solutions=tuple(_name_allowed_updates(solution, request, long_term.planner, scope) for solution in plan.solutions))
     targets = Targets(scope, route, today, long_term, plan)
 
-    is_blocked = bool(plan.core) and not plan.solutions
+    is_blocked = bool(plan.conflict) and not plan.solutions
     if not is_blocked or start.among_many:
         return targets
     if ended := find_ended_targets(request.want, evaluator):
