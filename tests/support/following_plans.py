@@ -18,7 +18,7 @@ from supportable.facts.field_names import HYPERVISOR_VERSION, IN_PROGRESS, OS_RE
 from supportable.facts.fields import FIELDS
 from supportable.facts.updating import derive_again
 from supportable.plan import make
-from supportable.plan.path.deadlines import state_of
+from supportable.plan.path.deadlines import state_key
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.plan.schedule.some_nodes import on_some_nodes
 from supportable.policy.engine.topics import topics_of
@@ -51,7 +51,7 @@ class Follower:
         self.outlooks: dict[object, Outlook] = {}
 
     def look_at(self, state: Deployment) -> Outlook:
-        key = state_of(state)
+        key = state_key(state)
         if key not in self.outlooks:
             planning, life_cycles = _prepare(topics_of(state))
             planned = planning.plan(state)

@@ -19,7 +19,7 @@ from supportable.facts.deployment import Deployment, Item, Listing, deployment_o
 from supportable.facts.fact import Known, Value
 from supportable.facts.truth import Truth
 from supportable.plan.model.cost_model import CostModel, Move, Price, WorkKind
-from supportable.plan.path.tasks import Records, Task, Tasks
+from supportable.plan.path.tasks import ChangeRecords, RolloutTask, RolloutTasks
 from supportable.plan.search.search import Choice
 from supportable.plan.search.search_space import RequirementSet, SearchSpace, with_chosen_values
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier
@@ -122,7 +122,7 @@ class Proof(NamedTuple):
 
 def shortest(space: SearchSpace, choice: Choice, states_max: int = 200_000) -> Proof:
     """Return the cost of the best rollout of single steps. All nodes must be identical."""
-    plain = _Plain(Tasks(space, choice))
+    plain = _Plain(RolloutTasks(space, choice))
     start = plain.start
     best: dict[State, tuple[int, int, int]] = {start: (0, 0, 0)}
     queue: list[tuple[tuple[int, int, int], State]] = [((0, 0, 0), start)]
@@ -148,10 +148,10 @@ def shortest(space: SearchSpace, choice: Choice, states_max: int = 200_000) -> P
 
 
 class _Plain:
-    def __init__(self, tasks: Tasks) -> None:
+    def __init__(self, tasks: RolloutTasks) -> None:
         self.tasks = tasks
         self.names = tasks.groups[0]
-        self.units: list[Task] = tasks.on_nodes
+        self.units: list[RolloutTask] = tasks.on_nodes
         none = (0,) * len(self.units)
         self.start: State = ((0,) * len(tasks.whole), (none,) * len(self.names), None)
         self._below: dict[State, int | None] = {}
@@ -165,9 +165,9 @@ class _Plain:
             done = [*state[1], *([state[2]] if state[2] is not None else [])]
             nodes = dict(zip(self.names, done, strict=True))
             out = self.names[len(state[1]) :]
-            made = self.tasks.deployment(state[0], nodes, out, Records())
+            made = self.tasks.deployment(state[0], nodes, out, ChangeRecords())
             found = self.tasks.space.list_unmet(made.values, listings_of(made))
-            self._below[state] = None if any(number in self.tasks.rules for number in found) else int(bool(found))
+            self._below[state] = None if any(number in self.tasks.rule_numbers for number in found) else int(bool(found))
         return self._below[state]
 
     def onward(self, state: State) -> Iterator[tuple[State, int]]:

@@ -25,9 +25,9 @@ from supportable.plan.output.details import details_of
 from supportable.plan.output.path_pictures import OUT, Row, picture
 from supportable.plan.output.path_words import clause_name, deadlines, path_page, ranges, state_at
 from supportable.plan.path.deadlines import LastDay
-from supportable.plan.path.path import EvaluatedState, PathStep, Stage, StepChange
-from supportable.plan.path.path import Path as Way
-from supportable.plan.path.tasks import RUN
+from supportable.plan.path.path import EvaluatedState, RolloutStep, Stage, StepChange
+from supportable.plan.path.path import Rollout as Way
+from supportable.plan.path.tasks import VALIDATED_BY
 from supportable.plan.schedule.planned import Planned
 from supportable.policy.question import PolicyQuery
 
@@ -64,8 +64,8 @@ def as_single_stage(planned: Planned) -> Planned:
     assert planned.path is not None
     first, roll = planned.path.stages
     changes = tuple(change for step in roll.steps for change in step.changes)
-    run = StepChange(RUN, "operating-system", None, "full-run", True, "Run the validation")
-    steps = [PathStep(number, "change", (), changes, (), planned.path.end) for number in (2, 3)]
+    run = StepChange(VALIDATED_BY, "operating-system", None, "full-run", True, "Run the validation")
+    steps = [RolloutStep(number, "change", (), changes, (), planned.path.end) for number in (2, 3)]
     together = roll._replace(kind="together", steps=(steps[0]._replace(nodes=roll.nodes),))
     validate = Stage("validate", (), (), 1, (steps[1]._replace(kind="validate", changes=(run,)),))
     return planned._replace(path=planned.path._replace(stages=(first, together, validate)))
@@ -189,7 +189,7 @@ def test_the_json_is_valid_and_has_every_step(name):
     assert [(step["number"], step["kind"], step["after"]["met"]) for step in steps] == [(o.number, o.kind, o.after.met) for o in path.steps]
     assert [len(step["changes"]) for step in steps] == [len(step.changes) for step in path.steps]
     assert document["path"]["below"] == len(path.below)
-    assert (document["path"]["beside"] is None) == (path.beside is None)
+    assert (document["path"]["beside"] is None) == (path.with_second_machines is None)
     steps[0]["kind"] = "sideways"
     assert next(made.iter_errors(document), None) is not None
 

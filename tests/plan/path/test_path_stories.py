@@ -12,7 +12,7 @@ from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Absent, Known
 from supportable.plan.make import Request, load_model, plan
 from supportable.plan.model.cost_model import CostModel
-from supportable.plan.path.path import Path, path_to
+from supportable.plan.path.path import Rollout, plan_rollout
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.search_space import RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level
@@ -56,7 +56,7 @@ def story(name: str, day: str, *, issuer: str = "microsoft", level: Level = Leve
     return made
 
 
-def stage_summary(path: Path) -> list[tuple[str, list[tuple[str, object]]]]:
+def stage_summary(path: Rollout) -> list[tuple[str, list[tuple[str, object]]]]:
     return [(stage.kind, [(field, value) for field, _, value in stage.does]) for stage in path.stages]
 
 
@@ -97,8 +97,8 @@ def test_exchange_2016_moves_to_subscription_edition_on_windows_server_2025():
     assert path.below
     assert all("exchange-matrix.windows" in {unmet.requirement.clause.id for unmet in step.after.blocking} for step in path.below)
     assert max(len(step.out) for step in path.steps) == 1
-    assert path.beside is not None
-    assert not path.beside.below
+    assert path.with_second_machines is not None
+    assert not path.with_second_machines.below
 
 
 def test_a_cluster_of_rhel_gets_a_fencing_device_before_fencing_is_enabled():
@@ -143,7 +143,7 @@ def test_a_driver_change_is_followed_by_the_required_validation():
     space = SearchSpace(
         RequirementSet(packs_on("microsoft", "2025-09-01"), Level.FULL, ("microsoft",)), deployment_of("d", whole_facts, listings), model()
     )
-    path = path_to(space, {("nodes.storage_drivers_signed", name): True for name in ("A", "B")})
+    path = plan_rollout(space, {("nodes.storage_drivers_signed", name): True for name in ("A", "B")})
 
     validation_clause = "validate-hardware.changes-validated"
     after = [(step.kind, validation_clause in {unmet.requirement.clause.id for unmet in step.after.blocking}) for step in path.steps]

@@ -18,8 +18,8 @@ from supportable.files.yaml_checks import Problems
 from supportable.plan.model.cost_model import CostModel, Move, Price, Rule, WorkKind
 from supportable.plan.model.parse_cost_model import EMPTY_MODEL, parse_overrides
 from supportable.plan.path.deadlines import ExpiryFinder
-from supportable.plan.path.path import path_to
-from supportable.plan.path.tasks import RUN, Tasks
+from supportable.plan.path.path import plan_rollout
+from supportable.plan.path.tasks import VALIDATED_BY, RolloutTasks
 from supportable.plan.search.search_space import RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level, Pack, select
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, compile_pack
@@ -99,7 +99,7 @@ def check(space, path, choice, out_at_once=1):
 def test_every_step_has_the_level_that_the_reference_evaluator_gives_it(drawn):
     """Every state matches the reference evaluator and excludes offline nodes, and the last one has the chosen values."""
     space, choice = drawn
-    path = path_to(space, choice)
+    path = plan_rollout(space, choice)
     check(space, path, choice)
     for step, before in zip(path.steps, (path.start, *(step.after for step in path.steps)), strict=False):
         named = set(step.nodes) or {item.name for item in step.after.deployment.listing("nodes").items}
@@ -113,13 +113,13 @@ def test_every_step_has_the_level_that_the_reference_evaluator_gives_it(drawn):
 def test_no_rollout_breaks_a_rule(drawn):
     """No state of a rollout breaks a rule that held before; if no rollout is possible, the blocking rule is named."""
     space, choice = drawn
-    tasks, path = Tasks(space, choice), path_to(space, choice)
+    tasks, path = RolloutTasks(space, choice), plan_rollout(space, choice)
     for step in path.steps:
         made = step.after.deployment
         listings = {name: (tuple(item.values for item in found.items), found.complete) for name, found in made.listings.items()}
-        assert not tasks.rules & set(space.blocking(made.values, listings))
+        assert not tasks.rule_numbers & set(space.blocking(made.values, listings))
     assert path.blocked or path.stages or path.end == path.start
-    assert all(block.rule.number in tasks.rules and block.by for block in path.blocked)
+    assert all(block.rule.number in tasks.rule_numbers and block.by for block in path.blocked)
 
 
 @pytest.mark.sampled(one_in=3)
@@ -129,7 +129,7 @@ def test_a_rollout_is_nearly_as_short_as_the_proven_shortest(nodes, cases):
     equal = 0
     for seed in range(cases):
         space, choice = case(seed, nodes)
-        proof, path = shortest(space, choice), path_to(space, choice)
+        proof, path = shortest(space, choice), plan_rollout(space, choice)
         check(space, path, choice)
         assert proof.cost is not None
         assert path.cost.below <= proof.cost[0]
@@ -142,7 +142,7 @@ def test_a_rollout_is_nearly_as_short_as_the_proven_shortest(nodes, cases):
 def test_sixteen_nodes_are_rolled_an_eighth_at_a_time(at_once):
     """With sixteen nodes, two are offline at a time unless another limit is given, and every intermediate state is evaluated."""
     space, choice = case(3, 16)
-    path = path_to(space, choice, at_once)
+    path = plan_rollout(space, choice, at_once)
     check(space, path, choice, at_once or 2)
     rolled = [stage for stage in path.stages if stage.kind == "roll"]
     assert {name for stage in rolled for name in stage.nodes} == {f"n{number:02}" for number in range(16)}
@@ -170,13 +170,13 @@ OLD, NEW, BETWEEN = "windows-server-2012-r2", "windows-server-2022", "windows-se
 def test_unavoidable_steps_below_the_level_are_reported_with_their_clause():
     """A clause that requires one release on all nodes is unmet exactly while both are online; a second set of machines avoids that."""
     space = SearchSpace(_requirements(Same("nodes.os.release")), _dag([OLD] * 3), MODEL)
-    path = path_to(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
+    path = plan_rollout(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
 
     assert [(step.kind, step.after.met) for step in path.steps] == [
         ("out", True), ("back", False), ("out", False), ("back", False), ("out", True), ("back", True)]  # fmt: skip
     assert {unmet.requirement.clause.id for step in path.below for unmet in step.after.blocking} == {"d1.c0"}
-    assert path.beside is not None
-    assert [(stage.kind, stage.steps[0].after.met) for stage in path.beside.stages] == [("together", True)]
+    assert path.with_second_machines is not None
+    assert [(stage.kind, stage.steps[0].after.met) for stage in path.with_second_machines.stages] == [("together", True)]
 
 
 def test_an_intermediate_release_is_used_if_only_that_stays_at_the_level():
@@ -184,7 +184,7 @@ def test_an_intermediate_release_is_used_if_only_that_stays_at_the_level():
     apart = Any((Not(Some("nodes", Is("nodes.os.release", (OLD,)))), Not(Some("nodes", Is("nodes.os.release", (NEW,))))))
     known = Every("nodes", Is("nodes.os.release", (OLD, BETWEEN, NEW)), Truth.TRUE)
     space = SearchSpace(_requirements(apart, known), _dag([OLD] * 3), MODEL)
-    path = path_to(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
+    path = plan_rollout(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
 
     assert path.detours == ("nodes.os.release",)
     assert not path.below
@@ -196,7 +196,7 @@ def test_an_impossible_rollout_names_the_rule_and_the_work():
     rule = Rule("never", Always(Truth.TRUE), Not(Is("workload.release", ("2019",))), "made up")
     requirement_set = _requirements(Order("workload.release", "at_least", "2003"), rules=(rule,))
     space = SearchSpace(requirement_set, _dag([OLD] * 2, workload_release="2007"), MODEL._replace(rules=(rule,)))
-    path = path_to(space, {("workload.release", None): "2019"})
+    path = plan_rollout(space, {("workload.release", None): "2019"})
 
     assert path.stages == ()
     assert [(block.rule.clause.id, block.by) for block in path.blocked] == [("never", (("workload.release", "2019"),))]
@@ -209,20 +209,20 @@ def test_changes_that_a_rule_keeps_together_are_one_step():
     rules = (Rule("one", Always(Truth.TRUE), both, ""), Rule("other", Always(Truth.TRUE), back, ""))
     deployment = _dag([OLD] * 2, workload_release="2007", cluster_name="a")
     space = SearchSpace(_requirements(Order("workload.release", "at_least", "2003"), rules=rules), deployment, MODEL._replace(rules=rules))
-    path = path_to(space, {("workload.release", None): "2019", ("cluster.name", None): "b"})
+    path = plan_rollout(space, {("workload.release", None): "2019", ("cluster.name", None): "b"})
 
-    assert [{change.field for change in step.changes if change.own} for step in path.steps] == [{"workload.release", "cluster.name"}]
+    assert [{change.field for change in step.changes if change.is_direct} for step in path.steps] == [{"workload.release", "cluster.name"}]
 
 
-VALIDATED = Every("changes", Any((Not(Is("changes.change", ("kernel-drivers-changed",))), Is(RUN, ("full-run",)))), Truth.TRUE)
+VALIDATED = Every("changes", Any((Not(Is("changes.change", ("kernel-drivers-changed",))), Is(VALIDATED_BY, ("full-run",)))), Truth.TRUE)
 
 
 def test_a_change_that_needs_validation_is_followed_by_a_validation_run():
     """After each node the deployment is below the level until the required validation run, and the change is recorded."""
     recorded = Move("nodes.os.release", "hard", records="kernel-drivers-changed")
-    moves = {**MODEL.moves, RUN: Move(RUN, "run", to=("full-run",)), "nodes.os.release": recorded}
+    moves = {**MODEL.moves, VALIDATED_BY: Move(VALIDATED_BY, "run", to=("full-run",)), "nodes.os.release": recorded}
     space = SearchSpace(_requirements(VALIDATED), _dag([OLD] * 3), MODEL._replace(moves=moves))
-    path = path_to(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
+    path = plan_rollout(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
     check(space, path, {})
 
     assert [step.kind for step in path.steps] == ["out", "back", "validate"] * 3
@@ -270,7 +270,9 @@ def test_the_last_day_at_the_level_matches_evaluating_each_date(pack, release, a
     first = next((day for day in later if not met(day)), None)
 
     dated = PackHistory(pack, compile_pack(select(pack, (), as_of, known)), None, known)
-    assert ExpiryFinder(requirement_set, [dated], as_of).last(deployment).day == (add_days(first, -1) if first is not None else None)
+    assert ExpiryFinder(requirement_set, [dated], as_of).find_last_day(deployment).day == (
+        add_days(first, -1) if first is not None else None
+    )
 
 
 def test_an_invalid_rollout_key_in_a_cost_model_is_reported_with_its_location():

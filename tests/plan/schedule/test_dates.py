@@ -41,7 +41,7 @@ def test_the_end_of_support_of_an_assumed_release_is_not_a_deadline():
             ("nodes.hypervisor", "vmware", "a"),
         ]
         seen = [Observation(field, value, Source("file"), node) for field, value, node in stated]
-        return days.last(assemble("c", [*seen, Observation("nodes.hypervisor_version", "8.0", source, "a")]), unnamed=unnamed).day
+        return days.find_last_day(assemble("c", [*seen, Observation("nodes.hypervisor_version", "8.0", source, "a")]), unnamed=unnamed).day
 
     assert last_day(Source("file")) == "2027-10-11"
     assert last_day(ASSUMED) == last_day(Source("file"), ("nodes.hypervisor_version",)) == "2031-10-14"

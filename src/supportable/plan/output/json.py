@@ -22,7 +22,7 @@ from supportable.plan.output.blockers import describe_hazard
 from supportable.plan.output.path_words import deadlines
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import PhaseSummary, summary_of
-from supportable.plan.path.path import Block, EvaluatedState, Path, PathStep, Stage, StepChange
+from supportable.plan.path.path import BrokenRule, EvaluatedState, Rollout, RolloutStep, Stage, StepChange
 from supportable.plan.schedule.advice import Phase
 from supportable.plan.schedule.offers import Offer
 from supportable.plan.schedule.planned import Planned
@@ -202,12 +202,12 @@ def _obstacle(obstacle: Obstacle) -> Json:
     }
 
 
-def _path(path: Path) -> Json:
+def _path(path: Rollout) -> Json:
     """In a rollout, null means known to be absent; unknown values are omitted."""
     last = path.end.last
     until = last.day if last is not None and path.stages else None
     return {
-        "best": path.best,
+        "best": path.is_optimal,
         "below": len(path.below),
         "interruptions": path.cost.interruptions,
         "steps": len(path.steps),
@@ -218,7 +218,7 @@ def _path(path: Path) -> Json:
         "deadlines": [{"day": due.day, "do": due.step, "because": list(map(_requirement, due.then))} for due in deadlines(path)],
         "until": until,
         "blocked": [_block(block) for block in path.blocked],
-        "beside": _path(path.beside) if path.beside is not None else None,
+        "beside": _path(path.with_second_machines) if path.with_second_machines is not None else None,
     }
 
 
@@ -227,7 +227,7 @@ def _expected_fact(fact_ref: FactRef, expected: Value | Absence) -> Json:
     return {"field": field, "item": item and printable(item), "value": _value(expected)}
 
 
-def _block(block: Block) -> Json:
+def _block(block: BrokenRule) -> Json:
     work: list[Json] = [{"field": field, **_if_known("value", target)} for field, target in block.by]
     return {**_requirement(block.rule), "by": work}
 
@@ -256,7 +256,7 @@ def _stage(stage: Stage) -> Json:
     }
 
 
-def _rollout_step(step: PathStep) -> Json:
+def _rollout_step(step: RolloutStep) -> Json:
     return {
         "number": step.number,
         "kind": step.kind,
@@ -274,7 +274,7 @@ def _change(step_change: StepChange) -> Json:
         "item": item,
         **_if_known("old", step_change.old),
         **_if_known("new", step_change.new),
-        "own": step_change.own,
+        "own": step_change.is_direct,
         "detour": step_change.detour,
     }
 

@@ -16,7 +16,7 @@ from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE
 from supportable.pages.words import day_in_words, joined, printable
 from supportable.plan.output.path_words import NUMBERS, deadlines, work_words
 from supportable.plan.output.words import inside, named
-from supportable.plan.path.path import Path, Stage, StageKind
+from supportable.plan.path.path import Rollout, Stage, StageKind
 from supportable.plan.schedule.phases import MIGRATION_FIELDS
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.upgrades.parts import PrerequisiteState
@@ -25,7 +25,7 @@ MACHINES = frozenset((OS_RELEASE, HYPERVISOR, SERVICE))
 """Fields that are usually changed by building new machines."""
 
 
-def order_of(path: Path, steps: Sequence[ScheduledStep], *, is_single_machine: bool, has_problems: bool) -> tuple[tuple[str, ...], str]:
+def order_of(path: Rollout, steps: Sequence[ScheduledStep], *, is_single_machine: bool, has_problems: bool) -> tuple[tuple[str, ...], str]:
     """Return one line per stage, and the remarks on the rollout, which begin with the prerequisites that are not met."""
     stages, remarks = _stages_and_status(path, steps, is_single_machine=is_single_machine, has_problems=has_problems)
     prerequisites = (prerequisite for step in steps for prerequisite in step.prerequisites)
@@ -36,7 +36,7 @@ def order_of(path: Path, steps: Sequence[ScheduledStep], *, is_single_machine: b
 
 
 def _stages_and_status(
-    path: Path, steps: Sequence[ScheduledStep], *, is_single_machine: bool, has_problems: bool
+    path: Rollout, steps: Sequence[ScheduledStep], *, is_single_machine: bool, has_problems: bool
 ) -> tuple[tuple[str, ...], str]:
     """Return one line per stage, and the support status during the rollout. A vendor's procedure for a step takes precedence."""
     procedure_orders = list(filter(None, map(_order_by_procedure, steps)))
@@ -54,10 +54,10 @@ def _stages_and_status(
     return tuple(_stage_lines(path)), " ".join([_describe_status(path), *due])
 
 
-def _replaces_machines(path: Path) -> bool:
+def _replaces_machines(path: Rollout) -> bool:
     """Whether the rollout changes one of the `MACHINE_FIELDS`, and switching all nodes at once is necessary or better."""
     has_cutover = any(stage.kind is StageKind.TOGETHER for stage in path.stages)
-    if not has_cutover and path.beside is None:
+    if not has_cutover and path.with_second_machines is None:
         return False
     return any(field in MACHINES for stage in path.stages for field, _, _ in stage.does)
 
@@ -82,7 +82,7 @@ def _order_by_procedure(step: ScheduledStep) -> str:
     return step.procedure.order or ("Stop the whole cluster for the upgrade." if stops_the_cluster else "")
 
 
-def _stage_lines(path: Path) -> Iterator[str]:
+def _stage_lines(path: Rollout) -> Iterator[str]:
     for stage in path.stages:
         first, *others = list(dict.fromkeys(work_words(*task) for task in stage.does)) or ["Validate the changes"]
         where = _describe_nodes(stage)
@@ -97,7 +97,7 @@ def _describe_nodes(stage: Stage) -> str:
     return f"{joined(named(stage.nodes)) or 'The nodes'}, {NUMBERS.get(stage.at_once, stage.at_once)} at a time: "
 
 
-def _describe_status(path: Path) -> str:
+def _describe_status(path: Rollout) -> str:
     """Say whether the rules are met during the rollout or, if they are not met today, from which stage on."""
     if path.start.met:
         if path.below:
@@ -112,7 +112,7 @@ def _describe_status(path: Path) -> str:
     return f"All rules are met once stage {_stage_number(path, last_step_below + 1)} is complete."
 
 
-def _stage_number(path: Path, step_number: int) -> int:
+def _stage_number(path: Rollout, step_number: int) -> int:
     """Return the number of the stage that has a step; beyond the last step, that of the last stage."""
     for number, stage in enumerate(path.stages, 1):
         if any(step.number == step_number for step in stage.steps):

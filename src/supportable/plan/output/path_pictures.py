@@ -20,8 +20,8 @@ from supportable.pages.words import printable
 from supportable.plan.model.changing import FactValue
 from supportable.plan.output.path_words import deadlines, state_at
 from supportable.plan.output.words import value_words
-from supportable.plan.path.path import Path, StageKind
-from supportable.plan.path.tasks import RUN
+from supportable.plan.path.path import Rollout, StageKind
+from supportable.plan.path.tasks import VALIDATED_BY
 
 OUT = "out"
 PATTERNS = 8
@@ -99,7 +99,7 @@ class Picture(NamedTuple):
         return [state for state in _STATES if state in states]
 
 
-def picture(path: Path) -> Picture | None:
+def picture(path: Rollout) -> Picture | None:
     """Return the picture of a path; `None` where it has no step."""
     if not path.stages:
         return None
@@ -133,7 +133,7 @@ def picture(path: Path) -> Picture | None:
     )
 
 
-def _find_edges(path: Path) -> tuple[list[int], list[int]]:
+def _find_edges(path: Rollout) -> tuple[list[int], list[int]]:
     """Return the edges of all columns (before, each step, after), and those of the stages."""
     minimum_width = Fraction(len(path.steps), _WIDTH_DIVISOR)
     widths: list[Fraction] = [max(Fraction(1), minimum_width)]
@@ -148,11 +148,11 @@ def _find_edges(path: Path) -> tuple[list[int], list[int]]:
     return edges, [edges[index] for index in stages]
 
 
-def _list_rows(path: Path, columns: Sequence[Deployment]) -> Iterator[tuple[str, list[_Values | None]]]:
+def _list_rows(path: Rollout, columns: Sequence[Deployment]) -> Iterator[tuple[str, list[_Values | None]]]:
     """Yield the rows with their cells: one for deployment-wide changes, if any, and one per node if nodes change."""
     nodes = [item.name for item in path.start.deployment.nodes]
     changes = [change for step in path.steps for change in step.changes]
-    direct_changes = [change for change in changes if change.own and change.field != RUN]
+    direct_changes = [change for change in changes if change.is_direct and change.field != VALIDATED_BY]
     node_fields = list(dict.fromkeys(change.field for change in direct_changes if change.item in nodes))
     other_fact_refs = list(dict.fromkeys((change.field, change.item) for change in direct_changes if change.item not in nodes))
     if other_fact_refs:
@@ -212,7 +212,7 @@ def _merge_into_segments(cells: Sequence[tuple[str, str]], edges: Sequence[int],
 _KINDS = {StageKind.WHOLE: "change", StageKind.ROLLING: "rolling", StageKind.TOGETHER: "at once", StageKind.VALIDATE: "validate"}
 
 
-def _stage_headings(path: Path, edges: Sequence[int]) -> list[Heading]:
+def _stage_headings(path: Rollout, edges: Sequence[int]) -> list[Heading]:
     words = ["now", *(str(number) for number, _ in enumerate(path.stages, 1)), "after"]
     kinds = ["", *(_KINDS[stage.kind] for stage in path.stages), ""]
     headings = []

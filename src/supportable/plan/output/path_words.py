@@ -16,8 +16,8 @@ from supportable.pages.words import counted, day_in_words, joined, printable, sh
 from supportable.plan.model.changing import FactValue
 from supportable.plan.output.details import RequirementLines, requirement_lines_of, worst_of
 from supportable.plan.output.words import done_words, value_words
-from supportable.plan.path.path import EvaluatedState, IssuerLevels, Path, PathStep, PathStepKind, Stage, StageKind, StepChange
-from supportable.plan.path.tasks import RUN
+from supportable.plan.path.path import EvaluatedState, IssuerLevels, Rollout, RolloutStep, RolloutStepKind, Stage, StageKind, StepChange
+from supportable.plan.path.tasks import VALIDATED_BY
 from supportable.plan.search.search_space import Requirement
 
 NUMBERS = {1: "one", 2: "two", 3: "three", 4: "four"}
@@ -104,14 +104,14 @@ class PathPage(NamedTuple):
         return self.start.lines("at the start")
 
 
-def path_page(path: Path) -> PathPage:
+def path_page(path: Rollout) -> PathPage:
     """Describe a rollout."""
     due = deadlines(path)
     requirements = [unmet.requirement for state in path.states for unmet in state.blocking]
     for deadline in due:
         requirements += deadline.then
     if path.end.last is not None:
-        requirements += path.end.last.then
+        requirements += path.end.last.unmet_afterwards
     clauses = {clause_name(requirement): requirement_lines_of(requirement) for requirement in requirements}
     blocked = []
     for block in path.blocked:
@@ -130,7 +130,7 @@ def path_page(path: Path) -> PathPage:
     )
 
 
-def _summarise(path: Path) -> str:
+def _summarise(path: Rollout) -> str:
     level = path.level.word
     if path.blocked:
         return "no rollout order is possible: every order breaks a compatibility rule"
@@ -168,25 +168,25 @@ def _names(items: Iterable[str]) -> str:
     return joined([printable(item) for item in items])
 
 
-def _notes(path: Path) -> Iterator[str]:
+def _notes(path: Rollout) -> Iterator[str]:
     if not path.stages:
         return
     outages = path.cost.interruptions
     if outages:
         yield f"a node leaves the cluster {counted(outages, 'time')} in total"
-    if path.best:
+    if path.is_optimal:
         yield "this is the best rolling order: fewest steps below the target level, then fewest node outages, then fewest steps"
     else:
         yield "a better order may exist; the search reached its limit"
     if path.detours:
         yield f"{joined(path.detours)} {'passes' if len(path.detours) == 1 else 'pass'} through an intermediate value"
-    if path.beside is not None:
-        every_action = [does for stage in path.beside.stages for does in _stage_actions(stage)]
+    if path.with_second_machines is not None:
+        every_action = [does for stage in path.with_second_machines.stages for does in _stage_actions(stage)]
         actions = "; ".join(dict.fromkeys(every_action))
-        yield f"with a second set of machines, {_summarise(path.beside)} ({actions})"
+        yield f"with a second set of machines, {_summarise(path.with_second_machines)} ({actions})"
 
 
-def _unknown_facts_note(path: Path) -> str:
+def _unknown_facts_note(path: Rollout) -> str:
     if not path.expected_facts:
         return ""
     fields = list(dict.fromkeys(field for (field, _), _ in path.expected_facts))
@@ -233,7 +233,7 @@ def issuer_levels(levels_by_issuer: Iterable[IssuerLevels]) -> tuple[tuple[str, 
     return lines or (("no document applies", "silent"),)
 
 
-def _stages(path: Path) -> Iterator[StageLines]:
+def _stages(path: Rollout) -> Iterator[StageLines]:
     state = _state_lines(path.start)
     for number, stage in enumerate(path.stages, 1):
         steps = tuple(_steps(stage, before=state))
@@ -256,7 +256,7 @@ def _steps(stage: Stage, *, before: StateLines) -> Iterator[PathStepLines]:
         after = _state_lines(step.after)
         title = _title(step)
         resets = tuple(_describe_resets(step))
-        if step.kind is PathStepKind.REJOIN:
+        if step.kind is RolloutStepKind.REJOIN:
             # Work is spelled out only for the first nodes that get it.
             first_nodes = first_nodes_by_work.setdefault((_describe_work(step), resets), _names(step.nodes))
             if step.nodes and first_nodes != _names(step.nodes):
@@ -300,29 +300,29 @@ def current_value_words(value: FactValue) -> str:
     return "any value" if value is None else value_words(value)
 
 
-def _title(step: PathStep) -> str:
+def _title(step: RolloutStep) -> str:
     nodes = _names(step.nodes)
-    if step.kind is PathStepKind.LEAVE:
+    if step.kind is RolloutStepKind.LEAVE:
         return f"{nodes} leave{'s' if len(step.nodes) == 1 else ''} the cluster"
-    if step.kind is PathStepKind.VALIDATE:
-        kinds = [printable(change.item) for change in step.changes if change.field == RUN and change.item is not None]
+    if step.kind is RolloutStepKind.VALIDATE:
+        kinds = [printable(change.item) for change in step.changes if change.field == VALIDATED_BY and change.item is not None]
         return f"Validate the changes: {joined(kinds)}" if kinds else "Validate"
     work = _describe_work(step)
-    if step.kind is PathStepKind.REJOIN:
+    if step.kind is RolloutStepKind.REJOIN:
         return _rejoin_text(step) + (f": {work}" if work else "")
-    changes_the_whole = any(change.item is None for change in step.changes if change.own)
+    changes_the_whole = any(change.item is None for change in step.changes if change.is_direct)
     return f"{nodes}: {work}" if nodes and not changes_the_whole else work
 
 
-def _rejoin_text(step: PathStep) -> str:
+def _rejoin_text(step: RolloutStep) -> str:
     return f"{_names(step.nodes)} rejoin{'s' if len(step.nodes) == 1 else ''} the cluster"
 
 
-def _describe_work(step: PathStep) -> str:
-    return "; ".join(dict.fromkeys(_describe_change(change, step) for change in step.changes if change.own))
+def _describe_work(step: RolloutStep) -> str:
+    return "; ".join(dict.fromkeys(_describe_change(change, step) for change in step.changes if change.is_direct))
 
 
-def _describe_change(change: StepChange, step: PathStep) -> str:
+def _describe_change(change: StepChange, step: RolloutStep) -> str:
     text = change.field
     if change.item is not None and step.nodes != (change.item,):
         text += f" of {printable(change.item)}"
@@ -332,12 +332,12 @@ def _describe_change(change: StepChange, step: PathStep) -> str:
     return f"{text} (intermediate)" if change.detour else text
 
 
-def _describe_resets(step: PathStep) -> Iterator[str]:
+def _describe_resets(step: RolloutStep) -> Iterator[str]:
     """Describe the fields that a step resets: those that need a certain value, then those that may have any."""
     grouped: dict[tuple[str, Value | Absence], list[str]] = {}
     open_fields: dict[str, None] = {}
     for change in step.changes:
-        if change.own:
+        if change.is_direct:
             continue
         if change.new is None:
             open_fields[change.field] = None
@@ -352,7 +352,7 @@ def _describe_resets(step: PathStep) -> Iterator[str]:
         yield f"also reset, to any value: {joined(list(open_fields))}"
 
 
-def deadlines(path: Path) -> tuple[Deadline, ...]:
+def deadlines(path: Rollout) -> tuple[Deadline, ...]:
     """Return the deadlines of steps, except those implied by another one or on which the final state expires anyway."""
     if not path.stages:
         return ()
@@ -360,7 +360,7 @@ def deadlines(path: Path) -> tuple[Deadline, ...]:
     last_steps: dict[str, tuple[int, tuple[Requirement, ...]]] = {}
     for step, before in enumerate(path.states[:-1], 1):
         if before.last is not None and before.last.day is not None:
-            last_steps[before.last.day] = (step, before.last.then)
+            last_steps[before.last.day] = (step, before.last.unmet_afterwards)
     end = path.end.last.day if path.end.last is not None else None
     due: list[Deadline] = []
     for day, (step, unmet_afterwards) in sorted(last_steps.items()):
@@ -384,4 +384,4 @@ def _describe_end(end: EvaluatedState, level: str) -> str:
         return ""
     if end.last.day is None:
         return f"after the last step, no end date is known for {target_words(level)}; the vendor may still announce one"
-    return f"after the last step, the support level is {level} until {day_in_words(end.last.day)}{_in_brackets(end.last.then)}"
+    return f"after the last step, the support level is {level} until {day_in_words(end.last.day)}{_in_brackets(end.last.unmet_afterwards)}"

@@ -12,21 +12,21 @@ from itertools import product
 from math import prod
 from typing import NamedTuple
 
-from supportable.plan.path.tasks import NodeState, Point, Records, Task, Tasks
+from supportable.plan.path.tasks import ChangeRecords, NodeState, RolloutPoint, RolloutTask, RolloutTasks
 
 SETS_MAX = 40
 """The most sets of work tried together during one outage, per group of nodes."""
 
 
-class Cost(NamedTuple):
+class RolloutCost(NamedTuple):
     """The cost of a route, compared in this order: steps below the target level, node outages, steps."""
 
     below: int = 0
     interruptions: int = 0
     steps: int = 0
 
-    def plus(self, other: Cost) -> Cost:
-        return Cost(self.below + other.below, self.interruptions + other.interruptions, self.steps + other.steps)
+    def plus(self, other: RolloutCost) -> RolloutCost:
+        return RolloutCost(self.below + other.below, self.interruptions + other.interruptions, self.steps + other.steps)
 
 
 class Action(NamedTuple):
@@ -39,7 +39,7 @@ class Action(NamedTuple):
     """The position and the new station of each deployment-wide task that advances."""
     old: NodeState | None = None
     new: NodeState | None = None
-    many: int = 0
+    node_count: int = 0
     run_each: bool = False
     then: tuple[Action, ...] = ()
     """The same work on nodes in other states."""
@@ -59,16 +59,16 @@ class Action(NamedTuple):
         return self.old is not None and not self.together
 
 
-class Route(NamedTuple):
+class ActionOrder(NamedTuple):
     """Actions and their cost.
 
     `is_optimal` says that no rolling order costs less. `broken_rules` are the compatibility rules that excluded some orders.
     """
 
     actions: tuple[Action, ...] | None
-    cost: Cost
-    best: bool
-    broken: tuple[tuple[int, Action], ...] = ()
+    cost: RolloutCost
+    is_optimal: bool
+    broken_rules: tuple[tuple[int, Action], ...] = ()
 
 
 class RolloutOptions(NamedTuple):
@@ -76,10 +76,10 @@ class RolloutOptions(NamedTuple):
 
     pilots: bool = False
     joint: bool = False
-    beside: bool = False
+    second_machines: bool = False
 
 
-def moved_to(point: Point, old: NodeState | None, new: NodeState | None) -> Point:
+def move_node(point: RolloutPoint, old: NodeState | None, new: NodeState | None) -> RolloutPoint:
     """Return a point with one node removed from the state `old` and one added to `new`; either may be `None`."""
     counts = dict(point.nodes)
     for state, change in ((old, -1), (new, 1)):
@@ -88,7 +88,7 @@ def moved_to(point: Point, old: NodeState | None, new: NodeState | None) -> Poin
     return point._replace(nodes=tuple(sorted((state, count) for state, count in counts.items() if count)))
 
 
-def actions_back(predecessors: Mapping[Point, tuple[Point, Action]], point: Point) -> tuple[Action, ...]:
+def trace_actions(predecessors: Mapping[RolloutPoint, tuple[RolloutPoint, Action]], point: RolloutPoint) -> tuple[Action, ...]:
     """Return the actions that led to a point, in their order."""
     actions: list[Action] = []
     while point in predecessors:
@@ -97,19 +97,19 @@ def actions_back(predecessors: Mapping[Point, tuple[Point, Action]], point: Poin
     return tuple(reversed(actions))
 
 
-def after_work(records: Records, work: Iterable[Task], tasks: Tasks) -> Records:
+def after_work(records: ChangeRecords, work: Iterable[RolloutTask], tasks: RolloutTasks) -> ChangeRecords:
     """Return the records after some work: its changes are added, and a validation run covers the earlier ones."""
     for task in work:
         if tasks.recording and task.move.records:
             records = records._replace(open=records.open | {task.move.records})
         if task.runs:
-            records = run_of(records)
+            records = after_validation(records)
     return records
 
 
-def run_of(records: Records) -> Records:
+def after_validation(records: ChangeRecords) -> ChangeRecords:
     """Return the records as they are after a validation run."""
-    return Records(frozenset(), records.run | records.open)
+    return ChangeRecords(frozenset(), records.run | records.open)
 
 
 def candidate_sets(options: Sequence[Sequence[int]], old: tuple[int, ...], last: tuple[int, ...]) -> Iterable[tuple[int, ...]]:
@@ -136,7 +136,7 @@ def with_station(progress: tuple[int, ...], position: int, station: int) -> tupl
     return (*progress[:position], station, *progress[position + 1 :])
 
 
-def choices_of(changes_by_task: Sequence[Sequence[tuple[int, int]]]) -> Iterable[tuple[tuple[int, int], ...]]:
+def list_joint_changes(changes_by_task: Sequence[Sequence[tuple[int, int]]]) -> Iterable[tuple[tuple[int, int], ...]]:
     """Yield sets of deployment-wide changes: all pairs, and everything together."""
     for position, changes in enumerate(changes_by_task):
         for other_changes in changes_by_task[position + 1 :]:

@@ -37,7 +37,7 @@ class LastDay(NamedTuple):
     """The last date at the level (`None`: no known end), and the requirements that are unmet from the next day."""
 
     day: str | None
-    then: tuple[Requirement, ...] = ()
+    unmet_afterwards: tuple[Requirement, ...] = ()
 
 
 LastDayOf = Callable[[Deployment], LastDay]
@@ -59,13 +59,13 @@ class ExpiryFinder:
                 self._change_dates.append(_ChangeDates(pack, as_of))
         self._last_days: dict[Hashable, LastDay] = {}
 
-    def last(self, deployment: Deployment, only: Collection[str] | None = None, unnamed: Collection[str] = ()) -> LastDay:
+    def find_last_day(self, deployment: Deployment, only: Collection[str] | None = None, unnamed: Collection[str] = ()) -> LastDay:
         """Return the last date on which no further requirement is unmet; with `only`, considering just these clauses.
 
         `unnamed` are fields whose release was assumed although their source does not show it.
         """
         assumed = frozenset([*unnamed, *_assumed_releases(deployment)])
-        key = (state_of(deployment), None if only is None else frozenset(only), assumed)
+        key = (state_key(deployment), None if only is None else frozenset(only), assumed)
         if key not in self._last_days:
             if len(self._last_days) > STATES_MAX:
                 self._last_days.clear()
@@ -205,7 +205,7 @@ def _list_lookups(table: Matrix, deployment: Deployment) -> set[tuple[Value | Ab
     return {tuple([item.get(column, deployment.values.get(column)) for column in table.columns]) for item in items}
 
 
-def state_of(deployment: Deployment) -> Hashable:
+def state_key(deployment: Deployment) -> Hashable:
     """Return a key that is equal for deployments with the same facts, regardless of their sources."""
     listings = (
         (name, listing.complete, listing.disputed, len(listing.ended), *map(_item_key, listing.items))

@@ -16,7 +16,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import FactValue
 from supportable.plan.model.cost_model import can_reach
-from supportable.plan.path.tasks import Effects, Task, Tasks
+from supportable.plan.path.tasks import Effects, RolloutTask, RolloutTasks
 from supportable.plan.search.slots import group_by_field
 from supportable.policy.engine.compile import listings_of
 from supportable.verdict.deciding import FactRef
@@ -24,10 +24,10 @@ from supportable.verdict.deciding import FactRef
 STATIONS_MAX = 3
 """The most intermediate values tried per task, those with the fewest unmet requirements."""
 
-PASSING_MAX = 3
+TEMPORARY_TASKS_MAX = 3
 """The most fields that are tried as an update before the work that resets them."""
 
-PASSING_STATIONS_MAX = 2
+TEMPORARY_STATIONS_MAX = 2
 """The most values tried for each of those fields."""
 
 
@@ -39,22 +39,22 @@ class _Stop(NamedTuple):
     station: Mapping[str | None, Effects]
 
 
-def detours_of(tasks: Tasks, fields: frozenset[str]) -> list[tuple[Task, ...]]:
+def list_detours(tasks: RolloutTasks, fields: frozenset[str]) -> list[tuple[RolloutTask, ...]]:
     """Return one variant of the tasks per detour: with intermediate values for one task, or with an extra temporary task.
 
     `fields` are the fields read by the clauses that the direct order violates. No other detour could help.
     """
-    variants: list[tuple[Task, ...]] = []
-    for task in tasks.units:
+    variants: list[tuple[RolloutTask, ...]] = []
+    for task in tasks.all_tasks:
         if not fields.isdisjoint((task.field, *task.move.resets)):
             extended = _with_stations(tasks, task)
             if extended != task:
-                variants.append(tuple(extended if other is task else other for other in tasks.units))
-    variants += [(*tasks.units, extra) for extra in _list_temporary_tasks(tasks, len(tasks.units)) if extra.field in fields]
+                variants.append(tuple(extended if other is task else other for other in tasks.all_tasks))
+    variants += [(*tasks.all_tasks, extra) for extra in _list_temporary_tasks(tasks, len(tasks.all_tasks)) if extra.field in fields]
     return variants
 
 
-def _with_stations(tasks: Tasks, task: Task) -> Task:
+def _with_stations(tasks: RolloutTasks, task: RolloutTask) -> RolloutTask:
     """Return the task with the best intermediate values before its target."""
     target_station = task.stations[-1]
     all_effects = [effect for effects in target_station.values() for effect in effects.items()]
@@ -79,7 +79,7 @@ def _rank(field: str, value: Value | Absence, order: Mapping[Value | Absence, in
     return (key,) if key is not None else (order[value],)
 
 
-def _is_between(tasks: Tasks, fact_ref: FactRef, value: Value | Absence, target: FactValue) -> bool:
+def _is_between(tasks: RolloutTasks, fact_ref: FactRef, value: Value | Absence, target: FactValue) -> bool:
     """Whether a value lies between a fact's current and target values, so that the work could pause there."""
     field, current = fact_ref[0], tasks.base_value(fact_ref)
     if field in LISTINGS or not FIELDS[field].comparable:
@@ -93,7 +93,7 @@ def _is_between(tasks: Tasks, fact_ref: FactRef, value: Value | Absence, target:
     return can_reach(upgrade, current, value) and can_reach(upgrade, value, target)
 
 
-def _stop_at(tasks: Tasks, task: Task, fact_refs: list[FactRef], value: Value | Absence) -> _Stop:
+def _stop_at(tasks: RolloutTasks, task: RolloutTask, fact_refs: list[FactRef], value: Value | Absence) -> _Stop:
     """Return the stop that gives a task's facts this value, and the best values to the facts that they reset."""
     reset_fact_refs = group_by_field(other for fact_ref in fact_refs for other in tasks.reset_by(fact_ref))
     effects: dict[FactRef, FactValue] = dict.fromkeys(fact_refs, value)
@@ -111,7 +111,7 @@ def _effects_on(node: str | None, effects: Effects) -> Effects:
     return {(field, item): value for (field, item), value in effects.items() if item in (node, None)}
 
 
-def _list_values_to_try(tasks: Tasks, field: str, fact_refs: list[FactRef]) -> Iterable[dict[FactRef, FactValue]]:
+def _list_values_to_try(tasks: RolloutTasks, field: str, fact_refs: list[FactRef]) -> Iterable[dict[FactRef, FactValue]]:
     """Yield the values to try for the facts of a reset field: their targets, their present values, then each that documents name."""
     yield {fact_ref: tasks.choice.get(fact_ref) for fact_ref in fact_refs}
     yield {fact_ref: tasks.base_value(fact_ref) for fact_ref in fact_refs}
@@ -122,17 +122,17 @@ def _list_values_to_try(tasks: Tasks, field: str, fact_refs: list[FactRef]) -> I
             yield dict.fromkeys(fact_refs, value)
 
 
-def _unmet_count(tasks: Tasks, effects: Mapping[FactRef, FactValue]) -> int:
+def _unmet_count(tasks: RolloutTasks, effects: Mapping[FactRef, FactValue]) -> int:
     """Count the unmet requirements with these fact values. A broken compatibility rule counts as 1000."""
     deployment = tasks.base_with(effects)
     numbers = tasks.space.list_unmet(deployment.values, listings_of(deployment))
-    return sum(1000 if number in tasks.rules else 1 for number in numbers)
+    return sum(1000 if number in tasks.rule_numbers else 1 for number in numbers)
 
 
-def _list_temporary_tasks(tasks: Tasks, number: int) -> Iterable[Task]:
+def _list_temporary_tasks(tasks: RolloutTasks, number: int) -> Iterable[RolloutTask]:
     """Yield temporary tasks for fields that could be updated before other work resets them."""
     reset_by: dict[str, set[int]] = {}
-    for task in tasks.units:
+    for task in tasks.all_tasks:
         for field in task.move.resets:
             field_move = tasks.space.move(field)
             if field_move is not None and FIELDS[field].comparable and tasks.space.requirement_set.values(field):
@@ -142,26 +142,26 @@ def _list_temporary_tasks(tasks: Tasks, number: int) -> Iterable[Task]:
     for field, stops in stops_by_field.items():
         if stops:
             fewest_unmet.append((min(stop.unmet for stop in stops), field))
-    for _, field in sorted(fewest_unmet)[:PASSING_MAX]:
+    for _, field in sorted(fewest_unmet)[:TEMPORARY_TASKS_MAX]:
         move = tasks.space.move(field)
         assert move is not None
         stations = [stop.station for stop in stops_by_field[field]]
         owners = dict.fromkeys(owner for station in stations for owner in station)
         names = tuple(owner for owner in owners if owner is not None)
         takes_out = tasks.space.model.work[move.work].takes_node_out
-        yield Task(
+        yield RolloutTask(
             number=number,
             field=field,
             move=move,
             nodes=names,
             stations=tuple(stations),
             takes_out=takes_out,
-            passing=True,
-            overtaken_by=frozenset(reset_by[field]),
+            is_detour=True,
+            obsolete_after=frozenset(reset_by[field]),
         )
 
 
-def _temporary_stops(tasks: Tasks, field: str) -> list[_Stop]:
+def _temporary_stops(tasks: RolloutTasks, field: str) -> list[_Stop]:
     """Return the best values to which a field can be updated for the time being, wherever its present value is known."""
     fact_refs = [fact_ref for fact_ref in tasks.space.fact_refs_of([field]) if tasks.base_value(fact_ref) is not None]
     on_nodes = FIELDS[field].listing == "nodes"
@@ -177,10 +177,10 @@ def _temporary_stops(tasks: Tasks, field: str) -> list[_Stop]:
         if station:
             all_effects = {fact_ref: effect for effects in station.values() for fact_ref, effect in effects.items()}
             stops.append(_Stop(value, _unmet_count(tasks, all_effects), station))
-    return _choose_stops(field, stops, PASSING_STATIONS_MAX)
+    return _choose_stops(field, stops, TEMPORARY_STATIONS_MAX)
 
 
-def _can_update(tasks: Tasks, fact_ref: FactRef, value: Value | Absence) -> bool:
+def _can_update(tasks: RolloutTasks, fact_ref: FactRef, value: Value | Absence) -> bool:
     field, current = fact_ref[0], tasks.base_value(fact_ref)
     move = tasks.space.move(field)
     if move is None or value is ABSENT or value == current:

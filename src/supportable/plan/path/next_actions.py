@@ -22,17 +22,17 @@ from collections.abc import Iterator, Sequence
 
 from supportable.plan.path.actions import (
     Action,
-    Cost,
+    RolloutCost,
     RolloutOptions,
+    after_validation,
     after_work,
     candidate_sets,
-    choices_of,
-    moved_to,
-    run_of,
+    list_joint_changes,
+    move_node,
     with_station,
 )
 from supportable.plan.path.simulation import Simulation
-from supportable.plan.path.tasks import NodeState, Point, Task, Violations
+from supportable.plan.path.tasks import NodeState, RolloutPoint, RolloutTask, Violations
 
 KINDS_MAX = 3
 """Up to this many node states are handled separately; with more, work is rolled over all nodes that need it."""
@@ -40,7 +40,7 @@ KINDS_MAX = 3
 PARTS_MAX = 2
 """A pilot node is split off only while its group has fewer states than this."""
 
-Candidate = tuple[Action, Point, Cost]
+Candidate = tuple[Action, RolloutPoint, RolloutCost]
 """An action, the point that it leads to, and its cost."""
 
 _VALIDATION_RUN = Action()
@@ -61,21 +61,21 @@ class NextActions:
         """Whether the nodes in a state need no more work."""
         return has_reached(state.progress, self.goals_by_group[state.group])
 
-    def list_at(self, point: Point, options: RolloutOptions) -> Iterator[Candidate]:
+    def list_at(self, point: RolloutPoint, options: RolloutOptions) -> Iterator[Candidate]:
         """Yield the candidates. Their order decides between routes of equal cost."""
         yield from self._whole_changes(point, options)
-        if options.beside:
+        if options.second_machines:
             yield from self._cutover(point)
         yield from self._node_changes(point, options)
         if point.records.open and self.tasks.run is not None:
-            after = point._replace(records=run_of(point.records))
+            after = point._replace(records=after_validation(point.records))
             violations = self.simulation.evaluate(after)
             if not violations.broken:
                 yield _VALIDATION_RUN, after, _cost_of_step(violations)
 
     # Changes that take one step.
 
-    def _whole_changes(self, point: Point, options: RolloutOptions) -> Iterator[Candidate]:
+    def _whole_changes(self, point: RolloutPoint, options: RolloutOptions) -> Iterator[Candidate]:
         changes_by_task = []
         for position, (task, progress) in enumerate(zip(self.tasks.whole, point.whole, strict=True)):
             stations_ahead = range(progress + 1, len(task.stations) + 1)
@@ -83,18 +83,18 @@ class NextActions:
                 changes_by_task.append([(position, station) for station in stations_ahead])
         actions = [Action(whole=(change,)) for changes in changes_by_task for change in changes]
         if options.joint:
-            actions += [Action(whole=changes) for changes in choices_of(changes_by_task)]
+            actions += [Action(whole=changes) for changes in list_joint_changes(changes_by_task)]
         for action in actions:
             yield from self._try_single_step(point, action, outages=0)
 
-    def _is_obsolete(self, task: Task, point: Point) -> bool:
+    def _is_obsolete(self, task: RolloutTask, point: RolloutPoint) -> bool:
         """Whether a deployment-wide detour is obsolete, because the work that it prepares is done."""
-        if not task.overtaken_by:
+        if not task.obsolete_after:
             return False
         begun = [other.number for other, station in zip(self.tasks.whole, point.whole, strict=True) if station]
-        return not task.overtaken_by.isdisjoint(begun)
+        return not task.obsolete_after.isdisjoint(begun)
 
-    def _has_prerequisites(self, task: Task, point: Point) -> bool:
+    def _has_prerequisites(self, task: RolloutTask, point: RolloutPoint) -> bool:
         """Whether the tasks that must precede a task are done, deployment-wide and on every node."""
         if not task.after:
             return True
@@ -108,21 +108,21 @@ class NextActions:
                 return False
         return True
 
-    def _cutover(self, point: Point) -> Iterator[Candidate]:
+    def _cutover(self, point: RolloutPoint) -> Iterator[Candidate]:
         """Yield the action that does all remaining work at once."""
         whole = tuple(
             (position, goal_station) for position, goal_station in enumerate(self.whole_goal) if point.whole[position] < goal_station
         )
         parts = [
-            Action(old=state, new=NodeState(state.group, self.goals_by_group[state.group]), many=count)
+            Action(old=state, new=NodeState(state.group, self.goals_by_group[state.group]), node_count=count)
             for state, count in point.nodes
             if not self.is_node_done(state)
         ]
         if parts:
-            outages = sum(part.many for part in parts if self.simulation.takes_out(part))
+            outages = sum(part.node_count for part in parts if self.simulation.takes_out(part))
             yield from self._try_single_step(point, _merge_parts(parts)._replace(whole=whole, together=True), outages)
 
-    def _try_single_step(self, point: Point, action: Action, outages: int) -> Iterator[Candidate]:
+    def _try_single_step(self, point: RolloutPoint, action: Action, outages: int) -> Iterator[Candidate]:
         after = self.simulation.after(point, action)
         violations = self.simulation.evaluate(after)
         if violations.broken:
@@ -132,7 +132,7 @@ class NextActions:
 
     # Changes node by node.
 
-    def _node_changes(self, point: Point, options: RolloutOptions) -> Iterator[Candidate]:
+    def _node_changes(self, point: RolloutPoint, options: RolloutOptions) -> Iterator[Candidate]:
         pending = {state: count for state, count in point.nodes if self._has_work(state)}
         if len(pending) > KINDS_MAX:
             for action in self._actions_over_all_states(pending):
@@ -145,25 +145,25 @@ class NextActions:
             sizes = dict.fromkeys((count, 1, count - 1) if may_split else (count,))
             for new in self._next_states(state):
                 for size in sizes:
-                    yield from self._try_rolling(point, Action(old=state, new=new, many=size))
+                    yield from self._try_rolling(point, Action(old=state, new=new, node_count=size))
                 if options.pilots:
-                    yield from self._work_during_outage(point, Action(old=state, new=new, many=1))
+                    yield from self._work_during_outage(point, Action(old=state, new=new, node_count=1))
 
     def _has_work(self, state: NodeState) -> bool:
         """Whether the nodes in a state have a task to finish, or a detour that they may take."""
         if not self.is_node_done(state):
             return True
         node = self.tasks.groups[state.group][0]
-        return any(task.passing and node in task.nodes for task in self.tasks.on_nodes)
+        return any(task.is_detour and node in task.nodes for task in self.tasks.on_nodes)
 
-    def _try_rolling(self, point: Point, action: Action) -> Iterator[Candidate]:
+    def _try_rolling(self, point: RolloutPoint, action: Action) -> Iterator[Candidate]:
         """Yield a rolling change as it is and, if there is anything to validate, with a validation run after each node."""
         variants = [action]
-        records = after_work(point.records, self.simulation.moved(action), self.tasks)
+        records = after_work(point.records, self.simulation.tasks_advanced_by(action), self.tasks)
         if records.open and self.tasks.run is not None:
             variants.append(_merge_parts([part._replace(run_each=True) for part in action.parts]))
         for variant in variants:
-            after, total = point, Cost()
+            after, total = point, RolloutCost()
             for part in variant.parts:
                 cost = self.simulation.roll(after, part)
                 if cost is None:
@@ -172,11 +172,11 @@ class NextActions:
             else:
                 yield variant, after, total
 
-    def _work_during_outage(self, point: Point, action: Action) -> Iterator[Candidate]:
+    def _work_during_outage(self, point: RolloutPoint, action: Action) -> Iterator[Candidate]:
         """Yield outages of one node during which a deployment-wide change, or a setting on all other nodes, is made."""
         if not self.simulation.takes_out(action):
             return
-        with_node_out = moved_to(point, old=action.old, new=None)
+        with_node_out = move_node(point, old=action.old, new=None)
         on_leaving = self.simulation.evaluate(with_node_out)
         if on_leaving.broken:
             return
@@ -185,14 +185,14 @@ class NextActions:
             variants = list(self._try_rolling(with_node_out, setting))
             nested_candidates += variants[:1]  # Validate after each node only if the change is not allowed without.
         for nested, after_nested, nested_cost in nested_candidates:
-            with_node_back = moved_to(after_nested, old=None, new=action.old)
+            with_node_back = move_node(after_nested, old=None, new=action.old)
             after = self.simulation.after(with_node_back, action)
             on_rejoining = self.simulation.evaluate(after)
             if not on_rejoining.broken:
                 cost_of_outage = _cost_of_step(on_leaving, outages=1).plus(_cost_of_step(on_rejoining))
                 yield action._replace(inside=(nested,)), after, nested_cost.plus(cost_of_outage)
 
-    def _list_online_changes(self, point: Point) -> Iterator[Action]:
+    def _list_online_changes(self, point: RolloutPoint) -> Iterator[Action]:
         """Yield each task that needs no outage, on all nodes that need it, whatever their state."""
         for position, task in enumerate(self.tasks.on_nodes):
             if task.takes_out:
@@ -201,7 +201,7 @@ class NextActions:
             for state, count in point.nodes:
                 new = NodeState(state.group, with_station(state.progress, position, task.aim))
                 if new in self._next_states(state):
-                    parts.append(Action(old=state, new=new, many=count))
+                    parts.append(Action(old=state, new=new, node_count=count))
             if parts:
                 yield _merge_parts(parts)
 
@@ -219,7 +219,7 @@ class NextActions:
                 progress = tuple(max(station, targets.get(position, 0)) for position, station in enumerate(state.progress))
                 new = NodeState(state.group, progress)
                 if new in self._next_states(state):
-                    parts.append(Action(old=state, new=new, many=count))
+                    parts.append(Action(old=state, new=new, node_count=count))
             yield _merge_parts(parts)
 
     # What one visit to a node can do.
@@ -237,11 +237,11 @@ class NextActions:
         # For each task: the stations at which the visit may leave it, and the one if the visit does all that is needed.
         reachable, all_work_done = [], []
         for task, station in stations_now:
-            is_obsolete = task.passing and not task.overtaken_by.isdisjoint(begun)
+            is_obsolete = task.is_detour and not task.obsolete_after.isdisjoint(begun)
             can_advance = node in task.nodes and not is_obsolete
             furthest = len(task.stations) if can_advance else station
             reachable.append(range(station, furthest + 1))
-            all_work_done.append(station if task.passing else furthest)
+            all_work_done.append(station if task.is_detour else furthest)
         for progress in candidate_sets(reachable, state.progress, tuple(all_work_done)):
             if progress != state.progress and self._fits_one_visit(state, progress):
                 yield NodeState(state.group, progress)
@@ -260,12 +260,12 @@ class NextActions:
         if len(advanced) != 1 and not any(task.takes_out for task in advanced):
             return False
         # A detour is pointless in the same visit as the work that it prepares.
-        return all(numbers.isdisjoint(task.overtaken_by) for task in advanced)
+        return all(numbers.isdisjoint(task.obsolete_after) for task in advanced)
 
 
-def _cost_of_step(violations: Violations, outages: int = 0) -> Cost:
+def _cost_of_step(violations: Violations, outages: int = 0) -> RolloutCost:
     """Return the cost of one step. It is below the target level if it leaves a requirement unmet."""
-    return Cost(below=int(bool(violations.blocking)), interruptions=outages, steps=1)
+    return RolloutCost(below=int(bool(violations.blocking)), interruptions=outages, steps=1)
 
 
 def has_reached(progress: Sequence[int], goal: Sequence[int]) -> bool:

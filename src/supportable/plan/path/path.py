@@ -17,11 +17,11 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Value
 from supportable.plan.model.changing import FactValue
-from supportable.plan.path.actions import Action, Cost, RolloutOptions, after_work, run_of
+from supportable.plan.path.actions import Action, RolloutCost, RolloutOptions, after_validation, after_work
 from supportable.plan.path.deadlines import LastDay, LastDayOf
-from supportable.plan.path.routes import Routed, route_of
+from supportable.plan.path.routes import ChosenRoute, find_best_route
 from supportable.plan.path.simulation import Simulation
-from supportable.plan.path.tasks import RUN, Effects, NodeState, Point, Records, Task, Tasks
+from supportable.plan.path.tasks import VALIDATED_BY, ChangeRecords, Effects, NodeState, RolloutPoint, RolloutTask, RolloutTasks
 from supportable.plan.search.search import Choice
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, Requirement, SearchSpace
 from supportable.policy.engine.clauses import Level
@@ -40,7 +40,7 @@ class StepChange(NamedTuple):
     item: str | None
     old: FactValue
     new: FactValue
-    own: bool
+    is_direct: bool
     does: str
     detour: bool = False
 
@@ -75,7 +75,7 @@ class EvaluatedState(NamedTuple):
         return not self.blocking and not self.no_policy_applies
 
 
-class PathStepKind(StrEnum):
+class RolloutStepKind(StrEnum):
     """What a step of a rollout does. The values appear in JSON."""
 
     CHANGE = "change"
@@ -97,11 +97,11 @@ class StageKind(StrEnum):
     VALIDATE = "validate"
 
 
-class PathStep(NamedTuple):
+class RolloutStep(NamedTuple):
     """One step, and the deployment after it. The nodes in `out` are offline at that moment."""
 
     number: int
-    kind: PathStepKind
+    kind: RolloutStepKind
     nodes: tuple[str, ...]
     changes: tuple[StepChange, ...]
     out: tuple[str, ...]
@@ -118,17 +118,17 @@ class Stage(NamedTuple):
     does: tuple[tuple[str, str, FactValue], ...]
     nodes: tuple[str, ...]
     at_once: int
-    steps: tuple[PathStep, ...]
+    steps: tuple[RolloutStep, ...]
 
 
-class Block(NamedTuple):
+class BrokenRule(NamedTuple):
     """A compatibility rule that an order would break, with the fields and values of the work that would break it."""
 
     rule: Requirement
     by: tuple[tuple[str, FactValue], ...]
 
 
-class Path(NamedTuple):
+class Rollout(NamedTuple):
     """A rollout.
 
     `expected_facts` are unknown facts that it relies on. `is_optimal` says that no rolling order has fewer steps below the level, outages
@@ -140,18 +140,18 @@ class Path(NamedTuple):
     start: EvaluatedState
     expected_facts: tuple[tuple[FactRef, Value | Absence], ...]
     stages: tuple[Stage, ...]
-    cost: Cost
-    best: bool
+    cost: RolloutCost
+    is_optimal: bool
     detours: tuple[str, ...]
-    blocked: tuple[Block, ...]
-    beside: Path | None = None
+    blocked: tuple[BrokenRule, ...]
+    with_second_machines: Rollout | None = None
 
     @property
-    def steps(self) -> tuple[PathStep, ...]:
+    def steps(self) -> tuple[RolloutStep, ...]:
         return tuple(step for stage in self.stages for step in stage.steps)
 
     @property
-    def below(self) -> tuple[PathStep, ...]:
+    def below(self) -> tuple[RolloutStep, ...]:
         """The steps after which the deployment is below the level."""
         return tuple(step for step in self.steps if not step.after.met)
 
@@ -165,50 +165,50 @@ class Path(NamedTuple):
         return self.steps[-1].after if self.stages else self.start
 
 
-def path_to(space: SearchSpace, choice: Choice, out_at_once: int | None = None, find_last_day: LastDayOf | None = None) -> Path:
+def plan_rollout(space: SearchSpace, choice: Choice, out_at_once: int | None = None, find_last_day: LastDayOf | None = None) -> Rollout:
     """Return the rollout from a search space's deployment to a choice of values.
 
     `out_at_once` is the most nodes offline at a time; by default an eighth, and at least one. With `find_last_day`, every intermediate
     deployment at the level gets its end date.
     """
-    chosen_route = route_of(Tasks(space, choice))
+    chosen_route = find_best_route(RolloutTasks(space, choice))
     path = _build_rollout(chosen_route, find_last_day, out_at_once)
     if not path.cost.below:
         return path
     # A cutover to a second set of machines may have fewer steps below the level.
-    cutover = chosen_route.search.best(RolloutOptions(beside=True), path.cost.below)
+    cutover = chosen_route.search.find_best(RolloutOptions(second_machines=True), path.cost.below)
     if cutover.actions is None:
         return path
-    return path._replace(beside=_build_rollout(chosen_route._replace(route=cutover), find_last_day, out_at_once))
+    return path._replace(with_second_machines=_build_rollout(chosen_route._replace(route=cutover), find_last_day, out_at_once))
 
 
-def _build_rollout(chosen_route: Routed, find_last_day: LastDayOf | None, out_at_once: int | None) -> Path:
+def _build_rollout(chosen_route: ChosenRoute, find_last_day: LastDayOf | None, out_at_once: int | None) -> Rollout:
     tasks, simulation, route = chosen_route.tasks, chosen_route.search.simulation, chosen_route.route
     replay = _Replay(tasks, simulation, find_last_day, out_at_once)
     start = replay.evaluate_state()
     stages = tuple(replay.stages(route.actions or ()))
-    broken = route.broken if route.actions is None else ()
-    return Path(
+    broken = route.broken_rules if route.actions is None else ()
+    return Rollout(
         level=tasks.space.requirement_set.level,
         start=start,
         expected_facts=tuple(tasks.expected_facts.items()),
         stages=stages,
         cost=replay.cost,
-        best=route.best,
+        is_optimal=route.is_optimal,
         detours=chosen_route.detours,
         blocked=tuple(_build_blocker(tasks, simulation, number, action) for number, action in broken),
     )
 
 
-def _build_blocker(tasks: Tasks, simulation: Simulation, rule_number: int, action: Action) -> Block:
+def _build_blocker(tasks: RolloutTasks, simulation: Simulation, rule_number: int, action: Action) -> BrokenRule:
     work = [tasks.whole[number] for number, _ in action.whole]
     if not work and action.old is not None:
-        work = simulation.moved(action)
+        work = simulation.tasks_advanced_by(action)
     targets = tuple((task.field, _value_at(task, len(task.stations))) for task in work)
-    return Block(tasks.space.requirement_set.requirements[rule_number], targets)
+    return BrokenRule(tasks.space.requirement_set.requirements[rule_number], targets)
 
 
-def _value_at(task: Task, station: int) -> FactValue:
+def _value_at(task: RolloutTask, station: int) -> FactValue:
     effects = next(iter(task.stations[station - 1].values()))
     return next(value for (field, _), value in effects.items() if field == task.field)
 
@@ -228,16 +228,16 @@ class _Replay:
     Call `evaluate_state` once before `stages`: a step reads its old values from the deployment that `evaluate_state` built last.
     """
 
-    def __init__(self, tasks: Tasks, simulation: Simulation, find_last_day: LastDayOf | None, out_at_once: int | None) -> None:
+    def __init__(self, tasks: RolloutTasks, simulation: Simulation, find_last_day: LastDayOf | None, out_at_once: int | None) -> None:
         self.tasks, self.simulation, self.find_last_day = tasks, simulation, find_last_day
         self.whole = tasks.start.whole
-        self.records = Records()
+        self.records = ChangeRecords()
         no_progress = (0,) * len(tasks.on_nodes)
         self.group_by_node = {name: number for number, names in enumerate(tasks.groups) for name in names}
         self.nodes = {item.name: no_progress for item in tasks.base.nodes}
         self.offline: tuple[str, ...] = ()
         self.at_once = max(1, out_at_once if out_at_once is not None else len(self.nodes) // 8)
-        self.cost = Cost()
+        self.cost = RolloutCost()
         self._evaluations: dict[object, tuple[tuple[IssuerLevels, ...], tuple[UnmetRequirement, ...], bool]] = {}
         self._last_days: dict[object, LastDay] = {}
         self._items: dict[str, Item] = {}
@@ -256,14 +256,14 @@ class _Replay:
         return [self._stage(parts) for parts in parts_by_stage]
 
     def _stage(self, parts: Sequence[Action]) -> Stage:
-        steps: list[PathStep] = []
+        steps: list[RolloutStep] = []
         largest_batch = 1
         for part in parts:
             batch = self._batch_size(part) if part.is_rolling else 1
             largest_batch = max(largest_batch, batch)
             steps += self._steps(part, batch)
         kind = _stage_kind(parts[0])
-        working_steps = [step for step in steps if step.kind is not PathStepKind.LEAVE]
+        working_steps = [step for step in steps if step.kind is not RolloutStepKind.LEAVE]
         nodes = tuple(dict.fromkeys(name for step in working_steps for name in step.nodes))
         at_once = len(nodes) if kind is StageKind.TOGETHER else largest_batch
         return Stage(kind=kind, does=self._work(parts[0]), nodes=nodes, at_once=at_once, steps=tuple(steps))
@@ -277,10 +277,10 @@ class _Replay:
                 reached += [(task, after) for task, before, after in stations if before != after]
         return tuple(dict.fromkeys((task.field, task.move.does, _value_at(task, station)) for task, station in reached))
 
-    def _steps(self, action: Action, batch: int) -> Iterable[PathStep]:
+    def _steps(self, action: Action, batch: int) -> Iterable[RolloutStep]:
         return self._rolling_steps(action, batch) if action.is_rolling else [self._single_step(action)]
 
-    def _single_step(self, action: Action) -> PathStep:
+    def _single_step(self, action: Action) -> RolloutStep:
         """Carry out an action on the whole deployment, or on all its nodes at once."""
         after = self.simulation.after(self._point(), action)
         changes = [] if action.whole or action.together else list(self._validation_changes(self.records))
@@ -294,25 +294,25 @@ class _Replay:
                 changes += self._node_changes(name, self.nodes[name], part.new.progress)
                 self.nodes[name] = part.new.progress
                 nodes.append(name)
-                self.cost = self.cost.plus(Cost(interruptions=int(self.simulation.takes_out(part))))
+                self.cost = self.cost.plus(RolloutCost(interruptions=int(self.simulation.takes_out(part))))
         self.whole, self.records = after.whole, after.records
         is_change = changes and (action.whole or nodes)
-        kind = PathStepKind.CHANGE if is_change else PathStepKind.VALIDATE
+        kind = RolloutStepKind.CHANGE if is_change else RolloutStepKind.VALIDATE
         return self._step(kind, tuple(nodes), tuple(changes))
 
-    def _rolling_steps(self, action: Action, batch: int) -> Iterable[PathStep]:
+    def _rolling_steps(self, action: Action, batch: int) -> Iterable[RolloutStep]:
         """Carry out an action on `batch` nodes at a time."""
         assert action.old is not None and action.new is not None
         staying = (name for name in self.nodes if name not in self.offline)
-        names = [name for name in staying if self._state_of(name) == action.old][: action.many]
+        names = [name for name in staying if self._state_of(name) == action.old][: action.node_count]
         takes_out = self.simulation.takes_out(action)
         while names:
             batch_nodes, names = names[:batch], names[batch:]
             if takes_out:
                 for name in batch_nodes:
                     self.offline = (*self.offline, name)
-                    self.cost = self.cost.plus(Cost(interruptions=1))
-                    yield self._step(PathStepKind.LEAVE, (name,), changes=())
+                    self.cost = self.cost.plus(RolloutCost(interruptions=1))
+                    yield self._step(RolloutStepKind.LEAVE, (name,), changes=())
             for inside in action.inside:
                 for part in inside.parts:
                     yield from self._steps(part, batch=1)
@@ -320,18 +320,18 @@ class _Replay:
                 changes = tuple(self._node_changes(name, self.nodes[name], action.new.progress))
                 self.nodes[name] = action.new.progress
                 self.offline = tuple(other for other in self.offline if other != name)
-                self.records = after_work(self.records, self.simulation.moved(action), self.tasks)
-                yield self._step(PathStepKind.REJOIN if takes_out else PathStepKind.CHANGE, (name,), changes)
+                self.records = after_work(self.records, self.simulation.tasks_advanced_by(action), self.tasks)
+                yield self._step(RolloutStepKind.REJOIN if takes_out else RolloutStepKind.CHANGE, (name,), changes)
             if action.run_each:
-                before, self.records = self.records, run_of(self.records)
-                yield self._step(PathStepKind.VALIDATE, nodes=(), changes=self._validation_changes(before))
+                before, self.records = self.records, after_validation(self.records)
+                yield self._step(RolloutStepKind.VALIDATE, nodes=(), changes=self._validation_changes(before))
 
     def _state_of(self, node: str) -> NodeState:
         return NodeState(self.group_by_node[node], self.nodes[node])
 
-    def _point(self) -> Point:
+    def _point(self) -> RolloutPoint:
         counts = Counter(map(self._state_of, self.nodes))
-        return Point(self.whole, tuple(sorted(counts.items())), self.records)
+        return RolloutPoint(self.whole, tuple(sorted(counts.items())), self.records)
 
     def _batch_size(self, action: Action) -> int:
         """Return the largest allowed batch size that has no more steps below the level than one node at a time."""
@@ -345,7 +345,7 @@ class _Replay:
         old, new = action.old, action.new
         assert old is not None and new is not None
         counts = dict(self._point().nodes)
-        all_nodes, left, below, records = len(self.nodes), action.many, 0, self.records
+        all_nodes, left, below, records = len(self.nodes), action.node_count, 0, self.records
         while left:
             size = min(batch, left)
             # The nodes of a batch leave one by one, and then rejoin one by one.
@@ -357,17 +357,17 @@ class _Replay:
                 else:
                     offline_count -= 1
                     counts[new] = counts.get(new, 0) + 1
-                    records = after_work(records, self.simulation.moved(action), self.tasks)
+                    records = after_work(records, self.simulation.tasks_advanced_by(action), self.tasks)
                 present = frozenset(state for state, count in counts.items() if count)
                 violations = self.tasks.evaluate(self.whole, present, all_nodes - offline_count, records)
                 below += _BROKEN_RULE if violations.broken else int(bool(violations.blocking))
             left -= size
         return below
 
-    def _step(self, kind: PathStepKind, nodes: tuple[str, ...], changes: tuple[StepChange, ...]) -> PathStep:
+    def _step(self, kind: RolloutStepKind, nodes: tuple[str, ...], changes: tuple[StepChange, ...]) -> RolloutStep:
         after = self.evaluate_state()
-        self.cost = self.cost.plus(Cost(below=int(not after.met), steps=1))
-        return PathStep(number=self.cost.steps, kind=kind, nodes=nodes, changes=changes, out=self.offline, after=after)
+        self.cost = self.cost.plus(RolloutCost(below=int(not after.met), steps=1))
+        return RolloutStep(number=self.cost.steps, kind=kind, nodes=nodes, changes=changes, out=self.offline, after=after)
 
     # What a step sets.
 
@@ -376,7 +376,7 @@ class _Replay:
             if before != after:
                 yield from self._list_changes(task, self.tasks.effects(task, after, name), after)
 
-    def _list_changes(self, task: Task, effects: Effects, station: int) -> Iterable[StepChange]:
+    def _list_changes(self, task: RolloutTask, effects: Effects, station: int) -> Iterable[StepChange]:
         """Yield the changes of a task's own field, then those of the fields that it resets."""
         for field, item in sorted(effects, key=lambda fact_ref: fact_ref[0] != task.field):
             value = effects[field, item]
@@ -389,7 +389,7 @@ class _Replay:
                 item=item,
                 old=old,
                 new=value,
-                own=is_direct,
+                is_direct=is_direct,
                 does=task.move.does if is_direct else "",
                 detour=is_direct and station != task.aim,
             )
@@ -404,10 +404,13 @@ class _Replay:
             (owner.values.get(field) for owner in self._deployment.listing(field.partition(".")[0]).items if owner.name == item), None
         )
 
-    def _validation_changes(self, before: Records) -> tuple[StepChange, ...]:
-        move = self.tasks.space.model.moves.get(RUN)
+    def _validation_changes(self, before: ChangeRecords) -> tuple[StepChange, ...]:
+        move = self.tasks.space.model.moves.get(VALIDATED_BY)
         does = move.does if move is not None else ""
-        return tuple(StepChange(field=RUN, item=kind, old=None, new=self.tasks.run, own=True, does=does) for kind in sorted(before.open))
+        return tuple(
+            StepChange(field=VALIDATED_BY, item=kind, old=None, new=self.tasks.run, is_direct=True, does=does)
+            for kind in sorted(before.open)
+        )
 
     # The current deployment.
 

@@ -12,15 +12,15 @@ from heapq import heappop, heappush
 
 from supportable.plan.path.actions import (
     Action,
-    Cost,
+    ActionOrder,
+    RolloutCost,
     RolloutOptions,
-    Route,
-    actions_back,
-    run_of,
+    after_validation,
+    trace_actions,
 )
 from supportable.plan.path.next_actions import Candidate, NextActions, has_reached
 from supportable.plan.path.simulation import Simulation
-from supportable.plan.path.tasks import Point, Tasks
+from supportable.plan.path.tasks import RolloutPoint, RolloutTasks
 
 ACTIONS_MAX = 6_000
 """The most actions that one search considers before it completes the order greedily."""
@@ -31,38 +31,38 @@ ACTIONS_PER_EVALUATION = 5
 NO_BOUND = 1 << 40
 
 
-class Search:
+class RolloutSearch:
     """Searches the orders of one set of tasks. Several calls of `find_best` share their caches, and the list of broken rules."""
 
-    def __init__(self, tasks: Tasks) -> None:
+    def __init__(self, tasks: RolloutTasks) -> None:
         self.tasks = tasks
         self.simulation = Simulation(tasks)
         self._actions = NextActions(self.simulation)
 
-    def best(self, options: RolloutOptions = RolloutOptions(), below: int = NO_BOUND, actions_max: int = ACTIONS_MAX) -> Route:  # noqa: B008 - a value
+    def find_best(self, options: RolloutOptions = RolloutOptions(), below: int = NO_BOUND, actions_max: int = ACTIONS_MAX) -> ActionOrder:  # noqa: B008 - a value
         """Return the best route with fewer than `below` steps below the level; its `actions` are `None` if there is none.
 
         After `actions_max` actions the search gives up or, without a bound, continues greedily.
         """
         start = self.tasks.start
-        visited: set[Point] = set()
-        costs: dict[Point, Cost] = {start: Cost()}
-        predecessors: dict[Point, tuple[Point, Action]] = {}
+        visited: set[RolloutPoint] = set()
+        costs: dict[RolloutPoint, RolloutCost] = {start: RolloutCost()}
+        predecessors: dict[RolloutPoint, tuple[RolloutPoint, Action]] = {}
         # By estimated total cost; then without nested work, which is easier to read; then the newest first.
-        queue: list[tuple[Cost, bool, int, Point]] = [(self._least_remaining_cost(start), False, 0, start)]
-        actions_tried, evaluations_before = 0, self.tasks.judged
+        queue: list[tuple[RolloutCost, bool, int, RolloutPoint]] = [(self._least_remaining_cost(start), False, 0, start)]
+        actions_tried, evaluations_before = 0, self.tasks.evaluation_count
         while queue:
             *_, point = heappop(queue)
             if point in visited:
                 continue
             visited.add(point)
             if self._is_goal(point):
-                return self._route(actions_back(predecessors, point), costs[point], best=True)
-            effort = actions_tried + ACTIONS_PER_EVALUATION * (self.tasks.judged - evaluations_before)
+                return self._route(trace_actions(predecessors, point), costs[point], best=True)
+            effort = actions_tried + ACTIONS_PER_EVALUATION * (self.tasks.evaluation_count - evaluations_before)
             if effort > actions_max:
                 if below != NO_BOUND:
-                    return Route(actions=None, cost=Cost(below), best=False)
-                return self._complete_greedily(actions_back(predecessors, point), point, costs[point])
+                    return ActionOrder(actions=None, cost=RolloutCost(below), is_optimal=False)
+                return self._complete_greedily(trace_actions(predecessors, point), point, costs[point])
             for action, after, action_cost in self._actions.list_at(point, options):
                 actions_tried += 1
                 cost, is_nested = costs[point].plus(action_cost), bool(action.inside)
@@ -74,24 +74,24 @@ class Search:
                         continue
                 costs[after], predecessors[after] = cost, (point, action)
                 heappush(queue, (cost.plus(self._least_remaining_cost(after)), is_nested, -actions_tried, after))
-        return self._route(None, Cost(below), best=True)
+        return self._route(None, RolloutCost(below), best=True)
 
-    def _route(self, actions: tuple[Action, ...] | None, cost: Cost, *, best: bool) -> Route:
-        return Route(actions=actions, cost=cost, best=best, broken=tuple(self.simulation.broken.items()))
+    def _route(self, actions: tuple[Action, ...] | None, cost: RolloutCost, *, best: bool) -> ActionOrder:
+        return ActionOrder(actions=actions, cost=cost, is_optimal=best, broken_rules=tuple(self.simulation.broken_rules.items()))
 
-    def _is_goal(self, point: Point) -> bool:
+    def _is_goal(self, point: RolloutPoint) -> bool:
         """Whether all tasks are done, and recorded changes have been validated if that helps."""
         if not has_reached(point.whole, self._actions.whole_goal):
             return False
         return all(self._actions.is_node_done(state) for state, _ in point.nodes) and not self._would_validation_help(point)
 
-    def _would_validation_help(self, point: Point) -> bool:
+    def _would_validation_help(self, point: RolloutPoint) -> bool:
         if not point.records.open or self.tasks.run is None:
             return False
-        validated = self.simulation.evaluate(point._replace(records=run_of(point.records)))
+        validated = self.simulation.evaluate(point._replace(records=after_validation(point.records)))
         return not validated.broken and len(validated.blocking) < len(self.simulation.evaluate(point).blocking)
 
-    def _least_remaining_cost(self, point: Point) -> Cost:
+    def _least_remaining_cost(self, point: RolloutPoint) -> RolloutCost:
         """Return a lower bound. A node that needs an outage takes at least two steps: it leaves, and rejoins with all its work done."""
         steps = sum(1 for station, goal_station in zip(point.whole, self._actions.whole_goal, strict=True) if station < goal_station)
         interruptions = 0
@@ -107,22 +107,24 @@ class Search:
                 steps += 2 * count
             else:
                 steps += len(remaining) * count
-        return Cost(interruptions=interruptions, steps=steps)
+        return RolloutCost(interruptions=interruptions, steps=steps)
 
-    def _complete_greedily(self, actions: tuple[Action, ...], point: Point, cost: Cost) -> Route:
+    def _complete_greedily(self, actions: tuple[Action, ...], point: RolloutPoint, cost: RolloutCost) -> ActionOrder:
         """Complete the actions that led to a point, once the search has reached its limit."""
         while not self._is_goal(point):
             possible = self._actions.list_at(point, RolloutOptions())
-            candidates = [(action, after, price) for action, after, price in possible if action.whole or action.many]  # No mere validation.
+            candidates = [
+                (action, after, price) for action, after, price in possible if action.whole or action.node_count
+            ]  # No mere validation.
             if not candidates:
-                return self._route(None, Cost(), best=False)
+                return self._route(None, RolloutCost(), best=False)
             action, point, action_cost = min(candidates, key=_greedy_rank)
             actions += (action,)
             cost = cost.plus(action_cost)
         return self._route(actions, cost, best=False)
 
 
-def _greedy_rank(candidate: Candidate) -> tuple[float, Cost]:
+def _greedy_rank(candidate: Candidate) -> tuple[float, RolloutCost]:
     """Prefer the action with the smallest share of steps below the level."""
     _, _, cost = candidate
     return cost.below / cost.steps, cost

@@ -13,49 +13,49 @@ from collections.abc import Iterable
 
 from supportable.plan.path.actions import (
     Action,
-    Cost,
+    RolloutCost,
+    after_validation,
     after_work,
-    moved_to,
-    run_of,
+    move_node,
 )
-from supportable.plan.path.tasks import NodeState, Point, Records, Task, Tasks, Violations
+from supportable.plan.path.tasks import ChangeRecords, NodeState, RolloutPoint, RolloutTask, RolloutTasks, Violations
 
 
 class Simulation:
     """Tries actions on one set of tasks. `broken_rules` has each compatibility rule that an attempt broke, with its first action."""
 
-    def __init__(self, tasks: Tasks) -> None:
+    def __init__(self, tasks: RolloutTasks) -> None:
         self.tasks = tasks
-        self.broken: dict[int, Action] = {}
-        self._work_cache: dict[tuple[tuple[int, ...], tuple[int, ...]], tuple[list[Task], bool]] = {}
-        self._roll_costs: dict[object, Cost | None] = {}
+        self.broken_rules: dict[int, Action] = {}
+        self._work_cache: dict[tuple[tuple[int, ...], tuple[int, ...]], tuple[list[RolloutTask], bool]] = {}
+        self._roll_costs: dict[object, RolloutCost | None] = {}
 
-    def evaluate(self, point: Point) -> Violations:
+    def evaluate(self, point: RolloutPoint) -> Violations:
         """Return the unmet requirements and the broken compatibility rules at a point."""
-        return self.tasks.evaluate(point.whole, frozenset(state for state, _ in point.nodes), point.number, point.records)
+        return self.tasks.evaluate(point.whole, frozenset(state for state, _ in point.nodes), point.node_count, point.records)
 
     def record_broken_rules(self, violations: Violations, action: Action) -> None:
         """Remember why an action is impossible, for the case that no order is found."""
         for number in violations.broken:
-            self.broken.setdefault(number, action)
+            self.broken_rules.setdefault(number, action)
 
-    def after(self, point: Point, action: Action) -> Point:
+    def after(self, point: RolloutPoint, action: Action) -> RolloutPoint:
         """Return the point that an action leads to, or one part of it."""
         whole, counts, records = list(point.whole), dict(point.nodes), point.records
         for part in action.parts if action.together else (action,):
             if part.old is not None and part.new is not None:
-                counts[part.old] -= part.many
-                counts[part.new] = counts.get(part.new, 0) + part.many
-                records = after_work(records, self.moved(part), self.tasks)
+                counts[part.old] -= part.node_count
+                counts[part.new] = counts.get(part.new, 0) + part.node_count
+                records = after_work(records, self.tasks_advanced_by(part), self.tasks)
         for number, station in action.whole:
             whole[number] = station
             records = after_work(records, [self.tasks.whole[number]], self.tasks)
         is_validation_run = action.old is None and not action.whole
         if action.run_each or is_validation_run:
-            records = run_of(records)
-        return Point(tuple(whole), tuple(sorted((state, count) for state, count in counts.items() if count)), records)
+            records = after_validation(records)
+        return RolloutPoint(tuple(whole), tuple(sorted((state, count) for state, count in counts.items() if count)), records)
 
-    def moved(self, action: Action) -> list[Task]:
+    def tasks_advanced_by(self, action: Action) -> list[RolloutTask]:
         """Return the tasks of a rolling change over nodes in one state."""
         return self._work(action)[0]
 
@@ -63,7 +63,7 @@ class Simulation:
         """Whether a rolling change takes its nodes offline."""
         return self._work(action)[1]
 
-    def _work(self, action: Action) -> tuple[list[Task], bool]:
+    def _work(self, action: Action) -> tuple[list[RolloutTask], bool]:
         assert action.old is not None and action.new is not None
         key = (action.old.progress, action.new.progress)
         if key not in self._work_cache:
@@ -73,26 +73,28 @@ class Simulation:
 
     # The cost of a rolling change.
 
-    def roll(self, point: Point, action: Action) -> Cost | None:
+    def roll(self, point: RolloutPoint, action: Action) -> RolloutCost | None:
         """Return the cost of a rolling change one node at a time, or `None` if it would break a compatibility rule."""
         assert action.old is not None and action.new is not None
         counts = dict(point.nodes)
         others = frozenset(counts) - {action.old, action.new}
         # Points that differ only in how many nodes are in each state have the same cost.
-        surroundings = (others, counts[action.old] > action.many, action.new in counts, point.number)
-        key = (point.whole, point.records, action.old, action.new, action.many, action.run_each, surroundings)
+        surroundings = (others, counts[action.old] > action.node_count, action.new in counts, point.node_count)
+        key = (point.whole, point.records, action.old, action.new, action.node_count, action.run_each, surroundings)
         # A cached cost would hide its deployments from `unmet_along`.
-        if key not in self._roll_costs or self.tasks.watched is not None:
+        if key not in self._roll_costs or self.tasks.unmet_seen is not None:
             self._roll_costs[key] = self._add_up_nodes(point, action, others, counts)
         return self._roll_costs[key]
 
-    def _add_up_nodes(self, point: Point, action: Action, others: frozenset[NodeState], counts: dict[NodeState, int]) -> Cost | None:
+    def _add_up_nodes(
+        self, point: RolloutPoint, action: Action, others: frozenset[NodeState], counts: dict[NodeState, int]
+    ) -> RolloutCost | None:
         """Return the sum of the costs of each node. `others` are the states of the nodes that the action neither leaves nor reaches."""
         assert action.old is not None and action.new is not None
-        advanced = self.moved(action)
-        records, total = point.records, Cost()
-        costs: dict[tuple[bool, bool, Records], Cost | None] = {}
-        for nodes_done in range(action.many):
+        advanced = self.tasks_advanced_by(action)
+        records, total = point.records, RolloutCost()
+        costs: dict[tuple[bool, bool, ChangeRecords], RolloutCost | None] = {}
+        for nodes_done in range(action.node_count):
             has_old_nodes = counts[action.old] > nodes_done + 1
             has_new_nodes = nodes_done > 0 or action.new in counts
             key = (has_old_nodes, has_new_nodes, records)
@@ -109,25 +111,27 @@ class Simulation:
             total = total.plus(cost)
             records = after_work(records, advanced, self.tasks)
             if action.run_each:
-                records = run_of(records)
+                records = after_validation(records)
         return total
 
-    def _cost_of_one_node(self, point: Point, action: Action, online: frozenset[NodeState], records: Records) -> Cost | None:
+    def _cost_of_one_node(
+        self, point: RolloutPoint, action: Action, online: frozenset[NodeState], records: ChangeRecords
+    ) -> RolloutCost | None:
         """Return the cost of changing one node, while the other nodes are in the states `online`."""
         assert action.new is not None
-        node_count, takes_out = point.number, self.takes_out(action)
+        node_count, takes_out = point.node_count, self.takes_out(action)
         steps: list[Violations] = []
         if takes_out:
             steps.append(self.tasks.evaluate(point.whole, online, node_count - 1, records))
-        records = after_work(records, self.moved(action), self.tasks)
+        records = after_work(records, self.tasks_advanced_by(action), self.tasks)
         steps.append(self.tasks.evaluate(point.whole, online | {action.new}, node_count, records))
         if action.run_each:
-            steps.append(self.tasks.evaluate(point.whole, online | {action.new}, node_count, run_of(records)))
+            steps.append(self.tasks.evaluate(point.whole, online | {action.new}, node_count, after_validation(records)))
         for violations in steps:
             if violations.broken:
                 self.record_broken_rules(violations, action)
                 return None
-        return Cost(sum(1 for violations in steps if violations.blocking), int(takes_out), len(steps))
+        return RolloutCost(sum(1 for violations in steps if violations.blocking), int(takes_out), len(steps))
 
     # What is unmet on a route.
 
@@ -137,21 +141,21 @@ class Simulation:
         The results of the evaluations here are not used directly: `RolloutTasks.evaluate` adds each to `RolloutTasks.unmet_seen`.
         """
         point = self.tasks.start
-        self.tasks.watched = set(self.evaluate(point).blocking)
+        self.tasks.unmet_seen = set(self.evaluate(point).blocking)
         for action in actions:
             if not action.inside:
                 point = self._evaluate_each_step(point, action)
                 continue
-            with_node_out = moved_to(point, old=action.old, new=None)
+            with_node_out = move_node(point, old=action.old, new=None)
             self.evaluate(with_node_out)
             for nested in action.inside:
                 with_node_out = self._evaluate_each_step(with_node_out, nested)
-            point = self.after(moved_to(with_node_out, old=None, new=action.old), action)
+            point = self.after(move_node(with_node_out, old=None, new=action.old), action)
             self.evaluate(point)
-        unmet, self.tasks.watched = frozenset(self.tasks.watched), None
+        unmet, self.tasks.unmet_seen = frozenset(self.tasks.unmet_seen), None
         return unmet
 
-    def _evaluate_each_step(self, point: Point, action: Action) -> Point:
+    def _evaluate_each_step(self, point: RolloutPoint, action: Action) -> RolloutPoint:
         if action.is_rolling:
             for part in action.parts:
                 self.roll(point, part)

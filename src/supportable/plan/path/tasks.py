@@ -29,7 +29,7 @@ from supportable.verdict.deciding import FactRef
 Effects = Mapping[FactRef, FactValue]
 """The values that some work sets; `None` for those that it resets to unknown."""
 
-CHANGE, RUN = "changes.change", "changes.validated_by"
+CHANGE, VALIDATED_BY = "changes.change", "changes.validated_by"
 """The fields by which rules ask which kind of change was made, and which validation run followed it."""
 
 
@@ -40,7 +40,7 @@ class NodeState(NamedTuple):
     progress: tuple[int, ...]
 
 
-class Task(NamedTuple):
+class RolloutTask(NamedTuple):
     """One task: changing a deployment-wide field, or a field on the `nodes` that need it."""
 
     number: int
@@ -52,34 +52,34 @@ class Task(NamedTuple):
     takes_out: bool = False
     """Whether the node goes offline."""
     runs: bool = False
-    passing: bool = False
+    is_detour: bool = False
     """Whether it is only a detour, which is obsolete once one of the tasks in `obsolete_after` is done."""
-    overtaken_by: frozenset[int] = frozenset()
+    obsolete_after: frozenset[int] = frozenset()
     after: frozenset[int] = frozenset()
     """The numbers of the tasks that must be done first."""
 
     @property
     def aim(self) -> int:
         """The progress that the task must reach; 0 for a detour, which need not be made."""
-        return 0 if self.passing else len(self.stations)
+        return 0 if self.is_detour else len(self.stations)
 
 
-class Records(NamedTuple):
+class ChangeRecords(NamedTuple):
     """The kinds of change that were made so far, which rules may want to be followed by a validation run."""
 
     open: frozenset[str] = frozenset()
     run: frozenset[str] = frozenset()
 
 
-class Point(NamedTuple):
+class RolloutPoint(NamedTuple):
     """A state of the rollout with all nodes online: deployment-wide progress, node counts by state, and recorded changes."""
 
     whole: tuple[int, ...]
     nodes: tuple[tuple[NodeState, int], ...]
-    records: Records
+    records: ChangeRecords
 
     @property
-    def number(self) -> int:
+    def node_count(self) -> int:
         return sum(count for _, count in self.nodes)
 
 
@@ -90,14 +90,14 @@ class Violations(NamedTuple):
     broken: tuple[int, ...]
 
 
-class Tasks:
+class RolloutTasks:
     """The tasks between a deployment and a choice, and the intermediate deployments that they lead to.
 
     `evaluate` caches its results, and counts the new ones in `evaluation_count`. While `unmet_seen` is a set, it also adds the unmet
     requirements to it. `rule_numbers` are the numbers of the cost model's compatibility rules, which no intermediate deployment may break.
     """
 
-    def __init__(self, space: SearchSpace, choice: Choice, variant: tuple[Task, ...] = ()) -> None:
+    def __init__(self, space: SearchSpace, choice: Choice, variant: tuple[RolloutTask, ...] = ()) -> None:
         """A `variant` of the tasks, such as one with detours, replaces those that lead directly to the choice."""
         self.space = space
         self.choice = dict(choice)
@@ -107,25 +107,25 @@ class Tasks:
         self.full_requirement_set = requirement_set
         if requirement_set.level is not Level.FULL:
             self.full_requirement_set = RequirementSet(requirement_set.packs, Level.FULL, requirement_set.named_issuers, space.model.rules)
-        self.rules = requirement_set.rule_numbers
+        self.rule_numbers = requirement_set.rule_numbers
         self.recording = CHANGE in requirement_set.fields
-        validation = space.model.moves.get(RUN)
+        validation = space.model.moves.get(VALIDATED_BY)
         run_kinds = validation.to or () if validation else ()
         self.run = next((kind for kind in run_kinds if kind is not ABSENT), None)
         """The kind of validation run that a rollout can make, if any."""
         self._violations: dict[object, Violations] = {}
         self._whole_values_cache: dict[object, dict[str, Value | Absence]] = {}
         self._node_values_cache: dict[object, Mapping[str, Value | Absence]] = {}
-        self.judged = 0
-        self.watched: set[int] | None = None
+        self.evaluation_count = 0
+        self.unmet_seen: set[int] | None = None
 
-        self.units = variant or tuple(self._make_tasks())
-        self.whole = [task for task in self.units if not task.nodes]
-        self.on_nodes = [task for task in self.units if task.nodes]
+        self.all_tasks = variant or tuple(self._make_tasks())
+        self.whole = [task for task in self.all_tasks if not task.nodes]
+        self.on_nodes = [task for task in self.all_tasks if task.nodes]
         self.groups = self._group_nodes()
         no_progress = (0,) * len(self.on_nodes)
         nodes = tuple((NodeState(number, no_progress), len(names)) for number, names in enumerate(self.groups))
-        self.start = Point((0,) * len(self.whole), nodes, Records())
+        self.start = RolloutPoint((0,) * len(self.whole), nodes, ChangeRecords())
 
     # The tasks.
 
@@ -161,7 +161,7 @@ class Tasks:
             return False
         return not self._is_reset(fact_ref)
 
-    def _make_tasks(self) -> Iterable[Task]:
+    def _make_tasks(self) -> Iterable[RolloutTask]:
         by_task: dict[tuple[str, object], list[FactRef]] = {}
         for fact_ref, value in self.choice.items():
             if self._has_own_work(fact_ref) and self.space.current_value(fact_ref) != value:
@@ -170,7 +170,7 @@ class Tasks:
                 shared_value = None if FIELDS[field].listing == "nodes" else value
                 by_task.setdefault((field, shared_value), []).append(fact_ref)
         fields = [field for field, _ in by_task]
-        validation_move = self.space.model.moves.get(RUN)
+        validation_move = self.space.model.moves.get(VALIDATED_BY)
         for number, fact_refs in enumerate(by_task.values()):
             field = fields[number]
             move = self.space.move(field) or Move(field, "allowed")
@@ -178,7 +178,7 @@ class Tasks:
             nodes = tuple(name for name in effects if name is not None)
             earlier_fields = set(move.after) - {field}
             earlier = [position for position, other in enumerate(fields) if other in earlier_fields]
-            yield Task(
+            yield RolloutTask(
                 number=number,
                 field=field,
                 move=move,
@@ -202,7 +202,7 @@ class Tasks:
     def unset(self) -> dict[FactRef, Value | Absence]:
         """Return the known values that the work resets and the choice leaves open. They may be restored."""
         fact_refs = []
-        for task in self.units:
+        for task in self.all_tasks:
             for effects in task.stations[-1].values():
                 fact_refs += [fact_ref for fact_ref, value in effects.items() if value is None]
         base_values = {fact_ref: self.base_value(fact_ref) for fact_ref in fact_refs if fact_ref[0] in self.space.requirement_set.fields}
@@ -241,14 +241,14 @@ class Tasks:
 
     def _work_on(self, node: str) -> Iterable[tuple[int, int, str, FactValue]]:
         """Yield the task, station, field and value of everything that is set on a node."""
-        for task in self.units:
+        for task in self.all_tasks:
             for position, station in enumerate(task.stations):
                 effects = {**station.get(node, {}), **station.get(None, {})}
                 for (field, owner), value in effects.items():
                     if owner == node:
                         yield task.number, position, field, value
 
-    def effects(self, task: Task, station: int, name: str | None) -> Effects:
+    def effects(self, task: RolloutTask, station: int, name: str | None) -> Effects:
         """Return the values that a task sets at a station (counted from 1)."""
         return task.stations[station - 1].get(name, {}) if station else {}
 
@@ -258,7 +258,7 @@ class Tasks:
         """Yield the effects of the completed tasks. Temporary ones come first, so that later resets override them."""
         progress = zip((*self.whole, *self.on_nodes), deployment_progress + node_progress, strict=True)
         done = [(task, station) for task, station in progress if station]
-        done.sort(key=lambda entry: (not entry[0].passing, entry[0].number))
+        done.sort(key=lambda entry: (not entry[0].is_detour, entry[0].number))
         for task, station in done:
             yield self.effects(task, station, name if task.nodes else None)
 
@@ -272,23 +272,23 @@ class Tasks:
         return self._node_values_cache[key]
 
     def evaluate(
-        self, deployment_progress: tuple[int, ...], present: frozenset[NodeState], node_count: int, records: Records
+        self, deployment_progress: tuple[int, ...], present: frozenset[NodeState], node_count: int, records: ChangeRecords
     ) -> Violations:
         """Evaluate a deployment with `node_count` nodes in these states."""
         key = (deployment_progress, present, node_count, records)
         violations = self._violations.get(key)
         if violations is None:
             unmet = self.space.list_unmet(*self._build_pack_inputs(deployment_progress, present, node_count, records))
-            blocking = tuple(rule for rule in unmet if rule not in self.rules)
-            broken = tuple(rule for rule in unmet if rule in self.rules)
+            blocking = tuple(rule for rule in unmet if rule not in self.rule_numbers)
+            broken = tuple(rule for rule in unmet if rule in self.rule_numbers)
             violations = self._violations[key] = Violations(blocking, broken)
-            self.judged += 1
-        if self.watched is not None:
-            self.watched.update(violations.blocking)
+            self.evaluation_count += 1
+        if self.unmet_seen is not None:
+            self.unmet_seen.update(violations.blocking)
         return violations
 
     def _build_pack_inputs(
-        self, deployment_progress: tuple[int, ...], present: frozenset[NodeState], node_count: int, records: Records
+        self, deployment_progress: tuple[int, ...], present: frozenset[NodeState], node_count: int, records: ChangeRecords
     ) -> tuple[Mapping[str, Value | Absence], Listings]:
         """Return an intermediate deployment in the form that compiled packs read."""
         states = sorted(present)
@@ -307,7 +307,7 @@ class Tasks:
                 for item, values in zip(names, items, strict=True)
             )
             listings[name] = (tuple(item_values), complete)
-        if records != Records():
+        if records != ChangeRecords():
             items, complete = listings.get("changes", ((), False))
             recorded = [values for _, values in self.recorded(records)]
             listings["changes"] = ((*items, *recorded), complete)
@@ -331,18 +331,18 @@ class Tasks:
             if station:
                 yield from task.stations[station - 1].values()
 
-    def recorded(self, records: Records) -> list[tuple[str, dict[str, Value | Absence]]]:
+    def recorded(self, records: ChangeRecords) -> list[tuple[str, dict[str, Value | Absence]]]:
         """Return the items of `changes` that the rollout has recorded, with their names and values."""
         items: list[tuple[str, dict[str, Value | Absence]]] = []
         for kind in sorted(records.open | records.run):
             if kind in records.run:
-                items.append((f"{kind}, validated during the rollout", {CHANGE: kind, RUN: self.run or ABSENT}))
+                items.append((f"{kind}, validated during the rollout", {CHANGE: kind, VALIDATED_BY: self.run or ABSENT}))
             if kind in records.open:
-                items.append((f"{kind}, during the rollout", {CHANGE: kind, RUN: ABSENT}))
+                items.append((f"{kind}, during the rollout", {CHANGE: kind, VALIDATED_BY: ABSENT}))
         return items
 
     def deployment(
-        self, deployment_progress: tuple[int, ...], nodes: Mapping[str, tuple[int, ...]], out: Iterable[str], records: Records
+        self, deployment_progress: tuple[int, ...], nodes: Mapping[str, tuple[int, ...]], out: Iterable[str], records: ChangeRecords
     ) -> Deployment:
         """Return an intermediate deployment in the form that the reference evaluator reads."""
         new_values: dict[FactRef, FactValue] = {}
@@ -356,7 +356,7 @@ class Tasks:
         # During a rollout, a node keeps its own release until its turn.
         on_nodes = self.base_with({(field, item): value for (field, item), value in new_values.items() if item in nodes})
         resulting = self.base_with(new_values).with_nodes(node for node in on_nodes.nodes if node.name not in offline)
-        if records == Records():
+        if records == ChangeRecords():
             return resulting
         changes = resulting.listing("changes")
         items = list(changes.items)

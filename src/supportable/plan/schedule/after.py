@@ -25,7 +25,7 @@ from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.pages.words import joined
-from supportable.plan.path.deadlines import ExpiryFinder, LastDay, state_of
+from supportable.plan.path.deadlines import ExpiryFinder, LastDay, state_key
 from supportable.plan.search.requirements import Requirement
 from supportable.policy.engine.compile import Compiled
 from supportable.verdict.waivers import WaiverStatus
@@ -119,7 +119,7 @@ class ResultEvaluator:
     def find_last_day(self, deployment: Deployment) -> LastDay:
         """Return the last day on which a state of a rollout keeps the level, if its nodes stay on their minor release."""
         assert self.days is not None
-        last, stream = self.days.last(deployment), self.stream_end(deployment)
+        last, stream = self.days.find_last_day(deployment), self.stream_end(deployment)
         if stream is None or (last.day is not None and last.day <= stream.day):
             return last
         rule = Requirement(number=0, clause=stream.rule.clause, pack=stream.rule.pack, fields=stream.rule.fields)
@@ -138,7 +138,7 @@ class ResultEvaluator:
         return answers[key]
 
     def _key(self, deployment: Deployment) -> Hashable:
-        return self._issuers, self.documents, state_of(deployment)
+        return self._issuers, self.documents, state_key(deployment)
 
     def _assess(self, deployment: Deployment, key: Hashable) -> RuleEvaluation:
         if key not in self._assessments:

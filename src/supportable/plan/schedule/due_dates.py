@@ -94,14 +94,14 @@ def _find_unlisted_end(
     deployment = space.deployment_with(choice, planner.reset_fact_refs(choice))
     # A choice may exchange one assumed release for another.
     assumed = {fact_ref[0] for fact_ref, value in choice.items() if fact_ref in space.exceptions.usual and value is not ABSENT}
-    last_day = evaluator.days.last(deployment, clauses, assumed.intersection(fields_of_releases()))
+    last_day = evaluator.days.find_last_day(deployment, clauses, assumed.intersection(fields_of_releases()))
     if last_day.day is None:
         return None
-    if not last_day.then:
+    if not last_day.unmet_afterwards:
         return Deadline(last_day.day, "a policy document expires")
-    if update := _name_ending_update(last_day.then[0].clause, last_day.then[0].pack, deployment):
+    if update := _name_ending_update(last_day.unmet_afterwards[0].clause, last_day.unmet_afterwards[0].pack, deployment):
         return Deadline(last_day.day, describe_release_end(update))
-    rule = next((rule for rule in last_day.then if not rule.clause.life_cycle), None)
+    rule = next((rule for rule in last_day.unmet_afterwards if not rule.clause.life_cycle), None)
     if rule is None:
         return None
     description = _describe_from_pack(rule.clause, rule.pack, deployment)

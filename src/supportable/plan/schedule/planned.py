@@ -9,7 +9,7 @@ from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN
 from supportable.facts.fact import UnreadFile
 from supportable.plan.model.cost_model import CostModel
-from supportable.plan.path.path import Path
+from supportable.plan.path.path import Rollout
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.ended_targets import EndedTarget
 from supportable.plan.schedule.in_place import Barrier
@@ -40,7 +40,7 @@ class Planned(NamedTuple):
     advice: Advice
     read: tuple[tuple[str, str], ...] = ()
     unread: tuple[UnreadFile, ...] = ()
-    path: Path | None = None
+    path: Rollout | None = None
     has_own_prices: bool = False
     """Whether the user gave a cost model. Only then are times and risks printed."""
     instance: str = ""

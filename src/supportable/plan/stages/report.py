@@ -7,7 +7,7 @@ from itertools import takewhile
 
 from supportable.answer.life_cycle.minor_fixes import find_ended_fixes
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
-from supportable.plan.path.path import Path, path_to
+from supportable.plan.path.path import Rollout, plan_rollout
 from supportable.plan.schedule.advice import (
     Advice,
     Order,
@@ -73,7 +73,9 @@ def without_steps(planned: Planned) -> Planned:
     return planned._replace(plan=plan, advice=advice, path=None, barriers=(), kept_in_the_way=frozenset(), ended_targets=())
 
 
-def order_rollout(request: Request, scope: Scope, solution: Solution, advice: Advice, inconclusive: frozenset[str] = frozenset()) -> Path:
+def order_rollout(
+    request: Request, scope: Scope, solution: Solution, advice: Advice, inconclusive: frozenset[str] = frozenset()
+) -> Rollout:
     """Order the work that is due first, node by node. Later work is ordered by the plan that is made then."""
     choice = advice.leading.choice if advice.leading is not None else solution.choice
     starts_with_update = any(step.field == OS_MINOR_RELEASE for step in advice.first)
@@ -85,4 +87,4 @@ def order_rollout(request: Request, scope: Scope, solution: Solution, advice: Ad
             due_values[fact_ref] = value
     before_migration = takewhile(lambda step: step.field not in MIGRATION_FIELDS, advice.first)
     space, work = scope.search.rollout_space(inconclusive, due_values, first=[step.field for step in before_migration])
-    return path_to(space, work, request.out_at_once, scope.answers.find_last_day)
+    return plan_rollout(space, work, request.out_at_once, scope.answers.find_last_day)
