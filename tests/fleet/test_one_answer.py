@@ -21,7 +21,7 @@ from supportable.fleet import judging, over_time, plan
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.rows import doubted_deployment
 from supportable.plan.make import Request
-from supportable.plan.schedule.due_dates import nameless
+from supportable.plan.schedule.due_dates import without_node_names
 from supportable.policy.load import compiled_packs
 from supportable.verdict.judge import judge
 
@@ -165,7 +165,7 @@ def test_cached_results_of_other_clusters_change_no_answer(tmp_path):
 
     assert len(rows) > 100
     for row in rows:
-        deployment = nameless(derive(doubted_deployment(row)))
+        deployment = without_node_names(derive(doubted_deployment(row)))
         alone, found = answer_of(Judgement(deployment, judge(deployment, packs), DAY, DAY)), answers[row["key"]]
         assert (found.status, found.headline, found.findings, found.until) == (alone.status, alone.headline, alone.findings, alone.until)
         assert (found.questions, found.assumed) == (alone.questions, alone.assumed)

@@ -78,7 +78,7 @@ class Follower:
         for number, done in enumerate(first.steps, 1):
             if number in first.announced:
                 return
-            known = {*first.problems, *(problem.clause for problem in done.passing)}
+            known = {*first.problems, *(problem.clause for problem in done.temporary_problems)}
             for when, reached in _list_states(state, done):
                 then = self.look_at(reached)
                 # The guide for the next release may repeat a rule that fails already.

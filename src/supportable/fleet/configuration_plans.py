@@ -182,7 +182,7 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
 
     has_steps = bool(search.solutions) and not planned.falls_short
     # The steps for a single machine do not depend on cluster software.
-    questions = _list_questions(summary, skip_cluster_software=has_steps and bool(advice.machine))
+    questions = _list_questions(summary, skip_cluster_software=has_steps and bool(advice.is_single_machine))
     early_ends = (printable(f"{day_in_words(early_end.day)}: {early_end.because}."),) if early_end else ()
     without_steps = ConfigurationPlan(
         outcome=outcome,

@@ -14,7 +14,7 @@ from supportable.answer.problems.findings import describe_failure
 from supportable.facts.deployment import Deployment, derive
 from supportable.fleet.results import ChangeDate, IssuerForecast, Reason
 from supportable.fleet.rows import KEY, doubted_deployment
-from supportable.plan.schedule.due_dates import nameless
+from supportable.plan.schedule.due_dates import without_node_names
 from supportable.policy.engine.clauses import Clause, Pack, PackSelector
 
 
@@ -57,7 +57,7 @@ def _find_deployments(keys: set[str], batches: Iterable[Any]) -> dict[str, Deplo
     for batch in batches if keys else ():
         for row_index, key in enumerate(batch.column(KEY).cast("string").to_pylist()):
             if key in keys:
-                deployments[key] = nameless(derive(doubted_deployment(batch.slice(row_index, 1).to_pylist()[0])))
+                deployments[key] = without_node_names(derive(doubted_deployment(batch.slice(row_index, 1).to_pylist()[0])))
         if len(deployments) == len(keys):
             break
     return deployments

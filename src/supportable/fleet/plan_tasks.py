@@ -277,7 +277,7 @@ def _join_moves(moves: Iterable[Move]) -> tuple[Move, ...]:
 
 def _count_hours(scheduled: ScheduledStep, advice: Advice) -> int:
     # The plan for a single machine includes a hypothetical extra node, which adds no work.
-    if not scheduled.per_node or advice.machine:
+    if not scheduled.per_node or advice.is_single_machine:
         return scheduled.price.effort
     return scheduled.price.effort * (len(scheduled.nodes) or len(advice.start.nodes))
 

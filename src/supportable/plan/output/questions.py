@@ -42,7 +42,7 @@ def _list_questions_on_result(planned: Planned, advice: Advice) -> tuple[OpenQue
     chosen_releases = {assumption.fields for assumption in result.assumed if assumption.is_release_choice}
     questions = []
     for question in result.questions:
-        is_settled = question.fields and advice.settled.issuperset(question.fields)
+        is_settled = question.fields and advice.settled_fields.issuperset(question.fields)
         if question.fields not in chosen_releases and not is_settled:
             questions.append(question)
     return tuple(questions)

@@ -86,7 +86,7 @@ def list_warnings(scheduled: ScheduledStep, model: CostModel) -> Checklist:
 
 
 def _warn_of_mixed_nodes(scheduled: ScheduledStep) -> Iterator[str]:
-    for problem in scheduled.passing:
+    for problem in scheduled.temporary_problems:
         vendor = printable(issuer_name(problem.issuer))
         mix = f"This step mixes old and new {'hosts' if scheduled.hosts else 'nodes'}, which {vendor} does not support"
         if scheduled.stops_cluster:

@@ -41,7 +41,7 @@ class StepWords:
         self._with_estimates = planned.has_own_prices
         self._has_unknown_application = _has_unknown_application(advice.last)
         self._names = [node.name for node in deployment.nodes]
-        self._machines = Machines(len(self._names), is_counted=advice.start.node_list.complete, is_single=advice.machine)
+        self._machines = Machines(len(self._names), is_counted=advice.start.node_list.complete, is_single=advice.is_single_machine)
         self._fixes = StepFixes([problem for problem in advice.before.findings if not problem.application], deployment.node_views())
         self._packs = [compiled for verdict in planned.plan.current_verdicts for compiled in verdict.packs]
 

@@ -161,7 +161,9 @@ def _describe_rollout(planned: Planned, advice: Advice) -> tuple[tuple[str, ...]
         return (), ""
     from supportable.plan.output.path_brief import order_of  # A plan without a rollout needs none of its many words.
 
-    return order_of(planned.path, advice.leading.steps, is_single_machine=advice.machine, has_problems=bool(advice.before.findings))
+    return order_of(
+        planned.path, advice.leading.steps, is_single_machine=advice.is_single_machine, has_problems=bool(advice.before.findings)
+    )
 
 
 def _list_limits(planned: Planned, advice: Advice) -> Iterator[str]:

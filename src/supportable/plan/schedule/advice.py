@@ -62,11 +62,11 @@ class Advice(NamedTuple):
     offers: tuple[Offer, ...] = ()
     stopgap: Phase | None = None
     """A small temporary fix, for a plan that begins with a migration."""
-    settled: frozenset[str] = frozenset()
+    settled_fields: frozenset[str] = frozenset()
     """The fields that need no question, because they are known or the work resets them."""
     expires: Deadline | None = None
     """The first end after all phases."""
-    machine: bool = False
+    is_single_machine: bool = False
     """Whether this is a single machine: neither its facts nor the steps imply a cluster."""
     meanwhile: tuple[Phase, ...] = ()
     """If there is no plan: the steps that resolve everything but the blockers."""
@@ -112,7 +112,7 @@ class Advice(NamedTuple):
         return self.phases[-1].after if self.phases else self.before
 
 
-class Order(NamedTuple):
+class WorkOrder(NamedTuple):
     """The work in order, and the extended support that bears on its deadlines. The fields are as in `Advice`."""
 
     phases: tuple[Phase, ...] = ()
@@ -121,22 +121,22 @@ class Order(NamedTuple):
     hazards: tuple[Hazard, ...] = ()
 
 
-def advice_of(solution: Solution | None, order: Order, planner: Planner, evaluator: ResultEvaluator, *, before: Answer) -> Advice:
+def build_advice(solution: Solution | None, order: WorkOrder, planner: Planner, evaluator: ResultEvaluator, *, before: Answer) -> Advice:
     """Return the advice for a plan, or for the unchanged deployment if there is none."""
-    end_days_of_kept = {end.day for end in evaluator.end_dates(evaluator.read) if end.field in planner.space.keep}
+    end_days_of_kept = {end.day for end in evaluator.end_dates(evaluator.deployment) if end.field in planner.space.keep}
     phases = _bring_deadlines_forward(order.phases, before, ignoring=end_days_of_kept)
     missed_deadline = find_short_time(phases or order.meanwhile, evaluator)
     offers = tuple(offer for offer in order.offers if _is_worth_offering(offer, phases, before, missed_deadline))
-    is_one_server = is_machine(evaluator.known) or is_single_server(evaluator.read)
+    is_one_server = is_machine(evaluator.known) or is_single_server(evaluator.deployment)
     works_on_a_cluster = any(implies_cluster(scheduled.step.field) for scheduled in _steps_of(phases))
     return Advice(
-        start=evaluator.read,
+        start=evaluator.deployment,
         before=before,
         phases=phases,
         offers=offers,
-        settled=_find_settled_fields(solution, planner, evaluator),
+        settled_fields=_find_settled_fields(solution, planner, evaluator),
         expires=phases[-1].expires if phases else first_deadline({}, planner, evaluator),
-        machine=is_one_server and not works_on_a_cluster,
+        is_single_machine=is_one_server and not works_on_a_cluster,
         newer=_find_newer_release(solution, planner),
         hazards=order.hazards,
         meanwhile=order.meanwhile,
@@ -235,7 +235,7 @@ def list_offers(
 
     `evaluator_on` gives the evaluator for another day. What ends on or after `until` is left out.
     """
-    ends = evaluator.end_dates(evaluator.read)
+    ends = evaluator.end_dates(evaluator.deployment)
     days = {end.bought_ahead.regular_end for end in ends if end.bought_ahead}
     days |= {end.day for end in ends if end.day <= add_days(evaluator.as_of, IMMINENT_DAYS)}
     if before.until:
@@ -252,7 +252,7 @@ def list_offers(
     return [offer for offer in offers.values() if offer.bought or offer.until is None or offer.until >= worthwhile_from]
 
 
-def make_safe(order: Order, solution: Solution, planner: Planner, evaluator: ResultEvaluator, route: Route) -> Order:
+def make_safe(order: WorkOrder, solution: Solution, planner: Planner, evaluator: ResultEvaluator, route: Route) -> WorkOrder:
     """Check the state after each step. If one cannot run, use new machines; if that does not help, name the hazards."""
     hazards = tuple(find_hazards(_steps_of(order.phases), evaluator))
     if hazards and not route.in_place:
@@ -263,7 +263,7 @@ def make_safe(order: Order, solution: Solution, planner: Planner, evaluator: Res
     return order._replace(hazards=hazards)
 
 
-def stopgap_of(advice: Advice, fix_for_today: TargetResult, *, evaluator: ResultEvaluator) -> Phase | None:
+def find_stopgap(advice: Advice, fix_for_today: TargetResult, *, evaluator: ResultEvaluator) -> Phase | None:
     """Return the cheapest fix for today, if it needs no migration and the plan begins with one."""
     if advice.leading is None or advice.leading.by is not None:
         return None
@@ -279,11 +279,11 @@ def phases_for(result: TargetResult, evaluator: ResultEvaluator, route: Route = 
     planner = result.planner
     if result.choice:
         solution = build_solution(planner, simplify_choice(planner, result.choice), evaluator.packs, issuers=())
-        order = Order(tuple(schedule_phases(solution, planner, evaluator=evaluator, route=route)))
+        order = WorkOrder(tuple(schedule_phases(solution, planner, evaluator=evaluator, route=route)))
         yield from make_safe(order, solution, planner, evaluator, route).phases
 
 
-def as_advised(solution: Solution, advice: Advice) -> Solution:
+def sort_as_advised(solution: Solution, advice: Advice) -> Solution:
     """Return the solution with its steps sorted into the order of the advice."""
     fact_refs = [fact_ref for scheduled in _steps_of(advice.phases) for fact_ref in fact_refs_set_by(scheduled.step)]
     positions = {fact_ref: position for position, fact_ref in enumerate(fact_refs)}

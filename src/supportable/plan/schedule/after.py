@@ -71,12 +71,12 @@ class ResultEvaluator:
         shared: SharedAnswers | None = None,
         available: Sequence[Compiled] = (),
     ) -> None:
-        self.read, self.packs, self.as_of, self.published, self.waivers = deployment, packs, as_of, published, waivers
+        self.deployment, self.packs, self.as_of, self.published, self.waivers = deployment, packs, as_of, published, waivers
         self.known = fill_missing_nodes(deployment).deployment
         """The deployment in which a node without evidence is like the others."""
         self.documents: tuple[str, ...] = ()
         """The documents that the user restricted the plan to. They need not answer every required question."""
-        self.days: ExpiryFinder | None = None
+        self.expiry_finder: ExpiryFinder | None = None
         """Finds the dates on which the rules themselves change."""
         self._available_packs = available or packs
         """All selected packs. Those of vendors that are not involved give an answer its warnings."""
@@ -118,12 +118,12 @@ class ResultEvaluator:
 
     def find_last_day(self, deployment: Deployment) -> LastDay:
         """Return the last day on which a state of a rollout keeps the level, if its nodes stay on their minor release."""
-        assert self.days is not None
-        last, stream = self.days.find_last_day(deployment), self.stream_end(deployment)
+        assert self.expiry_finder is not None
+        last, stream = self.expiry_finder.find_last_day(deployment), self.stream_end(deployment)
         if stream is None or (last.day is not None and last.day <= stream.day):
             return last
         rule = Requirement(number=0, clause=stream.rule.clause, pack=stream.rule.pack, fields=stream.rule.fields)
-        return LastDay(stream.day, (rule,)) if rule.level < self.days.requirement_set.level else last
+        return LastDay(stream.day, (rule,)) if rule.level < self.expiry_finder.requirement_set.level else last
 
     def update_outlasting(self, deployment: Deployment, day: str) -> Target | None:
         """Return the minor release that `check` advises for lasting beyond a day."""

@@ -15,7 +15,7 @@ from supportable.facts.single_server import is_single_server
 from supportable.plan.schedule.carrying_out import carry_out, fork_after
 from supportable.plan.schedule.due_dates import end_of_replaced
 from supportable.plan.schedule.in_place import find_barrier
-from supportable.plan.schedule.interim import rolling_upgrade, upgrades_of_check
+from supportable.plan.schedule.interim import rolling_upgrade, upgrades_advised_by_check
 from supportable.plan.schedule.longest import GAIN_DAYS
 from supportable.plan.schedule.migration import list_migration_steps
 from supportable.plan.schedule.partial_work import new_value, new_values
@@ -52,7 +52,7 @@ def _find_upgrades_in_place(at_start: Schedule, due: DueWork, planned: Sequence[
         (os_step,) = migration
         if rolling := rolling_upgrade(schedule.fork(), os_step, due.by):
             return rolling
-    upgrades = upgrades_of_check(schedule, replaced)
+    upgrades = upgrades_advised_by_check(schedule, replaced)
     return upgrades if upgrades and _can_migration_wait(schedule, migration, due.by) else ()
 
 
@@ -62,7 +62,7 @@ def alternative_on_new_cluster(at_start: Schedule, due: DueWork, planned: Sequen
     os_steps = [step for step in final_steps if step.field == OS_RELEASE]
     if len(os_steps) != 1 or any(scheduled.builds for scheduled in planned):
         return ()
-    if not at_start.route.offers_new_cluster or is_single_server(at_start.answers.read):
+    if not at_start.route.offers_new_cluster or is_single_server(at_start.evaluator.deployment):
         return ()
     (os_step,) = os_steps
     procedure = at_start.way_to(new_values([os_step]), os_step.items, beside=True).procedure
@@ -81,7 +81,7 @@ def _fork_after_other_steps(schedule: Schedule, due: DueWork, planned: Sequence[
 
 def _can_migration_wait(schedule: Schedule, migration: Sequence[PlanStep], by: str | None) -> bool:
     """Return whether all that a migration replaces is now supported well beyond its deadline."""
-    evaluator = schedule.answers
+    evaluator = schedule.evaluator
     ended = {dated_field(failure.outcome) for failure in evaluator.failures(schedule.result()) if not failure.bought}
     if any(step.field in ended for step in migration):
         return False

@@ -61,7 +61,7 @@ def fork_until(schedule: Schedule, day: str, steps: Sequence[PlanStep]) -> Sched
     for step, stop in stops:
         if stop:
             for hop in fork.way_to(stop, step.items).hops:
-                fork.on_the_way(hop, step)
+                fork.apply_interim_hop(hop, step)
     return fork
 
 
@@ -111,7 +111,7 @@ def _prepare_old_cluster(schedule: Schedule, on_new_cluster: Sequence[PlanStep],
         if list(go_to_first_stop(trial, step)) and not trial.answer().findings:
             yield from go_to_first_stop(schedule, step)
         for hop in schedule.way_of(step, phase, beside=True).through:
-            yield schedule.on_the_way(hop, step)
+            yield schedule.apply_interim_hop(hop, step)
 
 
 def _prepare_in_place(schedule: Schedule, step: PlanStep, phase: Sequence[PlanStep]) -> Iterator[ScheduledStep]:
@@ -121,7 +121,7 @@ def _prepare_in_place(schedule: Schedule, step: PlanStep, phase: Sequence[PlanSt
         yield from _upgrade_os_for(schedule, step, phase)
     yield from go_to_first_stop(schedule, step)
     for hop in schedule.way_of(step, phase).through:
-        yield schedule.on_the_way(hop, step)
+        yield schedule.apply_interim_hop(hop, step)
 
 
 def _catch_up(schedule: Schedule, step: PlanStep) -> Iterator[ScheduledStep]:
@@ -134,13 +134,13 @@ def _catch_up(schedule: Schedule, step: PlanStep) -> Iterator[ScheduledStep]:
         return
     if not can_skip_short_term(catch_up.change, views.values(), new_values([step])):
         for hop in schedule.way_to(catch_up.change, catch_up.behind).hops:
-            yield schedule.on_the_way(hop, step._replace(items=catch_up.behind))
+            yield schedule.apply_interim_hop(hop, step._replace(items=catch_up.behind))
 
 
 def go_to_first_stop(schedule: Schedule, step: PlanStep) -> Iterator[ScheduledStep]:
     """Yield the hops to a step's first stop: the release that `check` names, if the step goes further than that."""
     for hop in _hops_to_first_stop(schedule, step):
-        yield schedule.on_the_way(hop, step)
+        yield schedule.apply_interim_hop(hop, step)
 
 
 def _hops_to_first_stop(schedule: Schedule, step: PlanStep) -> tuple[Hop, ...]:
@@ -161,7 +161,7 @@ def _upgrade_os_for(schedule: Schedule, release_step: PlanStep, phase: Sequence[
     """Upgrade the operating system until the new release of the application runs on it."""
     if _hops_to_first_stop(schedule, release_step):
         return  # `check` has tried the application's first stop on the present operating system.
-    os_steps = [step for step in schedule.left_of(phase) if step.field == OS_RELEASE]
+    os_steps = [step for step in schedule.list_unfinished(phase) if step.field == OS_RELEASE]
     for os_step in os_steps:
         yield from _catch_up(schedule, os_step)
         if not schedule.runs_on_system(release_step):
@@ -174,7 +174,7 @@ def _upgrade_os_for(schedule: Schedule, release_step: PlanStep, phase: Sequence[
             if is_last_hop:
                 yield from schedule.finish(os_step)
             else:
-                yield schedule.on_the_way(hop, os_step)
+                yield schedule.apply_interim_hop(hop, os_step)
 
 
 def _update_application(schedule: Schedule, release_step: PlanStep, phase: Sequence[PlanStep]) -> Iterator[ScheduledStep]:
@@ -183,13 +183,13 @@ def _update_application(schedule: Schedule, release_step: PlanStep, phase: Seque
         is_update = RELEASE_FIELD_OF.get(changed_field(hop.change)) == WORKLOAD_RELEASE
         if not is_update or not _runs_after(schedule, hop, release_step):
             return
-        yield schedule.on_the_way(hop, release_step)
+        yield schedule.apply_interim_hop(hop, release_step)
 
 
 def _next_os_hop(schedule: Schedule, os_step: PlanStep) -> Hop | None:
     """Return the next hop of an upgrade, if one is left. It skips no more releases than the present application allows."""
     hops = schedule.way_of(os_step).hops
-    if not hops or not schedule.left_of([os_step]):
+    if not hops or not schedule.list_unfinished([os_step]):
         return None
     longest = hops[0]
     skipped = releases_between(OS_RELEASE, schedule.facts(os_step.items), longest.change.get(OS_RELEASE, ABSENT))
@@ -203,7 +203,7 @@ def _next_os_hop(schedule: Schedule, os_step: PlanStep) -> Hop | None:
 def _runs_after(schedule: Schedule, hop: Hop, step: PlanStep) -> bool:
     """Return whether the application would run on its operating system after a hop."""
     trial = schedule.fork()
-    trial.on_the_way(hop, step)
+    trial.apply_interim_hop(hop, step)
     return trial.runs_on_system()
 
 

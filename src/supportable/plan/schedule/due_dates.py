@@ -19,7 +19,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.item_names import placeholder_name
 from supportable.plan.path.deadlines import fields_of_releases
 from supportable.plan.schedule.after import ResultEvaluator
-from supportable.plan.schedule.result import result_of
+from supportable.plan.schedule.result import deployment_after
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import PlanStep
 from supportable.policy.engine.clauses import Clause, Pack
@@ -38,21 +38,21 @@ class Deadline(NamedTuple):
 
 def expiry_of(choice: Choice, planner: Planner, evaluator: ResultEvaluator) -> Deadline | None:
     """Return the first end after the work of a choice, if the nodes keep updating their minor release."""
-    ends = evaluator.end_dates(result_of(evaluator.read, planner, choice))
+    ends = evaluator.end_dates(deployment_after(evaluator.deployment, planner, choice))
     listed = _describe_end(ends[0], choice, planner, as_in_answer=True) if ends else None
     return earliest([listed, _find_unlisted_end(choice, planner, evaluator)])
 
 
 def first_deadline(choice: Choice, planner: Planner, evaluator: ResultEvaluator) -> Deadline | None:
     """Return the first end after the work of a choice, if nothing more is done."""
-    end = evaluator.stream_end(result_of(evaluator.read, planner, choice))
+    end = evaluator.stream_end(deployment_after(evaluator.deployment, planner, choice))
     return earliest([expiry_of(choice, planner, evaluator), Deadline(end.day, end.text) if end else None])
 
 
 def deadline_of(step: PlanStep, choice: Choice, planner: Planner, evaluator: ResultEvaluator) -> Deadline | None:
     """Return the last day on which the rules that require a step are met, if only the work of a choice is done."""
     clauses = {requirement.clause.id for requirement in step.unmet_without}
-    ends = [end for end in evaluator.end_dates(result_of(evaluator.read, planner, choice)) if end.rule.clause.id in clauses]
+    ends = [end for end in evaluator.end_dates(deployment_after(evaluator.deployment, planner, choice)) if end.rule.clause.id in clauses]
     listed = _describe_end(ends[0], choice, planner, as_in_answer=False) if ends else None
     return earliest([listed, _find_unlisted_end(choice, planner, evaluator, clauses)])
 
@@ -60,7 +60,7 @@ def deadline_of(step: PlanStep, choice: Choice, planner: Planner, evaluator: Res
 def end_of_replaced(steps: Iterable[PlanStep], choice: Choice, planner: Planner, evaluator: ResultEvaluator) -> Deadline | None:
     """Return the first end of what some steps replace, after the work of a choice. A later phase of a life cycle does not count."""
     fields = {step.field for step in steps}
-    for end in evaluator.end_dates(result_of(evaluator.read, planner, choice)):
+    for end in evaluator.end_dates(deployment_after(evaluator.deployment, planner, choice)):
         if not end.is_later_phase and not fields.isdisjoint((end.field, *end.rule.required)):
             return _describe_end(end, choice, planner, as_in_answer=True)
     return None
@@ -88,13 +88,13 @@ def _find_unlisted_end(
     choice: Choice, planner: Planner, evaluator: ResultEvaluator, clauses: Collection[str] | None = None
 ) -> Deadline | None:
     """Return the first end that the answer's list may lack: of a document, of a rule other than a life cycle, or of an assumed update."""
-    if evaluator.days is None:
+    if evaluator.expiry_finder is None:
         return None
     space = planner.space
     deployment = space.deployment_with(choice, planner.reset_fact_refs(choice))
     # A choice may exchange one assumed release for another.
     assumed = {fact_ref[0] for fact_ref, value in choice.items() if fact_ref in space.exceptions.usual and value is not ABSENT}
-    last_day = evaluator.days.find_last_day(deployment, clauses, assumed.intersection(fields_of_releases()))
+    last_day = evaluator.expiry_finder.find_last_day(deployment, clauses, assumed.intersection(fields_of_releases()))
     if last_day.day is None:
         return None
     if not last_day.unmet_afterwards:
@@ -116,7 +116,7 @@ def _describe_from_pack(clause: Clause, pack: Pack, deployment: Deployment) -> s
     if not template:
         return ""
     # The steps already name the affected nodes.
-    deployment = nameless(deployment)
+    deployment = without_node_names(deployment)
     reads = reads_that_fail(*Explainer(deployment, pack.matrices).evaluate_clause(clause))
     description = render_template(template, Placeholders(pack.issuer, deployment, reads).value, capital=not future_template)
     return (description or "").rstrip(".")
@@ -131,6 +131,6 @@ def _name_ending_update(clause: Clause, pack: Pack, deployment: Deployment) -> s
     return ""
 
 
-def nameless(deployment: Deployment) -> Deployment:
+def without_node_names(deployment: Deployment) -> Deployment:
     """Return the deployment with placeholder node names, which sentences omit."""
     return deployment.with_nodes(node._replace(name=placeholder_name(number)) for number, node in enumerate(deployment.nodes, 1))

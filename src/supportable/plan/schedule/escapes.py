@@ -18,7 +18,7 @@ from supportable.plan.search.search_space import CHECK_ONLY, SearchSpace
 from supportable.policy.engine.compile import CODE_TRUE, listings_of
 from supportable.verdict.deciding import FactRef
 
-CORRECTIONS = ("setting", "cluster-setting", "offline-setting")
+SETTING_WORK_KINDS = ("setting", "cluster-setting", "offline-setting")
 """The kinds of work that are preferred to the loss of a feature, on any number of nodes."""
 
 
@@ -78,7 +78,7 @@ def follow_fixes(search: TargetSearch, result: TargetResult) -> TargetResult:
     while substitute_fields := [field for field in with_fixes.changed_fields if _replaces_a_fix(field, with_fixes)]:
         fact_refs = with_fixes.planner.space.fact_refs_of(substitute_fields)
         search.excluded = search.excluded | {(fact_ref, CHECK_ONLY) for fact_ref in fact_refs}
-        with_fixes = search.cheapest(inconclusive=result.opened)
+        with_fixes = search.cheapest(inconclusive=result.inconclusive_clauses)
     more_work = with_fixes.changed_fields - result.changed_fields
     if with_fixes.exists and more_work.issubset(result.planner.space.exceptions.values_from_fixes):
         return with_fixes
@@ -119,9 +119,9 @@ def keep_features(search: TargetSearch, result: TargetResult) -> TargetResult:
         excluded_before = search.excluded
         # Excluding `CHECK_ONLY` for a fact takes away all its options, so the feature stays as it is.
         search.excluded = excluded_before | {(feature, CHECK_ONLY) for feature in features}
-        with_features = search.cheapest(inconclusive=result.opened)
+        with_features = search.cheapest(inconclusive=result.inconclusive_clauses)
         further_moves = map(with_features.planner.space.move, with_features.changed_fields - result.changed_fields)
-        if with_features.exists and all(move is not None and move.work in CORRECTIONS for move in further_moves):
+        if with_features.exists and all(move is not None and move.work in SETTING_WORK_KINDS for move in further_moves):
             result = with_features
         else:
             search.excluded = excluded_before

@@ -28,7 +28,7 @@ from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.evaluate import evaluate
 
 
-def with_passing_problems(steps: Sequence[ScheduledStep], before: Deployment, evaluator: ResultEvaluator) -> tuple[ScheduledStep, ...]:
+def with_temporary_problems(steps: Sequence[ScheduledStep], before: Deployment, evaluator: ResultEvaluator) -> tuple[ScheduledStep, ...]:
     """Give each of some consecutive steps in place the problems that last from its first node until its last."""
     state, checked = fill_missing_nodes(before).deployment, []
     for scheduled in steps:
@@ -39,7 +39,7 @@ def with_passing_problems(steps: Sequence[ScheduledStep], before: Deployment, ev
             continue
         after = with_new_releases(state, new_values([scheduled.step, *scheduled.along]))
         mixed = on_some_nodes(state, after, nodes[:1])
-        checked.append(scheduled._replace(passing=tuple(_find_problems(scheduled, mixed, evaluator))))
+        checked.append(scheduled._replace(temporary_problems=tuple(_find_problems(scheduled, mixed, evaluator))))
         state = on_some_nodes(state, after, nodes)
     return tuple(checked)
 

@@ -26,7 +26,7 @@ def find_hazards(steps: Sequence[ScheduledStep], evaluator: ResultEvaluator) -> 
     """Yield what is wrong only on the way. What is wrong before or after the whole plan is in its answers."""
     if not steps:
         return
-    reported = (*evaluator.failures(evaluator.read), *steps[-1].failures)
+    reported = (*evaluator.failures(evaluator.deployment), *steps[-1].failures)
     for number, scheduled in enumerate(steps[:-1], 1):
         if scheduled.pair is PairStatus.OMITTED and any(later.pair for later in steps[number:]):
             yield Hazard(number)

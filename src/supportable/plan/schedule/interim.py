@@ -28,7 +28,7 @@ from supportable.upgrades.parts import Hop, Method, Prerequisite
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, releases_between
 from supportable.upgrades.routes import changed_field
 
-WORTH_DAYS = 365
+POSTPONED_DAYS_MIN = 365
 """A rolling upgrade or an update is offered if it postpones the migration by at least this many days."""
 
 
@@ -42,7 +42,7 @@ def minor_update(schedule: Schedule, *, template: PlanStep) -> ScheduledStep | N
     for minor in minors:
         if unmet_now.issuperset(planner.unmet_after({**choice, **{(OS_MINOR_RELEASE, name): minor for name in behind}})):
             hop = schedule.way_to({OS_MINOR_RELEASE: minor}, behind).hops[-1]
-            return schedule.on_the_way(hop, template._replace(field=OS_RELEASE, items=behind))
+            return schedule.apply_interim_hop(hop, template._replace(field=OS_RELEASE, items=behind))
     return None
 
 
@@ -62,15 +62,15 @@ def postponing_update(
     behind, minors = _possible_updates(schedule)
     for minor in minors:
         updated = schedule.fork()
-        scheduled = updated.on_the_way(schedule.way_to({OS_MINOR_RELEASE: minor}, behind).hops[-1], migration._replace(items=behind))
+        scheduled = updated.apply_interim_hop(schedule.way_to({OS_MINOR_RELEASE: minor}, behind).hops[-1], migration._replace(items=behind))
         scheduled = updated.judge(scheduled)
         after = updated.answer()
         if after.findings:
             continue
         if after.status != SUPPORTED and fork_after(schedule, along).answer().status == SUPPORTED:
             continue  # The rules confirm the result of the migration, but not that of the update.
-        end = end_of_replaced(along, updated.choice(), schedule.planner, schedule.answers)
-        if end is not None and end.day >= add_days(schedule.answers.as_of, WORTH_DAYS):
+        end = end_of_replaced(along, updated.choice(), schedule.planner, schedule.evaluator)
+        if end is not None and end.day >= add_days(schedule.evaluator.as_of, POSTPONED_DAYS_MIN):
             return updated, scheduled._replace(step=scheduled.step._replace(unmet_without=migration.unmet_without)), end
     return None
 
@@ -81,7 +81,7 @@ def _possible_updates(schedule: Schedule) -> tuple[tuple[str, ...], list[int]]:
     minors_by_node = {}
     for node in space.deployment.nodes:
         facts = schedule.facts([node.name])
-        minors = minors_with_fixes(dict(facts), schedule.answers.packs, as_of=schedule.answers.as_of)
+        minors = minors_with_fixes(dict(facts), schedule.evaluator.packs, as_of=schedule.evaluator.as_of)
         if minors and facts.get(OS_MINOR_RELEASE) not in minors:
             minors_by_node[node.name] = minors[::-1]
     is_restricted = space.move(OS_MINOR_RELEASE) is None or OS_MINOR_RELEASE in space.allow
@@ -95,7 +95,7 @@ def _possible_updates(schedule: Schedule) -> tuple[tuple[str, ...], list[int]]:
 
 def rolling_upgrade(schedule: Schedule, step: PlanStep, by: str | None) -> tuple[ScheduledStep, ...]:
     """Return the in-place upgrades that postpone a migration step well beyond its deadline, or that reach its wanted release."""
-    today = schedule.answers.as_of
+    today = schedule.evaluator.as_of
     upgrades: list[ScheduledStep] = []
     goal = new_value(step)
     for release in (*releases_between(OS_RELEASE, schedule.facts(step.items), goal), goal):
@@ -105,21 +105,21 @@ def rolling_upgrade(schedule: Schedule, step: PlanStep, by: str | None) -> tuple
             break
         if release == goal and upgrades and not step.is_wanted:
             break  # Several upgrades in a row are an alternative only if the user asks for the last.
-        upgrades += [schedule.judge(schedule.on_the_way(hop, step)) for hop in upgrade_path.through]
-        scheduled = schedule.on_the_way(_without_nodes_ahead(upgrade_path.hops[-1], schedule), step)
+        upgrades += [schedule.judge(schedule.apply_interim_hop(hop, step)) for hop in upgrade_path.through]
+        scheduled = schedule.apply_interim_hop(_without_nodes_ahead(upgrade_path.hops[-1], schedule), step)
         if scheduled.pair is PairStatus.OMITTED:
             break
         after = schedule.answer()
         upgrades.append(schedule.judge(scheduled))
-        end = end_of_replaced([step], schedule.choice(), schedule.planner, schedule.answers)
-        gains_time = end is None or end.day >= add_days(by or today, WORTH_DAYS)
+        end = end_of_replaced([step], schedule.choice(), schedule.planner, schedule.evaluator)
+        gains_time = end is None or end.day >= add_days(by or today, POSTPONED_DAYS_MIN)
         is_enough = release == goal if step.is_wanted else gains_time
         if is_enough and not after.findings:
             return tuple(upgrades)
     return ()
 
 
-def upgrades_of_check(schedule: Schedule, replaced: Sequence[PlanStep]) -> tuple[ScheduledStep, ...]:
+def upgrades_advised_by_check(schedule: Schedule, replaced: Sequence[PlanStep]) -> tuple[ScheduledStep, ...]:
     """Return the upgrades in place that `check` names for what some steps move to new machines; none unless it names one for all.
 
     They go on to the releases that the user wants.
@@ -142,7 +142,7 @@ def upgrades_of_check(schedule: Schedule, replaced: Sequence[PlanStep]) -> tuple
             if comes_with_its_release or not is_later(field, schedule.facts(step.items).get(field), release):
                 continue
             for hop in schedule.way_to(with_its_updates(field, goal), step.items).hops:
-                scheduled = schedule.on_the_way(_without_nodes_ahead(hop, schedule), step)
+                scheduled = schedule.apply_interim_hop(_without_nodes_ahead(hop, schedule), step)
                 upgrades.append(schedule.judge(scheduled))
     is_safe = all(scheduled.in_place and scheduled.pair is not PairStatus.OMITTED for scheduled in upgrades)
     return tuple(upgrades) if is_safe else ()

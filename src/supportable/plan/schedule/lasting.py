@@ -29,7 +29,7 @@ COST_FACTOR_MAX = 1.25
 """A much longer-lasting plan is preferred if it costs at most this multiple of the cheapest, to avoid migrating twice."""
 
 
-def lasting_plan(
+def find_lasting_plan(
     search: TargetSearch, today: TargetResult, until: str, *, later_horizons: Sequence[str], evaluator: ResultEvaluator, route: Route
 ) -> TargetResult:
     """Return the cheapest plan that lasts until a date, or else the one that lasts longest.
@@ -43,7 +43,7 @@ def lasting_plan(
     changed_today = {fact_ref[0] for fact_ref in today.choice if today.planner.space.is_change(fact_ref)}
     search.fixed_platforms = tuple(field for field in PLATFORMS if field not in changed_today)
     # If a product that the user keeps ends early, the other products must still last.
-    ends_of_kept = [end for end in evaluator.end_dates(evaluator.read) if end.field in search.terms.keep]
+    ends_of_kept = [end for end in evaluator.end_dates(evaluator.deployment) if end.field in search.constraints.keep]
     early_ends = [end for end in ends_of_kept if end.day < until]
     search.blockers |= {end.rule.clause.id for end in early_ends if end.rule.clause.life_cycle}
     final_days = [end.day for end in early_ends if not _can_be_updated(end, evaluator)]
@@ -52,7 +52,7 @@ def lasting_plan(
         # A new plan is due when the kept product ends, so this one adds only what `check` already calls due.
         until = max(min(final_days), add_days(evaluator.as_of, NOTICE_DAYS + 1))
     best = _follow_route(_LongTermSearch(search, today, until, evaluator), route, later_horizons)
-    return best if search.terms.has_own_prices else _prefer_newest_updates(search, best)
+    return best if search.constraints.has_own_prices else _prefer_newest_updates(search, best)
 
 
 def _follow_route(long_term: _LongTermSearch, route: Route, later_horizons: Sequence[str]) -> TargetResult:
@@ -70,8 +70,10 @@ def _follow_route(long_term: _LongTermSearch, route: Route, later_horizons: Sequ
     not_replaced = {field: value for field, value in (*targets, *unconfirmed) if not _reaches_target(best, field, value)}
     if not_replaced:
         # Allow releases that the documents do not mention: a question for the vendor is better than an end of support.
-        inconclusive = long_term.today.opened | find_silent_clauses(not_replaced, long_term.search)
-        lenient = _LongTermSearch(long_term.search, long_term.today._replace(opened=inconclusive), long_term.until, long_term.evaluator)
+        inconclusive = long_term.today.inconclusive_clauses | find_silent_clauses(not_replaced, long_term.search)
+        lenient = _LongTermSearch(
+            long_term.search, long_term.today._replace(inconclusive_clauses=inconclusive), long_term.until, long_term.evaluator
+        )
         best = lenient.ending_on({**route.destinations, **not_replaced}, later_horizons) or best
     return best
 
@@ -85,7 +87,7 @@ def _can_be_updated(end: EndDate, evaluator: ResultEvaluator) -> bool:
 
 def _prefer_newest_updates(search: TargetSearch, plan: TargetResult) -> TargetResult:
     """Update software to its newest release if that needs no other work. Without end dates, the search stops at the oldest that fits."""
-    for field in sorted(plan.changed_fields.difference(search.terms.allow)):
+    for field in sorted(plan.changed_fields.difference(search.constraints.allow)):
         space = plan.planner.space
         product = releases_for(field, space.deployment.node_views()[0])
         if product is None or product.work != "update":
@@ -158,7 +160,7 @@ class _LongTermSearch:
         return same_edition if has_same_releases and follows_fixes else best
 
     def _cheapest_lasting(self, later_horizons: Sequence[str]) -> TargetResult:
-        best = self.search.cheapest(self.until, self.today.opened)
+        best = self.search.cheapest(self.until, self.today.inconclusive_clauses)
         if not best.exists:
             best = LongestSearch(self.search, self.today, self.until, self.evaluator).find()
         if not best.cost:
@@ -166,7 +168,7 @@ class _LongTermSearch:
         if best.ending.clauses and not replaced_fields(best):
             return best  # Something ends early anyway, and the plan installs no release that could be a later one.
         for day in later_horizons:
-            longer_plan = self.search.cheapest(day, best.opened, best.ending)
+            longer_plan = self.search.cheapest(day, best.inconclusive_clauses, best.ending)
             costs_little_more = longer_plan.exists and best.cost <= longer_plan.cost <= best.cost * COST_FACTOR_MAX
             has_same_fields = longer_plan.changed_fields == best.changed_fields
             is_same_work = has_same_fields and count_upgrades(longer_plan, self.search) <= count_upgrades(best, self.search)
@@ -185,5 +187,5 @@ class _LongTermSearch:
     def _count_questions(self, plan: TargetResult) -> int:
         """Count the questions that remain after a plan, except those that a setting resolves."""
         answer = plan.answer(self.evaluator)
-        settings = {field for field, move in self.search.terms.model.moves.items() if move.work in SMALL_WORK_KINDS}
+        settings = {field for field, move in self.search.constraints.model.moves.items() if move.work in SMALL_WORK_KINDS}
         return len(answer.not_covered) + sum(not settings.issuperset(question.fields) for question in answer.questions)

@@ -16,7 +16,7 @@ from supportable.plan.model.future_rules import is_future_pack
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import expiry_of
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
-from supportable.plan.schedule.result import result_of
+from supportable.plan.schedule.result import deployment_after
 from supportable.plan.schedule.target_search import NOTHING_ENDS, Ending, TargetResult, TargetSearch
 from supportable.plan.search.requirements import Requirement, may_be_silent
 from supportable.policy.tables.procedures import host_fields, numbered_releases
@@ -55,12 +55,12 @@ class LongestSearch:
         # The cause is usually the short-lived hypervisor. Try that first: finding it clause by clause costs more than the whole plan.
         host_clauses = self._clauses_on_hosts()
         if host_clauses:
-            plan = self.search.cheapest(self.until, self.today.opened, Ending(host_clauses))
+            plan = self.search.cheapest(self.until, self.today.inconclusive_clauses, Ending(host_clauses))
             if plan.exists:
                 return plan, host_clauses
         ending: frozenset[str] = frozenset()
         for _ in range(ENDS_MAX):
-            plan = self.search.cheapest(self.until, self.today.opened, Ending(ending))
+            plan = self.search.cheapest(self.until, self.today.inconclusive_clauses, Ending(ending))
             if plan.exists:
                 return plan, ending
             conflicting = {rule.clause.id for rule in plan.conflict() if is_future_pack(rule.pack)}
@@ -80,11 +80,11 @@ class LongestSearch:
             if gains_enough or plan.cost <= best.cost or self._has_longer_release(plan, best):
                 best, worthwhile_from = plan, add_days(last_day, GAIN_DAYS)
             one_day_longer = Ending(ending, next_date(last_day))
-            longer = self.search.cheapest(self.until, plan.opened, one_day_longer)
+            longer = self.search.cheapest(self.until, plan.inconclusive_clauses, one_day_longer)
             if not longer.exists:
-                inconclusive = self._inconclusive_on_hosts(plan, ending) - plan.opened
+                inconclusive = self._inconclusive_on_hosts(plan, ending) - plan.inconclusive_clauses
                 if inconclusive:
-                    longer = self.search.cheapest(self.until, plan.opened | inconclusive, one_day_longer)
+                    longer = self.search.cheapest(self.until, plan.inconclusive_clauses | inconclusive, one_day_longer)
             if not longer.exists or longer.choice == plan.found.choice:
                 break
             plan = longer
@@ -98,7 +98,7 @@ class LongestSearch:
         return end is not None and other_end is not None and end >= add_days(other_end, GAIN_DAYS)
 
     def _end_of_release(self, plan: TargetResult) -> str | None:
-        ends = self.evaluator.end_dates(result_of(self.evaluator.read, plan.planner, plan.choice))
+        ends = self.evaluator.end_dates(deployment_after(self.evaluator.deployment, plan.planner, plan.choice))
         return next((end.day for end in ends if end.field == WORKLOAD_RELEASE), None)
 
     def _fields_read_by(self, clauses: frozenset[str]) -> set[str]:
@@ -133,13 +133,13 @@ class LongestSearch:
             included = self._on_included_support(plan, last_day)
             if included is not None:
                 return included._replace(ending=Ending(ending, last_day))
-        cheapest, last_day = self._cheapest_until_about(last_day, plan.opened)
+        cheapest, last_day = self._cheapest_until_about(last_day, plan.inconclusive_clauses)
         if not cheapest.exists or cheapest.cost >= plan.cost:
             return plan
         extra_upgrades = count_upgrades(plan, self.search) - count_upgrades(cheapest, self.search)
         fields_to_last = replaced_fields(cheapest).difference(extra_upgrades)
         may_end_early = {rule.clause.id for rule in future if fields_to_last.isdisjoint(rule.fields)}
-        lean = self.search.cheapest(self.until, plan.opened, Ending(ending | may_end_early, last_day))
+        lean = self.search.cheapest(self.until, plan.inconclusive_clauses, Ending(ending | may_end_early, last_day))
         return lean if lean.exists else plan
 
     def _cheapest_until_about(self, day: str, inconclusive: frozenset[str]) -> tuple[TargetResult, str]:
@@ -165,15 +165,15 @@ class LongestSearch:
             return None
         guests_end = self._end_of_guests(plan) or day
         hosts = Ending(self._clauses_on_hosts(), day) if guests_end > day else NOTHING_ENDS
-        planner = self.search.planner(max(guests_end, day), plan.opened, hosts, lifted=extended)
-        cheaper = TargetResult(planner, planner.cheapest(), plan.opened)
+        planner = self.search.planner(max(guests_end, day), plan.inconclusive_clauses, hosts, lifted=extended)
+        cheaper = TargetResult(planner, planner.cheapest(), plan.inconclusive_clauses)
         if not cheaper.exists or cheaper.cost >= plan.cost:
             return None
         lasts = cheaper.answer(self.evaluator).status == SUPPORTED and (self._last_day(cheaper) or day) >= day
         return cheaper if lasts else None
 
     def _end_of_guests(self, plan: TargetResult) -> str | None:
-        ends = self.evaluator.end_dates(result_of(self.evaluator.read, plan.planner, plan.choice))
+        ends = self.evaluator.end_dates(deployment_after(self.evaluator.deployment, plan.planner, plan.choice))
         return next((end.day for end in ends if host_fields().isdisjoint(end.rule.fields)), None)
 
     def _clauses_on_hosts(self) -> frozenset[str]:
@@ -182,7 +182,7 @@ class LongestSearch:
     def _last_day(self, plan: TargetResult) -> str | None:
         """Return the date until which the result of a plan is supported apart from the blockers, or `None` if no end is known."""
         if self.search.blockers:
-            ends = self.evaluator.end_dates(result_of(self.evaluator.read, plan.planner, plan.choice))
+            ends = self.evaluator.end_dates(deployment_after(self.evaluator.deployment, plan.planner, plan.choice))
             return next((end.day for end in ends if end.rule.clause.id not in self.search.blockers), None)
         expiry = expiry_of(plan.choice, plan.planner, self.evaluator)
         return expiry.day if expiry is not None else None
@@ -206,7 +206,7 @@ def count_upgrades(plan: TargetResult, search: TargetSearch) -> Counter[str]:
     releases = {field: value for (field, _), value in plan.choice.items()}
     upgrades = Counter(replaced_fields(plan))
     for field in upgrades:
-        upgrade_path = find_upgrade_path(nodes, {field: releases[field]}, in_place=search.terms.in_place)
+        upgrade_path = find_upgrade_path(nodes, {field: releases[field]}, in_place=search.constraints.in_place)
         upgrades[field] += sum(field in hop.change for hop in upgrade_path.through)
     return upgrades
 

@@ -7,7 +7,7 @@ from supportable.facts.fact import Value
 from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import Deadline
-from supportable.plan.schedule.result import result_of
+from supportable.plan.schedule.result import deployment_after
 from supportable.plan.schedule.target_search import TargetResult, TargetSearch
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES
@@ -24,7 +24,7 @@ class DueUpdate(NamedTuple):
 
 def find_due_update(choice: Choice, planner: Planner, evaluator: ResultEvaluator, *, before: str) -> DueUpdate | None:
     """Return the update that the result of a choice needs before a day, if a release for it is out and the user allows it."""
-    result, space = result_of(evaluator.read, planner, choice), planner.space
+    result, space = deployment_after(evaluator.deployment, planner, choice), planner.space
     end = evaluator.stream_end(result)
     if end is None or end.day >= before or space.move(OS_MINOR_RELEASE) is None:
         return None
@@ -74,7 +74,7 @@ def prefer_newest_minor(search: TargetSearch, plan: TargetResult, as_of: str) ->
         best = minors.pop()
         worse = {*range(best), *minors}
         search.excluded = excluded_before | {((OS_MINOR_RELEASE, node.name), minor) for node in nodes for minor in worse}
-        newer = search.cheapest(inconclusive=plan.opened)
+        newer = search.cheapest(inconclusive=plan.inconclusive_clauses)
         if newer.exists and newer.changed_fields == plan.changed_fields:
             return newer
     search.excluded = excluded_before

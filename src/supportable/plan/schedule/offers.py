@@ -49,7 +49,7 @@ def offers_of(evaluator: ResultEvaluator, *, ends: str | None = None) -> Iterato
     """Yield the offers, bought or not, for products that have expired on the date of these answers."""
     # Do not make offers for nodes that may exist but were not listed.
     deployment = evaluator.known.with_all_nodes(evaluator.known.nodes) if evaluator.known.nodes else evaluator.known
-    failures = evaluator.failures(evaluator.read)
+    failures = evaluator.failures(evaluator.deployment)
     if not failures:
         return
     ended = {failure.outcome.clause.id for failure in failures if not failure.bought}

@@ -39,7 +39,7 @@ def unmet_today(planner: Planner, choice: Choice) -> set[int]:
     return {number for number in unmet if not is_future_pack(requirements[number].pack)}
 
 
-def part_of(planner: Planner, choice: Choice, steps: Sequence[PlanStep]) -> Choice:
+def choice_after_steps(planner: Planner, choice: Choice, steps: Sequence[PlanStep]) -> Choice:
     """Return the part of a plan's choice that holds once these steps are done."""
     finished = {fact_ref for step in steps for fact_ref in fact_refs_set_by(step)}
     if any(step.field == WORKLOAD_RELEASE for step in steps):

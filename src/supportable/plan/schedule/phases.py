@@ -26,7 +26,7 @@ from supportable.plan.schedule.migration import (
     list_migration_steps,
 )
 from supportable.plan.schedule.offers import Offer
-from supportable.plan.schedule.partial_work import fact_refs_set_by, new_values, part_of, unmet_today
+from supportable.plan.schedule.partial_work import choice_after_steps, fact_refs_set_by, new_values, unmet_today
 from supportable.plan.schedule.route import Route, main_fact
 from supportable.plan.schedule.step_order import order_steps
 from supportable.plan.search.search import Choice, Planner
@@ -36,7 +36,7 @@ from supportable.policy.engine.evaluate import evaluate
 from supportable.upgrades.parts import Method
 from supportable.upgrades.way import find_upgrade_path
 
-__all__ = ["MIGRATION_FIELDS", "ROLE", "VALIDATION", "DueWork", "fact_refs_set_by", "phases_of"]
+__all__ = ["MIGRATION_FIELDS", "ROLE", "VALIDATION", "DueWork", "fact_refs_set_by", "group_by_deadline"]
 
 SOON_DAYS = 365
 """If the application and the operating system are both due within this many days, they are replaced in one migration."""
@@ -50,7 +50,7 @@ class DueWork(NamedTuple):
     steps: tuple[PlanStep, ...]
 
 
-def phases_of(
+def group_by_deadline(
     choice: Choice, work: Sequence[PlanStep], *, planner: Planner, evaluator: ResultEvaluator, bought: Sequence[Offer], route: Route
 ) -> list[DueWork]:
     """Group steps by the end of support of what they replace, or by the end of the extended support `bought` for it.
@@ -61,7 +61,7 @@ def phases_of(
     later = [step for step in work if step not in due_today]
     own_deadlines: list[tuple[PlanStep, Deadline | None]] = []
     for step in later:
-        all_others = part_of(planner, choice, [other for other in work if other is not step])
+        all_others = choice_after_steps(planner, choice, [other for other in work if other is not step])
         own_deadlines.append((step, _end_of_extended_support(step, bought) or deadline_of(step, all_others, planner, evaluator)))
     deadline_by_field = {step.field: deadline for step, deadline in own_deadlines}
 
@@ -73,7 +73,7 @@ def phases_of(
     migration_deadlines = [deadline for step, deadline in own_deadlines if step.field in MIGRATION_FIELDS]
     migration_deadline = earliest(migration_deadlines) or earliest(deadline for _, deadline in own_deadlines)
     if migration_deadline is None and later:
-        migration_deadline = first_deadline(part_of(planner, choice, due_today), planner, evaluator)
+        migration_deadline = first_deadline(choice_after_steps(planner, choice, due_today), planner, evaluator)
     if migration_deadline is not None and not are_separate:
         is_soon = migration_deadline.day <= add_days(evaluator.as_of, SOON_DAYS)
         if _should_migrate_at_once(due_today, later, on_new_servers, route, is_soon=is_soon):
@@ -113,7 +113,7 @@ def _list_due_today(planner: Planner, choice: Choice, work: Sequence[PlanStep]) 
     due = list(work)
     for postponed in groups:
         fewer = [step for step in due if step not in postponed]
-        part = part_of(planner, choice, fewer)
+        part = choice_after_steps(planner, choice, fewer)
         unmet = planner.space.requirements(unmet_today(planner, part))
         if all(_awaits_version(rule, planner, part) for rule in unmet):
             due = fewer
@@ -168,7 +168,7 @@ def _can_upgrade_separately(
         return True  # `check` names the chosen release as a target that needs no new operating system.
     else:
         first_steps = [step for step in work if _can_precede_new_os(step, work, planner)]
-    return unmet_today(planner, part_of(planner, choice, first_steps)) <= unmet_today(planner, {})
+    return unmet_today(planner, choice_after_steps(planner, choice, first_steps)) <= unmet_today(planner, {})
 
 
 def _can_precede_new_os(step: PlanStep, work: Sequence[PlanStep], planner: Planner) -> bool:

@@ -23,7 +23,7 @@ def work_that_can_wait(schedule: Schedule, reached: PlanStep, due: DueWork, late
 
     These are all that remain, or else only the rest of that upgrade. `later` are the phases that follow.
     """
-    remaining = schedule.left_of(due.steps)
+    remaining = schedule.list_unfinished(due.steps)
     if postponed := _try_to_postpone(remaining, schedule, due, later):
         return postponed
     if reached.field in MIGRATION_FIELDS and needs_new_cluster(schedule, remaining):
@@ -40,11 +40,11 @@ def _try_to_postpone(steps: tuple[PlanStep, ...], schedule: Schedule, due: DueWo
     # Neither what the user wants nor the end of a begun upgrade can wait.
     if any(rule.pack.issuer == YOU for step in steps for rule in step.unmet_without):
         return None
-    without = fork_after(schedule, [step for step in schedule.left_of(due.steps) if step not in steps])
+    without = fork_after(schedule, [step for step in schedule.list_unfinished(due.steps) if step not in steps])
     if _is_needed(steps, without):
         return None
-    deadline = end_of_replaced(steps, without.choice(), schedule.planner, schedule.answers)
-    if deadline is None or deadline.day < add_days(due.by or schedule.answers.as_of, GAIN_DAYS):
+    deadline = end_of_replaced(steps, without.choice(), schedule.planner, schedule.evaluator)
+    if deadline is None or deadline.day < add_days(due.by or schedule.evaluator.as_of, GAIN_DAYS):
         return None
     for phase in later:
         if (phase.by or "") < deadline.day:

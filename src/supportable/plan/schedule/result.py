@@ -28,7 +28,7 @@ from supportable.upgrades.unfinished import find_unfinished_upgrade
 from supportable.verdict.deciding import FactRef
 
 
-def result_of(deployment: Deployment, planner: Planner, choice: Choice, settings: Choice | None = None) -> Deployment:
+def deployment_after(deployment: Deployment, planner: Planner, choice: Choice, settings: Choice | None = None) -> Deployment:
     """Return a deployment as it would be read after the work of a choice, and after further `settings`.
 
     Values that the choice only assumes are left out, because the answer makes its own assumptions.

@@ -22,8 +22,8 @@ from supportable.plan.schedule.companions import is_left_open, is_relied_on, lis
 from supportable.plan.schedule.hop_steps import fact_refs_on_nodes, is_reached, price_of, steps_for_hop
 from supportable.plan.schedule.migration import migrates_application
 from supportable.plan.schedule.node_states import states_before_plan
-from supportable.plan.schedule.partial_work import fact_refs_set_by, new_value, new_values, part_of, unmet_today
-from supportable.plan.schedule.result import result_of
+from supportable.plan.schedule.partial_work import choice_after_steps, fact_refs_set_by, new_value, new_values, unmet_today
+from supportable.plan.schedule.result import deployment_after
 from supportable.plan.schedule.route import Route
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.search import Choice, Planner
@@ -46,7 +46,7 @@ class Schedule:
     """A point in the simulation of a plan. Only `apply_interim_hop` and `finish` advance it; for a trial, call them on a `fork`."""
 
     def __init__(self, solution: Solution, planner: Planner, evaluator: ResultEvaluator, route: Route) -> None:
-        self.solution, self.planner, self.answers, self.route = solution, planner, evaluator, route
+        self.solution, self.planner, self.evaluator, self.route = solution, planner, evaluator, route
         self.nodes = states_before_plan(planner.space.deployment, evaluator.known)
         self._finished: tuple[PlanStep, ...] = ()
         self._interim_values: Choice = {}
@@ -68,7 +68,7 @@ class Schedule:
 
     def choice(self) -> Choice:
         """Return the values that the work so far has chosen."""
-        return {**part_of(self.planner, self.solution.choice, self._finished), **self._interim_values}
+        return {**choice_after_steps(self.planner, self.solution.choice, self._finished), **self._interim_values}
 
     def result(self) -> Deployment:
         """Return the deployment at this point."""
@@ -76,28 +76,28 @@ class Schedule:
         open_steps = [step for step in self.solution.steps if is_left_open(step, self.solution)]
         open_fact_refs = {fact_ref for step in open_steps for fact_ref in fact_refs_set_by(step)}
         chosen = {fact_ref: value for fact_ref, value in self.choice().items() if fact_ref not in open_fact_refs}
-        result = result_of(self.answers.read, self.planner, chosen, self._settings)
+        result = deployment_after(self.evaluator.deployment, self.planner, chosen, self._settings)
         upgrades_application = any(field in NODE_LEVEL_FIELDS for field, _ in chosen)
         return self.nodes.keep_versions_ahead(result) if upgrades_application else result
 
     def answer(self) -> Answer:
         """Return the answer for the deployment at this point."""
-        return self.answers.answer_for(self.result())
+        return self.evaluator.answer_for(self.result())
 
     def judge(self, scheduled: ScheduledStep) -> ScheduledStep:
         """Return the step that was just carried out, with its answer."""
         result = self.result()
-        return scheduled._replace(after=self.answers.answer_for(result), failures=self.answers.failures(result), result=result)
+        return scheduled._replace(after=self.evaluator.answer_for(result), failures=self.evaluator.failures(result), result=result)
 
-    def left_of(self, steps: Sequence[PlanStep]) -> tuple[PlanStep, ...]:
+    def list_unfinished(self, steps: Sequence[PlanStep]) -> tuple[PlanStep, ...]:
         """Return the steps that are not finished."""
         return tuple(step for step in steps if not _is_part_of_any(step, self._finished))
 
     def runs_on_system(self, *upgrades: PlanStep) -> bool:
         """Return whether the application, after any upgrades, would meet the rules on its operating system at this point."""
-        choice = {**self._interim_values, **part_of(self.planner, self.solution.choice, (*self._finished, *upgrades))}
+        choice = {**self._interim_values, **choice_after_steps(self.planner, self.solution.choice, (*self._finished, *upgrades))}
         unmet = self.planner.space.requirements(unmet_today(self.planner, choice))
-        if look_up_pair({**self.facts(), **new_values(upgrades)}, self.answers.packs) is PairStatus.OMITTED:
+        if look_up_pair({**self.facts(), **new_values(upgrades)}, self.evaluator.packs) is PairStatus.OMITTED:
             return False
         os_rules = [rule for rule in unmet if OS_RELEASE in rule.fields]
         # Rules that do not read the application say nothing about the pair. A `--want` for a later operating system is one of them.
@@ -132,7 +132,7 @@ class Schedule:
     def _chosen_with(self, step: PlanStep) -> list[PlanStep]:
         return list_chosen_with(step, self.solution, self.planner.space)
 
-    def on_the_way(self, hop: Hop, step: PlanStep) -> ScheduledStep:
+    def apply_interim_hop(self, hop: Hop, step: PlanStep) -> ScheduledStep:
         """Apply an intermediate hop that leads to a step, on those of its nodes that lack it."""
         space = self.planner.space
         step = step._replace(items=self.nodes.list_lacking(hop.change, step.items) or step.items)
@@ -214,7 +214,7 @@ class Schedule:
         releases = releases_for(step.field, before)
         # The old application is never installed on a new cluster that gets a new one.
         is_new_pair = step.field == WORKLOAD_RELEASE or (step.field == OS_RELEASE and not moves_with_application)
-        pair = look_up_pair(after, self.answers.packs) if is_new_pair else None
+        pair = look_up_pair(after, self.evaluator.packs) if is_new_pair else None
         behind = self.nodes.list_behind(change, before) if step.field in NODE_LEVEL_FIELDS else ()
         return ScheduledStep(
             step=step,

@@ -80,7 +80,7 @@ class ScheduledStep(NamedTuple):
     """Whether it is an interim update that the end of an update stream calls for."""
     behind: tuple[str, ...] = ()
     """For a release or update of the application that some nodes have already: the other nodes."""
-    passing: tuple[Problem, ...] = ()
+    temporary_problems: tuple[Problem, ...] = ()
     """The problems that last only while some nodes have had the step and others have not."""
     replaceable: tuple[str, ...] = ()
     """If it is the first step in finishing an upgrade: the nodes that are behind, which may leave the cluster instead."""

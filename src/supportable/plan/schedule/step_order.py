@@ -15,7 +15,7 @@ from supportable.plan.schedule.migration import (
     is_for_new_application,
     is_for_new_system,
 )
-from supportable.plan.schedule.partial_work import part_of, unmet_today
+from supportable.plan.schedule.partial_work import choice_after_steps, unmet_today
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import PlanStep
 from supportable.policy.engine.clauses import Level
@@ -88,9 +88,9 @@ def _choose_next(planner: Planner, choice: Choice, ready: Sequence[PlanStep], *,
     updates = [step for step in ready if step.field in RELEASE_FIELD_OF]
     if len(updates) < 2 or ready[0] not in updates:
         return ready[0]
-    failing = unmet_today(planner, part_of(planner, choice, finished))
+    failing = unmet_today(planner, choice_after_steps(planner, choice, finished))
     for update in updates:
-        if unmet_today(planner, part_of(planner, choice, [*finished, update])) <= failing:
+        if unmet_today(planner, choice_after_steps(planner, choice, [*finished, update])) <= failing:
             return update
     return ready[0]
 
@@ -107,5 +107,5 @@ def _list_less_urgent(planner: Planner, choice: Choice, steps: Sequence[PlanStep
     milder = [step for step in resolving if worst not in levels_resolved_by(step)]
     if not milder:
         return []
-    others = part_of(planner, choice, [step for step in steps if step not in milder])
+    others = choice_after_steps(planner, choice, [step for step in steps if step not in milder])
     return milder if unmet_today(planner, others) <= failing else []

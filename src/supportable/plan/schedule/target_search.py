@@ -20,7 +20,7 @@ from supportable.plan.model.future_rules import is_future_pack, later_packs
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.in_place import list_unreachable
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
-from supportable.plan.schedule.result import result_of
+from supportable.plan.schedule.result import deployment_after
 from supportable.plan.search.baseline import Baseline, build_search_exceptions
 from supportable.plan.search.conflicts import find_conflict
 from supportable.plan.search.requirements import may_be_silent
@@ -67,7 +67,7 @@ class TargetResult(NamedTuple):
 
     planner: Planner
     found: SearchResult
-    opened: frozenset[str] = frozenset()
+    inconclusive_clauses: frozenset[str] = frozenset()
     ending: Ending = NOTHING_ENDS
 
     @property
@@ -90,7 +90,7 @@ class TargetResult(NamedTuple):
         return {field for field, _ in self.planner.direct_changes(self.choice)}
 
     def answer(self, evaluator: ResultEvaluator) -> Answer:
-        return evaluator.answer_for(result_of(evaluator.read, self.planner, self.choice))
+        return evaluator.answer_for(deployment_after(evaluator.deployment, self.planner, self.choice))
 
     def list_unmet_without(self, fact_refs: Collection[FactRef]) -> list[Requirement]:
         """Return the requirements that would be unmet if the plan left these facts alone."""
@@ -125,7 +125,7 @@ class TargetSearch:
         requirement_sets: RequirementsByDate,
     ) -> None:
         """`requirement_sets` is a cache that all deployments with the same packs and constraints may share."""
-        self.baseline, self.packs, self.packs_on, self.terms, self.planner_for = baseline, packs, packs_on, constraints, planner_for
+        self.baseline, self.packs, self.packs_on, self.constraints, self.planner_for = baseline, packs, packs_on, constraints, planner_for
         if None not in requirement_sets:
             requirement_sets[None] = RequirementSet(packs, constraints.level, constraints.issuers, constraints.model.rules)
             if not constraints.wanted:
@@ -176,13 +176,13 @@ class TargetSearch:
             return on_listed_pair
         # The unlisted pair is accepted as the only fix for today, as what the user wants, or as the move that `check` names.
         is_named = self.destinations.keys() >= result.changed_fields.intersection((WORKLOAD_RELEASE, OS_RELEASE))
-        if day is None or self.terms.wanted or is_named:
+        if day is None or self.constraints.wanted or is_named:
             return result
         return on_listed_pair  # No plan: merely to last longer is not worth an unlisted pair.
 
     def _search_again(self, result: TargetResult, day: str | None, *, must_hold: set[int]) -> TargetResult:
         """Repeat a search, without exceptions for the requirements with these numbers."""
-        space = self.planner(day, result.opened, result.ending).space
+        space = self.planner(day, result.inconclusive_clauses, result.ending).space
         space.exceptions = space.exceptions._replace(
             may_stay_unknown=space.exceptions.may_stay_unknown - must_hold, lifted=space.exceptions.lifted - must_hold
         )
@@ -220,7 +220,7 @@ class TargetSearch:
                 packs += later_packs(self.packs, self.packs_on(day), day, without=ending.clauses)
             if ending.day is not None:
                 packs += later_packs(self.packs, self.packs_on(ending.day), ending.day, only=ending.clauses)
-            constraints = self.terms
+            constraints = self.constraints
             self._requirement_sets[day, ending] = RequirementSet(
                 [*packs, *constraints.wanted], constraints.level, constraints.issuers, constraints.model.rules
             )
@@ -230,7 +230,7 @@ class TargetSearch:
         self, day: str | None, inconclusive: frozenset[str], ending: Ending = NOTHING_ENDS, *, lifted: frozenset[str] = frozenset()
     ) -> Planner:
         """Return the planner for a state that reaches the level today and, if given, on `day`. The clauses in `lifted` may fail."""
-        constraints, requirement_set = self.terms, self.requirements_on(day, ending)
+        constraints, requirement_set = self.constraints, self.requirements_on(day, ending)
         keep = (*constraints.keep, *self.fixed_platforms)
         exceptions = self._build_exceptions(requirement_set, inconclusive, may_fail=lifted | self.blockers)
         allow = {**constraints.allow, **{field: (value,) for field, value in self.destinations.items()}}
@@ -243,7 +243,7 @@ class TargetSearch:
 
         The fields in `first` are changed before a migration.
         """
-        constraints, usual = self.terms, self.planner(None, inconclusive).space.exceptions.usual
+        constraints, usual = self.constraints, self.planner(None, inconclusive).space.exceptions.usual
         start = with_chosen_values(self.baseline.deployment, {fact_ref: value for fact_ref, value in choice.items() if fact_ref in usual})
         work = {fact_ref: value for fact_ref, value in choice.items() if fact_ref not in usual}
         # A new release of the application reaches the nodes one by one.

@@ -22,7 +22,7 @@ from supportable.plan.schedule.longest import GAIN_DAYS
 from supportable.plan.schedule.migration import MIGRATION_FIELDS, has_step_for
 from supportable.plan.schedule.minor_updates import find_due_update
 from supportable.plan.schedule.offers import Offer
-from supportable.plan.schedule.phases import DueWork, phases_of
+from supportable.plan.schedule.phases import DueWork, group_by_deadline
 from supportable.plan.schedule.postponing import with_postponed, work_that_can_wait
 from supportable.plan.schedule.route import Route
 from supportable.plan.schedule.schedule import Schedule
@@ -35,7 +35,7 @@ from supportable.upgrades.releases import RELEASE_FIELD_OF
 IMMINENT_DAYS = 183
 """An end within this many days is named beside "now". A later one would read as permission to wait."""
 
-JUDGED_MAX = 8
+CHECKED_STEPS_MAX = 8
 """Up to this many steps, the status is shown after each step; with more, only after each phase."""
 
 
@@ -82,7 +82,7 @@ def schedule_phases(
         # The topology is configured as part of installing a new release.
         work = [step for step in work if step.field != TOPOLOGY]
     bought = [offer for offer in offers if offer.bought]
-    waiting = phases_of(solution.choice, work, planner=planner, evaluator=evaluator, bought=bought, route=route)
+    waiting = group_by_deadline(solution.choice, work, planner=planner, evaluator=evaluator, bought=bought, route=route)
     if waiting and waiting[0].by is not None:
         # A minor update may be due now, even if nothing else is.
         waiting.insert(0, DueWork(by=None, because="", steps=()))
@@ -126,7 +126,7 @@ def _carry_out_phase(
 ) -> tuple[Phase | None, list[DueWork]]:
     """Advance the schedule by the part of all `work` that is `due`. Return its phase, if it has steps, and the work that is left."""
     at_start = schedule.fork()
-    steps, later = _carry_out_urgent(schedule, due, later, answer_each=len(work) <= JUDGED_MAX)
+    steps, later = _carry_out_urgent(schedule, due, later, answer_each=len(work) <= CHECKED_STEPS_MAX)
     rebuilding = alternative_on_new_cluster(at_start, due, steps)
     instead = alternative_in_place(at_start, due, steps)
     at_latest = None
@@ -134,7 +134,7 @@ def _carry_out_phase(
         at_latest = _find_imminent_end(steps, schedule)
         keeps_os = not has_step_for(OS_MINOR_RELEASE, work) and not has_step_for(OS_RELEASE, due.steps)
         # A minor update that has a deadline gets a phase of its own instead, from `_update_in_time`.
-        if keeps_os and schedule.answers.stream_end(schedule.result()) is None:
+        if keeps_os and schedule.evaluator.stream_end(schedule.result()) is None:
             update = minor_update(schedule, template=work[0])
             if update is not None:
                 steps.append(update)
@@ -150,7 +150,7 @@ def _carry_out_urgent(
     """Carry out due work. Return the steps done, and the later phases, which gain what can wait after an intermediate release."""
     steps: list[ScheduledStep] = []
     for scheduled in carry_out(schedule, due.steps):
-        unfinished = schedule.left_of(due.steps)
+        unfinished = schedule.list_unfinished(due.steps)
         if not scheduled.interim:
             # There is no answer in the middle of a move to a new cluster, or while other nodes still await the same change.
             is_complete = not scheduled.beside and not has_step_for(scheduled.step.field, unfinished)
@@ -168,9 +168,9 @@ def _carry_out_urgent(
 def _make_phase(steps: Sequence[ScheduledStep], schedule: Schedule) -> Phase:
     """Return the steps that a schedule has just carried out, as a phase that is due now."""
     choice, result = schedule.choice(), schedule.result()
-    after = schedule.answers.answer_for(result)
-    expires = first_deadline(choice, schedule.planner, schedule.answers)
-    last = steps[-1]._replace(after=after, failures=schedule.answers.failures(result), result=result)
+    after = schedule.evaluator.answer_for(result)
+    expires = first_deadline(choice, schedule.planner, schedule.evaluator)
+    last = steps[-1]._replace(after=after, failures=schedule.evaluator.failures(result), result=result)
     return Phase(by=None, steps=(*steps[:-1], last), after=after, choice=choice, result=result, expires=expires)
 
 
@@ -178,17 +178,17 @@ def _find_imminent_end(steps: Sequence[ScheduledStep], schedule: Schedule) -> De
     """Return the first end of what the steps replace, if it is near."""
     if not steps:
         return None
-    deadline = end_of_replaced([scheduled.step for scheduled in steps], {}, schedule.planner, schedule.answers)
-    is_soon = deadline is not None and deadline.day <= add_days(schedule.answers.as_of, IMMINENT_DAYS)
+    deadline = end_of_replaced([scheduled.step for scheduled in steps], {}, schedule.planner, schedule.evaluator)
+    is_soon = deadline is not None and deadline.day <= add_days(schedule.evaluator.as_of, IMMINENT_DAYS)
     return deadline if is_soon else None
 
 
 def _update_in_time(schedule: Schedule, *, template: PlanStep, before: str) -> Iterator[Phase]:
     """Apply and yield the update of a minor release whose fixes end before a day. Its step is made from a copy of `template`."""
-    update = find_due_update(schedule.choice(), schedule.planner, schedule.answers, before=before)
+    update = find_due_update(schedule.choice(), schedule.planner, schedule.evaluator, before=before)
     if update is not None:
         hop = schedule.way_to({OS_MINOR_RELEASE: update.minor}, update.nodes).hops[-1]
-        scheduled = schedule.on_the_way(hop, template._replace(field=OS_RELEASE, items=update.nodes))
+        scheduled = schedule.apply_interim_hop(hop, template._replace(field=OS_RELEASE, items=update.nodes))
         yield _make_phase([scheduled._replace(is_due=True)], schedule)._replace(by=update.deadline.day, because=update.deadline.because)
 
 

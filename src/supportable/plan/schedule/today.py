@@ -17,7 +17,7 @@ from supportable.plan.search.requirements import may_be_silent
 from supportable.plan.search.search_space import CHECK_ONLY, YOU
 from supportable.plan.search.simplify import simplify_choice
 
-OPENED_MAX = 5
+INCONCLUSIVE_ROUNDS_MAX = 5
 """The most rounds in which undecidable clauses are turned into questions for the vendor."""
 
 BLOCKERS_MAX = 4
@@ -58,7 +58,7 @@ def plan_for_today(search: TargetSearch, evaluator: ResultEvaluator, before: Ans
         return result
     best = min(candidates, key=lambda candidate: candidate.cost)
     search.excluded -= set(best.choice.items())
-    if not search.terms.has_own_prices:
+    if not search.constraints.has_own_prices:
         best = follow_fixes(search, best)
     best = prefer_newest_minor(search, best, evaluator.as_of)
     return keep_features(search, best)
@@ -105,7 +105,7 @@ def _with_inconclusive_clauses(search: TargetSearch, blocked: TargetResult) -> T
     """Return a plan that lets as few clauses as possible stay unknown, or `blocked` if there is none."""
     inconclusive: frozenset[str] = frozenset()
     result = blocked
-    for _ in range(OPENED_MAX):
+    for _ in range(INCONCLUSIVE_ROUNDS_MAX):
         candidates = [rule.clause.id for rule in result.conflict() if may_be_silent(rule) and rule.clause.id not in inconclusive]
         if not candidates:
             break

@@ -18,7 +18,7 @@ from supportable.answer.assuming.oldest_node import only_nodes, with_oldest_vers
 from supportable.facts.builds import CUMULATIVE_UPDATE
 from supportable.facts.field_names import EDITION, OS_MINOR_RELEASE, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
-from supportable.plan.schedule.advice import Advice, Order, Phase, advice_of, list_offers, schedule_at_once
+from supportable.plan.schedule.advice import Advice, Phase, WorkOrder, build_advice, list_offers, schedule_at_once
 from supportable.plan.schedule.hazards import is_new_failure
 from supportable.plan.schedule.limits import admits
 from supportable.plan.schedule.planned import Planned
@@ -55,7 +55,7 @@ def finish_upgrade(request: Request, scope: Scope) -> PreliminaryWork | None:
     """Return the steps for the first product whose nodes can catch up in place, safely and within the limits."""
     members = list_members(scope.start.baseline.deployment.filter_facts(lambda _, fact: not is_assumed(fact)))
     for field in (WORKLOAD_RELEASE, OS_RELEASE, *sorted(host_fields())):
-        catch_up = find_catch_up_among(field, members, in_place=scope.search.terms.in_place)
+        catch_up = find_catch_up_among(field, members, in_place=scope.search.constraints.in_place)
         if catch_up is None or not catch_up.is_in_place:
             continue
         newest_node = members[catch_up.done[0]]
@@ -97,7 +97,7 @@ def _schedule_catch_up(catch_up: CatchUp, scope: Scope) -> PreliminaryWork | Non
         if node in (None, *catch_up.behind) and not is_done:
             choice[fact_ref] = catch_up.change[field]
     planner = scope.search.planner_for(space.changing(choice))
-    solution = build_solution(planner, choice, evaluator.packs, scope.search.terms.issuers)
+    solution = build_solution(planner, choice, evaluator.packs, scope.search.constraints.issuers)
     solution = _without_unmet_rules(solution, planner.unmet_after(choice))
     phase = schedule_at_once(solution, planner, evaluator)
     if phase is None:
@@ -123,7 +123,9 @@ def _is_safe(phase: Phase, catch_up: CatchUp, scope: Scope) -> bool:
     """Return whether the nodes that catch up get no new problem. A node that went to a wrong release is not followed."""
     evaluator = scope.answers
     on_nodes_behind = evaluator.failures(only_nodes(scope.start.baseline.assessment.stated, catch_up.behind))
-    unrelated = [failure for failure in evaluator.failures(evaluator.read) if catch_up.change.keys().isdisjoint(failure.outcome.required)]
+    unrelated = [
+        failure for failure in evaluator.failures(evaluator.deployment) if catch_up.change.keys().isdisjoint(failure.outcome.required)
+    ]
     old_failures = (*on_nodes_behind, *unrelated)
     for scheduled in phase.steps:
         if scheduled.pair is PairStatus.OMITTED:
@@ -186,7 +188,7 @@ def _failing_clause_ids(answer: Answer) -> set[str]:
 
 
 def _schedule_now(choice: Choice, planner: Planner, scope: Scope) -> PreliminaryWork | None:
-    solution = build_solution(planner, choice, scope.answers.packs, scope.search.terms.issuers)
+    solution = build_solution(planner, choice, scope.answers.packs, scope.search.constraints.issuers)
     phase = schedule_at_once(solution, planner, scope.answers)
     return PreliminaryWork(scope, planner, solution, phase) if phase else None
 
@@ -195,7 +197,7 @@ def prepend_work(preliminary: PreliminaryWork, rest: Planned, request: Request) 
     """Return the whole plan: the preliminary work, followed by the `rest`, which was planned from its result."""
     scope, planner, solution, phase = preliminary
     offers = list_offers(solution, planner, scope.answers, scope.answers_on, scope.until, before=scope.before)
-    first = advice_of(solution, Order((phase,), tuple(offers)), planner, scope.answers, before=scope.before)
+    first = build_advice(solution, WorkOrder((phase,), tuple(offers)), planner, scope.answers, before=scope.before)
     plan = _join_plans(preliminary, rest.plan)
     advice = _join_advice(first, rest.advice, is_blocked=not plan.solutions)
     path = order_rollout(request, scope, solution, first) if request.path and plan.solutions else None
@@ -236,7 +238,7 @@ def _join_advice(first: Advice, rest: Advice, *, is_blocked: bool) -> Advice:
         start=first.start,
         before=first.before,
         offers=tuple(by_name.values()),
-        settled=first.settled | rest.settled,
+        settled_fields=first.settled_fields | rest.settled_fields,
         hazards=tuple(hazard._replace(number=len(first.steps) + hazard.number) for hazard in rest.hazards),
         short_time=first.short_time or rest.short_time,
     )

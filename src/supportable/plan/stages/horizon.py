@@ -11,7 +11,7 @@ from __future__ import annotations
 from supportable.answer.next_step import NOTICE_DAYS
 from supportable.facts.dates import add_days
 from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_RELEASE
-from supportable.plan.schedule.advice import Order
+from supportable.plan.schedule.advice import WorkOrder
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.targets import Targets
@@ -20,7 +20,7 @@ from supportable.plan.stages.targets import Targets
 _GUEST_FIELDS = (WORKLOAD_RELEASE, OS_RELEASE)
 
 
-def find_nearer_horizon(request: Request, targets: Targets, order: Order) -> str:
+def find_nearer_horizon(request: Request, targets: Targets, order: WorkOrder) -> str:
     """Return an earlier horizon, until which the upgrades in place that `check` advises last; empty if the plan should stay."""
     if request.want or request.until:
         return ""  # The user has chosen the destination or the horizon.
@@ -36,7 +36,7 @@ def find_nearer_horizon(request: Request, targets: Targets, order: Order) -> str
         return ""
 
     # Reversed, so that the earliest end of each field wins.
-    last_days = {end.field: end.day for end in reversed(evaluator.end_dates(evaluator.read))}
+    last_days = {end.field: end.day for end in reversed(evaluator.end_dates(evaluator.deployment))}
     for move in guest_moves:
         last_days[move.fields[0]] = move.until or ""
     guest_days = [last_days.get(field, "") for field in _GUEST_FIELDS]
@@ -44,7 +44,7 @@ def find_nearer_horizon(request: Request, targets: Targets, order: Order) -> str
     return max((day for day in guest_days if soon < day < horizon), default="")
 
 
-def _builds_avoidable_machines(order: Order, *, by: str) -> bool:
+def _builds_avoidable_machines(order: WorkOrder, *, by: str) -> bool:
     """Whether the steps that are due by a day build new machines only to get a newer release."""
     due_steps: list[ScheduledStep] = []
     for phase in order.phases:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.field_names import OS_MINOR_RELEASE
-from supportable.plan.schedule.advice import Order
+from supportable.plan.schedule.advice import WorkOrder
 from supportable.plan.schedule.partial_work import fact_refs_set_by
 from supportable.plan.search.obstacles import KEPT
 from supportable.plan.stages.targets import Targets
@@ -15,14 +15,14 @@ from supportable.upgrades.releases import RELEASE_FIELD_OF
 from supportable.upgrades.successors import is_in_support, successors_of
 
 
-def exclude_ways_through_kept(order: Order, targets: Targets) -> set[str]:
+def exclude_ways_through_kept(order: WorkOrder, targets: Targets) -> set[str]:
     """Find the first target whose upgrade path changes kept fields, and exclude it from later searches. Return those fields, if any."""
     search = targets.scope.search
     changed_fields: set[str] = set()
     for phase in (*order.phases, *order.meanwhile):
         for scheduled in phase.steps:
             changed_fields.update(
-                part.field for part in (scheduled.step, *scheduled.along) if scheduled.interim and part.field in search.terms.keep
+                part.field for part in (scheduled.step, *scheduled.along) if scheduled.interim and part.field in search.constraints.keep
             )
             if not changed_fields or scheduled.interim:
                 continue
@@ -34,9 +34,9 @@ def exclude_ways_through_kept(order: Order, targets: Targets) -> set[str]:
     return set()
 
 
-def drop_alternatives_through_kept(order: Order, targets: Targets) -> Order:
+def drop_alternatives_through_kept(order: WorkOrder, targets: Targets) -> WorkOrder:
     """Return an order without the alternatives that change a kept field."""
-    kept_fields = targets.scope.search.terms.keep
+    kept_fields = targets.scope.search.constraints.keep
     phases = []
     for phase in order.phases:
         changes_kept = any(scheduled.step.field in kept_fields for scheduled in phase.instead)
@@ -46,7 +46,7 @@ def drop_alternatives_through_kept(order: Order, targets: Targets) -> Order:
 
 def find_kept_obstacles(targets: Targets) -> set[str]:
     """Return the kept update fields that leave no plan, or whose update would postpone an end of support before the horizon."""
-    evaluator, kept_fields = targets.scope.answers, targets.scope.search.terms.keep
+    evaluator, kept_fields = targets.scope.answers, targets.scope.search.constraints.keep
     node = evaluator.known.node_views()[0]
 
     def can_be_updated(release: str) -> bool:
@@ -63,10 +63,10 @@ def find_kept_obstacles(targets: Targets) -> set[str]:
             # No update helps a release that has ended as a whole.
             if can_be_updated(release) or is_in_support(release, node.get(release), evaluator.as_of):
                 fields.add(obstacle.field)
-    for end in evaluator.end_dates(evaluator.read):
+    for end in evaluator.end_dates(evaluator.deployment):
         if end.field in kept_fields and end.day < targets.scope.until and can_be_updated(end.field):
             fields.update(update for update, release in RELEASE_FIELD_OF.items() if release == end.field)
-    stream_end = evaluator.stream_end(evaluator.read)
+    stream_end = evaluator.stream_end(evaluator.deployment)
     if stream_end is not None and stream_end.day < targets.scope.until and OS_MINOR_RELEASE in kept_fields:
         fields.add(OS_MINOR_RELEASE)
     return fields

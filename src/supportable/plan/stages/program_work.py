@@ -186,7 +186,7 @@ class ProgramPlanner:
                 new = program._replace(name=name_application(step.facts), version="")
                 if step.step.field in PROGRAM_FIELDS and new.name != name_application(read_application(program.full_name)):
                     reason = "" if steps else " ".join(need.reasons)
-                    steps.append(step._replace(program=ProgramChange(program, new, reason, is_alone=advice.machine)))
+                    steps.append(step._replace(program=ProgramChange(program, new, reason, is_alone=advice.is_single_machine)))
                     program = new
             if steps and not limits.allow:
                 break  # A further upgrade has its own deadline and position.

@@ -79,7 +79,7 @@ def _avoid_unfit_os(planned: Planned, plan_allowing: Callable[[AllowedValues], P
 
 def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, evaluator: ResultEvaluator) -> Planned:
     """Return the main plan with the steps for the programs of `evaluator.deployment`."""
-    advice, whole_system = main.advice, evaluator.read
+    advice, whole_system = main.advice, evaluator.deployment
     parts = [part for phase in advice.phases or advice.meanwhile for part in _split_phase(phase)]
     planner = ProgramPlanner(shared, plan_main, evaluator, advice.start, parts)
     before = evaluator.answer_for(whole_system)
@@ -116,12 +116,12 @@ def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limi
     # A program is judged for each node whose operating system gives it another date.
     by_name = {
         judged_program.name: judged_program
-        for judged_program in evaluator.list_further_programs(evaluator.read)
+        for judged_program in evaluator.list_further_programs(evaluator.deployment)
         if not judged_program.is_on_other_machine
     }
     for judged_program in by_name.values():
         program = judged_program.program
-        own_limits = _find_limits(limits, program, evaluator.read)
+        own_limits = _find_limits(limits, program, evaluator.deployment)
         for program_work in planner.list_work(judged_program.program, own_limits):
             program = follow_steps(program, program_work.steps)
             names = judged_program.names
@@ -202,7 +202,7 @@ def _interleave(parts: Sequence[Phase], work: Sequence[ProgramWork], start: Depl
         finished = [scheduled.step for scheduled in finished_steps]
         upgraded = {step.field: fact_for(step.values[0], INFERRED) for step in other_machine_steps if step in finished}
         main = main.with_facts(forgotten | upgraded)
-        return main.with_programs(follow_steps(program, finished_steps) for program in evaluator.read.programs)
+        return main.with_programs(follow_steps(program, finished_steps) for program in evaluator.deployment.programs)
 
     def check(step: ScheduledStep) -> ScheduledStep:
         result = step.result and add_programs(step.result)

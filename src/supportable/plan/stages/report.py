@@ -10,10 +10,10 @@ from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
 from supportable.plan.path.path import Rollout, plan_rollout
 from supportable.plan.schedule.advice import (
     Advice,
-    Order,
-    advice_of,
-    as_advised,
-    stopgap_of,
+    WorkOrder,
+    build_advice,
+    find_stopgap,
+    sort_as_advised,
 )
 from supportable.plan.schedule.phases import MIGRATION_FIELDS
 from supportable.plan.schedule.planned import Planned
@@ -23,20 +23,20 @@ from supportable.plan.stages.scope import Scope
 from supportable.plan.stages.targets import Targets
 
 
-def gather_report(request: Request, targets: Targets, order: Order, on_progress: Callable[[str], None]) -> Planned:
+def gather_report(request: Request, targets: Targets, order: WorkOrder, on_progress: Callable[[str], None]) -> Planned:
     """Add the remarks on the steps, and the rollout node by node if it was asked for."""
     scope, plan, solution = targets.scope, targets.plan, targets.solution
     evaluator = scope.answers
-    advice = advice_of(solution, order, targets.lasting.planner, evaluator, before=scope.before)
-    advice = advice._replace(stopgap=stopgap_of(advice, targets.today, evaluator=evaluator))
+    advice = build_advice(solution, order, targets.lasting.planner, evaluator, before=scope.before)
+    advice = advice._replace(stopgap=find_stopgap(advice, targets.today, evaluator=evaluator))
     if plan.met or _keeps_minor_release(advice):
         advice = advice._replace(ended_fixes=find_ended_fixes(scope.start.baseline.context, as_of=evaluator.as_of))
     path = None
     if request.path and solution is not None:
         on_progress("ordering the steps")
-        path = order_rollout(request, scope, solution, advice, targets.lasting.opened)
+        path = order_rollout(request, scope, solution, advice, targets.lasting.inconclusive_clauses)
     if solution is not None:
-        plan = plan._replace(solutions=(as_advised(solution, advice), *plan.solutions[1:]))
+        plan = plan._replace(solutions=(sort_as_advised(solution, advice), *plan.solutions[1:]))
     return Planned(
         plan=plan,
         model=scope.start.model,

@@ -91,7 +91,7 @@ def apply_limits(shared: SharedWork, start: Start, *, in_place: bool, joining: t
 
     if key not in shared.days:
         shared.days[key] = ExpiryFinder(search.requirement_set, shared.packs.dated(involved), question.as_of)
-    evaluator.documents, evaluator.days = question.documents, shared.days[key]
+    evaluator.documents, evaluator.expiry_finder = question.documents, shared.days[key]
     until = _find_last_day(shared, evaluator)
     # `check` has no answer for single documents, and a fleet shares its answers.
     if start.among_many or question.documents:
@@ -105,8 +105,8 @@ def _exclude_unwanted_changes(search: TargetSearch, request: Request, start: Sta
     """Narrow a new search by what the options imply."""
     if extended := find_extended_life_cycles({**request.allow, **request.want}, start.baseline, search.requirement_set):
         search.blockers |= extended
-        search.terms = search.terms._replace(keep=(*search.terms.keep, OS_EDITION))
-    if search.terms.in_place:
+        search.constraints = search.constraints._replace(keep=(*search.constraints.keep, OS_EDITION))
+    if search.constraints.in_place:
         search.exclude_new_machines()
     limited_fields = request.limits.fields_by_option.values()
     if HYPERVISOR_VERSION in limited_fields and HYPERVISOR not in limited_fields:
@@ -162,7 +162,7 @@ def _find_last_day(shared: SharedWork, evaluator: ResultEvaluator) -> str:
     last_day = shared.until
     if shared.request.until:
         return last_day
-    for end in evaluator.end_dates(evaluator.read):
+    for end in evaluator.end_dates(evaluator.deployment):
         if end.kind is EndKind.OFFER and end.day < shared.until:
             last_day = max(last_day, years_after(end.day, 1))
     return last_day

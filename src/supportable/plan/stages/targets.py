@@ -17,9 +17,9 @@ from supportable.answer.steps.decide import decide
 from supportable.facts.dates import years_after
 from supportable.facts.field_names import OS_RELEASE, OS_SERVICE_PACK
 from supportable.plan.schedule.ended_targets import EndedTarget, find_ended_targets
-from supportable.plan.schedule.lasting import lasting_plan
+from supportable.plan.schedule.lasting import find_lasting_plan
 from supportable.plan.schedule.minor_updates import with_due_update
-from supportable.plan.schedule.result import result_of
+from supportable.plan.schedule.result import deployment_after
 from supportable.plan.schedule.route import Route, choose_route, without_targets
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult
 from supportable.plan.schedule.today import plan_despite_blockers, plan_for_today
@@ -59,7 +59,7 @@ def choose_targets(shared: SharedWork, scope: Scope, on_progress: Callable[[str]
 
     route = _choose_route(request, scope)._replace(offers_new_cluster=not request.in_place and not start.among_many)
     later_horizons = () if request.until else tuple(years_after(evaluator.as_of, years) for years in LONGER)
-    plan_long_term = partial(lasting_plan, search, until=scope.until, later_horizons=later_horizons, evaluator=evaluator, route=route)
+    plan_long_term = partial(find_lasting_plan, search, until=scope.until, later_horizons=later_horizons, evaluator=evaluator, route=route)
     long_term = plan_long_term(today)
 
     if request.reasons:
@@ -87,14 +87,14 @@ def _find_fix_for_today(shared: SharedWork, scope: Scope) -> tuple[Scope, Target
         if not new_issuers:
             return scope, fix
         joining = (*joining, *new_issuers)
-        scope = apply_limits(shared, scope.start._replace(answer=scope.before), in_place=scope.search.terms.in_place, joining=joining)
+        scope = apply_limits(shared, scope.start._replace(answer=scope.before), in_place=scope.search.constraints.in_place, joining=joining)
 
 
 def _list_vendors_after(fix: TargetResult, shared: SharedWork, scope: Scope) -> Sequence[str]:
     """Return the vendors after a move to another platform, operating system or service pack, unless the user named the vendors."""
-    if scope.search.terms.issuers or not fix.exists or fix.changed_fields.isdisjoint((*PLATFORMS, OS_RELEASE, OS_SERVICE_PACK)):
+    if scope.search.constraints.issuers or not fix.exists or fix.changed_fields.isdisjoint((*PLATFORMS, OS_RELEASE, OS_SERVICE_PACK)):
         return ()
-    result = result_of(scope.answers.read, fix.planner, fix.choice)
+    result = deployment_after(scope.answers.deployment, fix.planner, fix.choice)
     return context_for_packs(result, shared.selected_packs, applying=()).involved
 
 
@@ -107,12 +107,12 @@ def _name_allowed_updates(solution: Solution, request: Request, planner: Planner
         for field, node in planner.direct_changes(solution.choice):
             if field == release:
                 choice.setdefault((update, node), request.allow[update][-1])
-    return solution if choice == solution.choice else build_solution(planner, choice, scope.answers.packs, scope.search.terms.issuers)
+    return solution if choice == solution.choice else build_solution(planner, choice, scope.answers.packs, scope.search.constraints.issuers)
 
 
 def _choose_route(request: Request, scope: Scope) -> Route:
     """Return the route that `check` names, within the user's limits. Own prices or an own date choose the releases instead."""
-    start, in_place = scope.start, scope.search.terms.in_place
+    start, in_place = scope.start, scope.search.constraints.in_place
     decision = decide(start.baseline.assessment, as_of=start.judgement.as_of)
     steps = find_next_steps(decision, start.baseline.assessment, start.judgement.waivers)
     route = choose_route(steps, scope.until, request.limits._replace(in_place=in_place))
