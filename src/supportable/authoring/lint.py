@@ -52,7 +52,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.shared_names import displaced_names
 from supportable.facts.vocabulary import latest_vocabulary, use_only
 from supportable.files.yaml_checks import typo_hint
-from supportable.plan.make import load_model, planner_for
+from supportable.plan.make import load_model, make_planner
 from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack, select
 from supportable.policy.engine.compile import Compiled
@@ -126,7 +126,7 @@ def policy_lint(
     issuers = _group_by_issuer(linted)
     vendor_results = [_compare_documents(issuer_packs, as_of) for issuer_packs in issuers] if deep else []
     dead_end_results = (
-        [dead_ends(issuer_packs, as_of, load_model(None, as_of), make_planner=planner_for) for issuer_packs in issuers] if ends else []
+        [dead_ends(issuer_packs, as_of, load_model(None, as_of), make_planner=make_planner) for issuer_packs in issuers] if ends else []
     )
 
     results = flaws_report.FoundFlaws(pack_results, vendor_results, dead_end_results, as_of, _check_typical_systems(linted, cache))

@@ -37,7 +37,7 @@ from supportable.plan.stages.order import check_each_state, put_in_order
 from supportable.plan.stages.report import gather_report, without_steps
 from supportable.plan.stages.request import Request as Request
 from supportable.plan.stages.scope import apply_limits
-from supportable.plan.stages.scope import planner_for as planner_for
+from supportable.plan.stages.scope import make_planner as make_planner
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import find_start
 from supportable.plan.stages.targets import choose_targets

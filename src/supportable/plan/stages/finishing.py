@@ -66,7 +66,7 @@ def finish_upgrade(request: Request, scope: Scope) -> PreliminaryWork | None:
             continue
         if find_catch_up(field, with_oldest_version(preliminary.phase.result)):
             continue  # The nodes would still differ, and the rest of the plan must start from nodes that are alike.
-        if _is_safe(preliminary.phase, catch_up, scope) and not _is_detour(preliminary.phase, catch_up, members, scope.answers.as_of):
+        if _is_safe(preliminary.phase, catch_up, scope) and not _is_detour(preliminary.phase, catch_up, members, scope.evaluator.as_of):
             return preliminary
     return None
 
@@ -86,7 +86,7 @@ def _is_within_limits(change: KnownValues, newest_node: KnownValues, request: Re
 
 def _schedule_catch_up(catch_up: CatchUp, scope: Scope) -> PreliminaryWork | None:
     """Return the steps with which the nodes catch up; `None` if a plan cannot make this change."""
-    space, evaluator = scope.search.planner(day=None, inconclusive=frozenset()).space, scope.answers
+    space, evaluator = scope.search.planner(day=None, inconclusive=frozenset()).space, scope.evaluator
     main_field = changed_field(catch_up.change)
     if space.move(main_field) is None:
         return None
@@ -121,7 +121,7 @@ def _without_unmet_rules(solution: Solution, unmet: Container[int]) -> Solution:
 
 def _is_safe(phase: Phase, catch_up: CatchUp, scope: Scope) -> bool:
     """Return whether the nodes that catch up get no new problem. A node that went to a wrong release is not followed."""
-    evaluator = scope.answers
+    evaluator = scope.evaluator
     on_nodes_behind = evaluator.failures(only_nodes(scope.start.baseline.assessment.stated, catch_up.behind))
     unrelated = [
         failure for failure in evaluator.failures(evaluator.deployment) if catch_up.change.keys().isdisjoint(failure.outcome.required)
@@ -167,7 +167,7 @@ def change_settings_first(preliminary: PreliminaryWork) -> PreliminaryWork | Non
     scope = preliminary.scope
     if not scope.before.findings or not preliminary.phase.after.findings:
         return None
-    today = plan_for_today(scope.search, scope.answers, scope.before)
+    today = plan_for_today(scope.search, scope.evaluator, scope.before)
     moves = today.planner.space.model.moves
     settings = {}
     for fact_ref in today.planner.direct_changes(today.choice):
@@ -188,16 +188,16 @@ def _failing_clause_ids(answer: Answer) -> set[str]:
 
 
 def _schedule_now(choice: Choice, planner: Planner, scope: Scope) -> PreliminaryWork | None:
-    solution = build_solution(planner, choice, scope.answers.packs, scope.search.constraints.issuers)
-    phase = schedule_at_once(solution, planner, scope.answers)
+    solution = build_solution(planner, choice, scope.evaluator.packs, scope.search.constraints.issuers)
+    phase = schedule_at_once(solution, planner, scope.evaluator)
     return PreliminaryWork(scope, planner, solution, phase) if phase else None
 
 
 def prepend_work(preliminary: PreliminaryWork, rest: Planned, request: Request) -> Planned:
     """Return the whole plan: the preliminary work, followed by the `rest`, which was planned from its result."""
     scope, planner, solution, phase = preliminary
-    offers = list_offers(solution, planner, scope.answers, scope.answers_on, scope.until, before=scope.before)
-    first = build_advice(solution, WorkOrder((phase,), tuple(offers)), planner, scope.answers, before=scope.before)
+    offers = list_offers(solution, planner, scope.evaluator, scope.evaluator_on, scope.until, before=scope.before)
+    first = build_advice(solution, WorkOrder((phase,), tuple(offers)), planner, scope.evaluator, before=scope.before)
     plan = _join_plans(preliminary, rest.plan)
     advice = _join_advice(first, rest.advice, is_blocked=not plan.solutions)
     path = order_rollout(request, scope, solution, first) if request.path and plan.solutions else None
@@ -206,7 +206,7 @@ def prepend_work(preliminary: PreliminaryWork, rest: Planned, request: Request) 
 
 def _join_plans(preliminary: PreliminaryWork, rest: Plan) -> Plan:
     solution, start = preliminary.solution, preliminary.planner.space.deployment
-    plan = rest._replace(deployment=start, current_verdicts=judge_for(start, preliminary.scope.answers.packs, rest.issuers), met=False)
+    plan = rest._replace(deployment=start, current_verdicts=judge_for(start, preliminary.scope.evaluator.packs, rest.issuers), met=False)
     if rest.met or rest.identity_checks:
         # The rest needs no change, or cannot be planned until more facts are known. The preliminary steps are the whole plan then.
         duties = tuple(list_duties((*plan.current_verdicts, *solution.verdicts)))

@@ -25,7 +25,7 @@ def find_nearer_horizon(request: Request, targets: Targets, order: WorkOrder) ->
     if request.want or request.until:
         return ""  # The user has chosen the destination or the horizon.
 
-    route, evaluator = targets.route, targets.scope.answers
+    route, evaluator = targets.route, targets.scope.evaluator
     moves = (*route.unconfirmed, *route.targets)
     guest_moves = [move for move in moves if move.fields[0] in _GUEST_FIELDS]
     if not guest_moves or not route.keeps_cluster:

@@ -46,7 +46,7 @@ def drop_alternatives_through_kept(order: WorkOrder, targets: Targets) -> WorkOr
 
 def find_kept_obstacles(targets: Targets) -> set[str]:
     """Return the kept update fields that leave no plan, or whose update would postpone an end of support before the horizon."""
-    evaluator, kept_fields = targets.scope.answers, targets.scope.search.constraints.keep
+    evaluator, kept_fields = targets.scope.evaluator, targets.scope.search.constraints.keep
     node = evaluator.known.node_views()[0]
 
     def can_be_updated(release: str) -> bool:

@@ -42,7 +42,7 @@ def plan_with_programs(shared: SharedWork, plan_main: PlanMain, deployment: Depl
     """Return the plan for a system that has programs."""
     request, limits = shared.request, shared.request.limits.without_programs()
     whole_system = with_most_urgent_instance(deployment, assessment_of(shared.judge(deployment)).normalised.context_for)
-    evaluator = shared.answers_on(shared.question.as_of, whole_system, involved=shared.issuers, brief=among_many)
+    evaluator = shared.evaluator_on(shared.question.as_of, whole_system, involved=shared.issuers, brief=among_many)
     evaluator.documents = shared.question.documents
 
     def plan_allowing(allow: AllowedValues) -> Planned:

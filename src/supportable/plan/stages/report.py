@@ -26,7 +26,7 @@ from supportable.plan.stages.targets import Targets
 def gather_report(request: Request, targets: Targets, order: WorkOrder, on_progress: Callable[[str], None]) -> Planned:
     """Add the remarks on the steps, and the rollout node by node if it was asked for."""
     scope, plan, solution = targets.scope, targets.plan, targets.solution
-    evaluator = scope.answers
+    evaluator = scope.evaluator
     advice = build_advice(solution, order, targets.lasting.planner, evaluator, before=scope.before)
     advice = advice._replace(stopgap=find_stopgap(advice, targets.today, evaluator=evaluator))
     if plan.met or _keeps_minor_release(advice):
@@ -87,4 +87,4 @@ def order_rollout(
             due_values[fact_ref] = value
     before_migration = takewhile(lambda step: step.field not in MIGRATION_FIELDS, advice.first)
     space, work = scope.search.rollout_space(inconclusive, due_values, first=[step.field for step in before_migration])
-    return plan_rollout(space, work, request.out_at_once, scope.answers.find_last_day)
+    return plan_rollout(space, work, request.out_at_once, scope.evaluator.find_last_day)

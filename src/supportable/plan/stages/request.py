@@ -9,7 +9,7 @@ from supportable.plan.model.option_values import AllowedValues
 from supportable.plan.schedule.limits import Limits, TargetChoice, UnreadLimit
 from supportable.policy.engine.clauses import Level
 
-LONGER = (6, 4)
+PREFERRED_YEARS = (6, 4)
 """The lifetimes of a plan, in years, that are preferred to the default one if they cost little more."""
 
 

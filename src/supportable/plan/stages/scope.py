@@ -54,8 +54,8 @@ class Scope(NamedTuple):
     involved: tuple[str, ...]
     """The vendors whose rules count."""
     search: TargetSearch
-    answers: ResultEvaluator
-    answers_on: Callable[[str], ResultEvaluator]
+    evaluator: ResultEvaluator
+    evaluator_on: Callable[[str], ResultEvaluator]
     until: str
     """The day until which the result must last."""
 
@@ -72,7 +72,7 @@ def apply_limits(shared: SharedWork, start: Start, *, in_place: bool, joining: t
     else:
         # The cost model lets plans guess the fields that identify the system, so any vendor may turn out to be involved.
         involved = shared.issuers
-    evaluator_on = partial(shared.answers_on, deployment=start.in_effect, involved=involved, brief=start.among_many)
+    evaluator_on = partial(shared.evaluator_on, deployment=start.in_effect, involved=involved, brief=start.among_many)
     divisions = divisions_of(start.judgement.deployment, start.model, request.allow, request.want)
     carried = find_carried_rules(baseline.context, baseline.failures)
     evaluator = evaluator_on(question.as_of)
@@ -83,15 +83,15 @@ def apply_limits(shared: SharedWork, start: Start, *, in_place: bool, joining: t
         return carried.apply_to(multiply_out(evaluator_on(day).packs, divisions))
 
     search = TargetSearch(
-        baseline, packs_on(question.as_of), packs_on, constraints, planner_for, shared.requirement_sets.setdefault(key, {})
+        baseline, packs_on(question.as_of), packs_on, constraints, make_planner, shared.requirement_sets.setdefault(key, {})
     )
     _exclude_unwanted_changes(search, request, start)
     if not start.among_many:
         refuse_disputes(start.judgement, search.requirement_set.fields)
 
-    if key not in shared.days:
-        shared.days[key] = ExpiryFinder(search.requirement_set, shared.packs.dated(involved), question.as_of)
-    evaluator.documents, evaluator.expiry_finder = question.documents, shared.days[key]
+    if key not in shared.expiry_finders:
+        shared.expiry_finders[key] = ExpiryFinder(search.requirement_set, shared.packs.dated(involved), question.as_of)
+    evaluator.documents, evaluator.expiry_finder = question.documents, shared.expiry_finders[key]
     until = _find_last_day(shared, evaluator)
     # `check` has no answer for single documents, and a fleet shares its answers.
     if start.among_many or question.documents:
@@ -188,7 +188,7 @@ def _find_unplanned_versions(request: Request, deployment: Deployment, model: Co
     return unplanned
 
 
-def planner_for(space: SearchSpace) -> Planner:
+def make_planner(space: SearchSpace) -> Planner:
     """Return a planner that falls back on the MaxSAT solver if the extra `plan` is installed."""
     from supportable.plan.search import maxsat
 

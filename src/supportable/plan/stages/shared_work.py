@@ -72,7 +72,7 @@ class SharedWork:
         self.selected_packs = [compiled for compiled in self.packs.today if not request.issuers or compiled.pack.issuer in request.issuers]
         self.issuers = tuple(dict.fromkeys(compiled.pack.issuer for compiled in self.selected_packs))
         self.requirement_sets: dict[object, RequirementsByDate] = {}
-        self.days: dict[object, ExpiryFinder] = {}
+        self.expiry_finders: dict[object, ExpiryFinder] = {}
         self.main_plans: dict[object, Planned] = {}
         """In a fleet, the plans for one application: the main one of systems that have programs, or a program alone."""
         self._answer_caches: dict[tuple[str, bool], SharedAnswers] = {}
@@ -84,7 +84,7 @@ class SharedWork:
         other.request = request
         if request.want != self.request.want:
             # The compiled requirements include the `--want` values.
-            other.requirement_sets, other.days = {}, {}
+            other.requirement_sets, other.expiry_finders = {}, {}
         return other
 
     @property
@@ -107,7 +107,7 @@ class SharedWork:
         """Return the cache of answers for a day."""
         return self._answer_caches.setdefault((day, brief), SharedAnswers(brief=brief))
 
-    def answers_on(self, day: str, deployment: Deployment, *, involved: tuple[str, ...], brief: bool) -> ResultEvaluator:
+    def evaluator_on(self, day: str, deployment: Deployment, *, involved: tuple[str, ...], brief: bool) -> ResultEvaluator:
         """Return the evaluator that checks a deployment, and the states of its plan, on a day."""
         key = (day, involved, brief)
         if key not in self._evaluator_factories:

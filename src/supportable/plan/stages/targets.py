@@ -25,7 +25,7 @@ from supportable.plan.schedule.target_search import PLATFORMS, TargetResult
 from supportable.plan.schedule.today import plan_despite_blockers, plan_for_today
 from supportable.plan.search.search import Planner
 from supportable.plan.search.steps import Plan, Solution, build_plan, build_solution
-from supportable.plan.stages.request import LONGER, Request
+from supportable.plan.stages.request import PREFERRED_YEARS, Request
 from supportable.plan.stages.scope import Scope, apply_limits
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.upgrades.releases import RELEASE_FIELD_OF
@@ -55,10 +55,10 @@ def choose_targets(shared: SharedWork, scope: Scope, on_progress: Callable[[str]
     request, start = shared.request, scope.start
     on_progress(f"searching for changes that stay supported until {scope.until}")
     scope, today = _find_fix_for_today(shared, scope)
-    search, evaluator = scope.search, scope.answers
+    search, evaluator = scope.search, scope.evaluator
 
     route = _choose_route(request, scope)._replace(offers_new_cluster=not request.in_place and not start.among_many)
-    later_horizons = () if request.until else tuple(years_after(evaluator.as_of, years) for years in LONGER)
+    later_horizons = () if request.until else tuple(years_after(evaluator.as_of, years) for years in PREFERRED_YEARS)
     plan_long_term = partial(find_lasting_plan, search, until=scope.until, later_horizons=later_horizons, evaluator=evaluator, route=route)
     long_term = plan_long_term(today)
 
@@ -82,7 +82,7 @@ def _find_fix_for_today(shared: SharedWork, scope: Scope) -> tuple[Scope, Target
     """Return the cheapest fix, and the scope with any vendors that it brings in. Their rules must hold too."""
     joining: tuple[str, ...] = ()
     while True:
-        fix = plan_for_today(scope.search, scope.answers, scope.before)
+        fix = plan_for_today(scope.search, scope.evaluator, scope.before)
         new_issuers = [issuer for issuer in _list_vendors_after(fix, shared, scope) if issuer not in (*scope.involved, *joining)]
         if not new_issuers:
             return scope, fix
@@ -94,7 +94,7 @@ def _list_vendors_after(fix: TargetResult, shared: SharedWork, scope: Scope) -> 
     """Return the vendors after a move to another platform, operating system or service pack, unless the user named the vendors."""
     if scope.search.constraints.issuers or not fix.exists or fix.changed_fields.isdisjoint((*PLATFORMS, OS_RELEASE, OS_SERVICE_PACK)):
         return ()
-    result = deployment_after(scope.answers.deployment, fix.planner, fix.choice)
+    result = deployment_after(scope.evaluator.deployment, fix.planner, fix.choice)
     return context_for_packs(result, shared.selected_packs, applying=()).involved
 
 
@@ -107,7 +107,9 @@ def _name_allowed_updates(solution: Solution, request: Request, planner: Planner
         for field, node in planner.direct_changes(solution.choice):
             if field == release:
                 choice.setdefault((update, node), request.allow[update][-1])
-    return solution if choice == solution.choice else build_solution(planner, choice, scope.answers.packs, scope.search.constraints.issuers)
+    return (
+        solution if choice == solution.choice else build_solution(planner, choice, scope.evaluator.packs, scope.search.constraints.issuers)
+    )
 
 
 def _choose_route(request: Request, scope: Scope) -> Route:
