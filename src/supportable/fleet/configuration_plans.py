@@ -26,7 +26,7 @@ from supportable.fleet.plan_tasks import Task, is_end_of_hosts, list_tasks, list
 from supportable.pages.html import sentence
 from supportable.pages.words import day_in_words, printable
 from supportable.plan.make import Planning
-from supportable.plan.output.offer_words import offer_words
+from supportable.plan.output.offer_words import describe_offer
 from supportable.plan.output.summary import PlanSummary, summary_of
 from supportable.plan.schedule.due_dates import Deadline, earliest
 from supportable.plan.schedule.phases import fact_refs_set_by
@@ -192,7 +192,7 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
         obstacles=tuple(" ".join(obstacle).strip() for obstacle in summary.obstacles),
         first=tuple(fact.field for fact in search.identity_checks),
         asks=() if outcome == NOT_COVERED_OUTCOME else questions,
-        offers=tuple(map(offer_words, advice.offers)),
+        offers=tuple(map(describe_offer, advice.offers)),
         short=early_ends,
     )
     if not has_steps:

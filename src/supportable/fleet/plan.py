@@ -47,7 +47,7 @@ from supportable.fleet.statement import ListedSystem
 from supportable.fleet.support_levels import by_issuer
 from supportable.pages.words import joined
 from supportable.plan.make import Planning, Request
-from supportable.plan.output.words import named
+from supportable.plan.output.words import list_real_names
 from supportable.plan.search.search_space import RequirementSet
 from supportable.policy.load import compiled_packs
 
@@ -272,7 +272,7 @@ def _describe_steps(plan: ConfigurationPlan, nodes: Sequence[str]) -> Iterator[s
         when = f"by {task.by}" if task.by else "now"
         for text in (*task.checks, *(step.title for step in task.steps)):
             yield f"{when}: {text.removesuffix('.')}"
-        if behind := named(own_name(node, nodes) for node in task.behind):
+        if behind := list_real_names(own_name(node, nodes) for node in task.behind):
             yield f"{when}: Nodes that are behind: {joined(behind)}"
 
 

@@ -23,7 +23,7 @@ from supportable.fleet.reports.plan_words import describe_reasons, own_name
 from supportable.pages.words import day_in_words, joined
 from supportable.plan.output.short_steps import shorten_steps
 from supportable.plan.output.step_summary import StepSummary
-from supportable.plan.output.words import named
+from supportable.plan.output.words import list_real_names
 
 _SEE_HOSTS = f"see the sheet {HOSTS_SHEET}"
 
@@ -122,7 +122,7 @@ def _describe_tasks(tasks: Iterable[Task], nodes: Sequence[str]) -> Iterator[str
             first, *others = others
         waiting = [f"Wait until its hosts have {task.waits_for} ({_SEE_HOSTS})."] if task.waits_for else []
         yield " ".join([when, *waiting, *task.checks, first])
-        if lagging_nodes := named(own_name(node, nodes) for node in task.behind):
+        if lagging_nodes := list_real_names(own_name(node, nodes) for node in task.behind):
             yield f"Nodes that are behind: {joined(lagging_nodes)}."
         yield from (f"{when} {title}" for title in others)
 

@@ -21,9 +21,9 @@ from shipped import CACHE
 from supportable.cli import main
 from supportable.pages.mermaid import label
 from supportable.plan import make
-from supportable.plan.output.details import details_of
-from supportable.plan.output.path_pictures import OUT, Row, picture
-from supportable.plan.output.path_words import clause_name, deadlines, path_page, ranges, state_at
+from supportable.plan.output.details import build_details
+from supportable.plan.output.path_pictures import OUT, Row, lay_out_rollout
+from supportable.plan.output.path_words import clause_name, describe_ranges, describe_rollout, list_step_deadlines, state_at
 from supportable.plan.path.deadlines import LastDay
 from supportable.plan.path.path import EvaluatedState, RolloutStep, Stage, StepChange
 from supportable.plan.path.path import Rollout as Way
@@ -129,7 +129,7 @@ def normalised(text: str) -> str:
 def test_every_step_and_clause_appears_in_every_format(name, form):
     """Every format shows each step of the plan and the rollout, and each clause that requires a step, is unmet or blocks the plan."""
     seen = read_back(rendered(name, form), form).replace("`", "").lower()
-    page, path = details_of(planned(name)), planned(name).path
+    page, path = build_details(planned(name)), planned(name).path
     mentioned = [
         page.answer,
         page.core_reason,
@@ -147,7 +147,7 @@ def test_every_step_and_clause_appears_in_every_format(name, form):
     for differences in page.alternatives:
         mentioned += differences
     if path is not None:
-        walked = path_page(path)
+        walked = describe_rollout(path)
         mentioned += [
             walked.answer,
             *walked.notes,
@@ -279,7 +279,7 @@ def test_the_chart_matches_the_evaluated_deployments(name):
     """Every row spans the full width, a node is drawn as offline exactly when it is, and each issuer's level matches the rollout."""
     path = planned(name).path
     assert path is not None
-    drawn = picture(path)
+    drawn = lay_out_rollout(path)
     assert drawn is not None
     for row in (*drawn.rows, *drawn.levels):
         places = spans_of(row)
@@ -322,7 +322,7 @@ def test_meeting_the_deadlines_never_drops_below_the_level(days):
     """Every state that expires before the final one has a timely deadline, and no deadline is spurious or duplicated."""
     path = planned("roll").path
     assert path is not None and len(path.steps) == 7
-    found = deadlines(dated(path, days))
+    found = list_step_deadlines(dated(path, days))
     end = days[-1]
     for at, day in enumerate(days[:-1]):
         if day is not None and (end is None or day < end):
@@ -344,13 +344,13 @@ def test_the_calendar_has_an_event_for_each_deadline():
     events = [event for event in Calendar.from_ical(text).walk() if event.name == "VEVENT"]
 
     days = [event["DTSTART"].dt.isoformat() for event in events]
-    assert days == [DAY, *(deadline.day for deadline in deadlines(path)), "2029-01-09", "2034-11-14"]
+    assert days == [DAY, *(deadline.day for deadline in list_step_deadlines(path)), "2029-01-09", "2034-11-14"]
     assert len({str(event["UID"]) for event in events}) == 5 and "witness" in events[3]["SUMMARY"] + events[3]["DESCRIPTION"]
-    assert all(str(deadline.step) in event["SUMMARY"] for deadline, event in zip(deadlines(path), events[1:], strict=False))
+    assert all(str(deadline.step) in event["SUMMARY"] for deadline, event in zip(list_step_deadlines(path), events[1:], strict=False))
     assert make.render(with_days, "ics") == text and "\r\n" in text
     for form in FORMS:
         assert ("2027-03-15" if form == "json" else "15 March 2027") in " ".join(make.render(with_days, form, full=True).split())
-    drawn = picture(path)
+    drawn = lay_out_rollout(path)
     assert drawn is not None and [(due.day, due.step) for due in drawn.dues] == [("2027-01-15", 1), ("2027-03-15", 3)]
     assert "VJOURNAL" in rendered("no-way", "ics")
     Calendar.from_ical(rendered("hostile", "ics"))
@@ -371,7 +371,7 @@ def test_the_same_plan_gives_the_same_bytes():
 def test_ranges_name_exactly_the_numbers(numbers):
     """Formatting numbers as ranges loses and adds none."""
     mentioned: set[int] = set()
-    for part in re.split(r", | and ", ranges(sorted(numbers))):
+    for part in re.split(r", | and ", describe_ranges(sorted(numbers))):
         first, _, last = part.partition(" to ")
         mentioned |= set(range(int(first), int(last or first) + 1))
     assert mentioned == numbers

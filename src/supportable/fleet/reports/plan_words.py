@@ -39,7 +39,7 @@ from supportable.pages.levels import target_words
 from supportable.pages.numbers import many, number
 from supportable.pages.words import day_in_words, days_in_words, joined, printable
 from supportable.plan.model.estimates import describe_hours
-from supportable.plan.output.words import done_words, inside, value_words
+from supportable.plan.output.words import describe_plan_value, fill_in_title, lower_first
 from supportable.plan.search.baseline import PLACEHOLDER_NODES
 from supportable.verdict.deciding import FactRef
 
@@ -76,8 +76,8 @@ def _describe_row_change(
             items.append(own_name(owner, item_names.get(FIELDS[change.field].listing or "", ())))
     of_items = f" of {', '.join(items)}" if items else ""
     if change.kind == "change" and change.value is not None:
-        return f"{change.field}={value_words(change.value)}{of_items}"
-    values = dict.fromkeys(value_words(solution.choice[fact_ref]) for fact_ref in fact_refs)
+        return f"{change.field}={describe_plan_value(change.value)}{of_items}"
+    values = dict.fromkeys(describe_plan_value(solution.choice[fact_ref]) for fact_ref in fact_refs)
     return f"check {change.field}{of_items}: {' or '.join(values)}"
 
 
@@ -99,7 +99,7 @@ def change_words(report: ChangeReport) -> str:
     if change.kind == "look":
         return f"check {change.field}"
     assert change.value is not None
-    return inside(done_words(report.does, change.field, change.value))
+    return lower_first(fill_in_title(report.does, change.field, change.value))
 
 
 def describe_scope(result: FleetPlan) -> str:

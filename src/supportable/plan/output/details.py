@@ -20,7 +20,15 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.pages.levels import target_words
 from supportable.pages.words import and_more, counted, day_in_words, printable
 from supportable.plan.model.cost_model import CostModel, Price
-from supportable.plan.output.words import done_words, either, expected_values, item_names, named, of, value_words
+from supportable.plan.output.words import (
+    describe_choices,
+    describe_expected_values,
+    describe_plan_value,
+    fill_in_title,
+    item_names,
+    list_real_names,
+    of_items,
+)
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.obstacles import FEATURE_STAYS, BlockedRequirement, Obstacle
 from supportable.plan.search.search_space import YOU, Requirement
@@ -70,7 +78,7 @@ class StepLines(NamedTuple):
         return [text for text in (*self.now, self.must, how_to_find, self.otherwise, self.costs) if text]
 
 
-class Obstruction(NamedTuple):
+class BlockerLines(NamedTuple):
     """A clause from the smallest set that cannot all be met, and the facts that block it."""
 
     requirement: RequirementLines
@@ -107,7 +115,7 @@ class PlanDetails(NamedTuple):
     duties: tuple[RequirementLines, ...]
     others: str
     core_reason: str
-    core: tuple[Obstruction, ...]
+    core: tuple[BlockerLines, ...]
     model: str
     unread: tuple[tuple[str, str], ...]
 
@@ -117,7 +125,7 @@ class PlanDetails(NamedTuple):
         return f"why there is no {'cheaper ' if self.has_plan else ''}plan: {self.core_reason}"
 
 
-def details_of(planned: Planned) -> PlanDetails:
+def build_details(planned: Planned) -> PlanDetails:
     """Return the details of a plan."""
     plan, model = planned.plan, planned.model
     suffix = f" for {', '.join(plan.issuers)}" if plan.issuers else ""
@@ -290,7 +298,7 @@ def _describe_step(step: PlanStep, number: int) -> StepLines:
 
 
 def _describe_title(step: PlanStep) -> str:
-    suffix = of(step.items)
+    suffix = of_items(step.items)
     if step.field in LISTINGS:
         return f"Check whether the list of {step.field} is complete"
     if step.kind in (StepKind.CHECK, StepKind.FIRST):
@@ -298,11 +306,11 @@ def _describe_title(step: PlanStep) -> str:
     value = step.values[0]
     is_unchanged = all(isinstance(fact, Known) and fact.value == value for _, fact in step.old)
     if step.kind is StepKind.CHOOSE and is_unchanged:
-        return f"Keep {step.field}{suffix} at {value_words(value)}"
+        return f"Keep {step.field}{suffix} at {describe_plan_value(value)}"
     if step.kind is StepKind.CHOOSE or not step.does:
-        return f"Set {step.field}{suffix} to {value_words(value)}"
-    on_items = f" ({item_names(step.items)})" if named(step.items) else ""
-    return done_words(step.does, step.field, value) + on_items
+        return f"Set {step.field}{suffix} to {describe_plan_value(value)}"
+    on_items = f" ({item_names(step.items)})" if list_real_names(step.items) else ""
+    return fill_in_title(step.does, step.field, value) + on_items
 
 
 def _describe_current_values(step: PlanStep) -> Iterable[str]:
@@ -312,7 +320,7 @@ def _describe_current_values(step: PlanStep) -> Iterable[str]:
     for value, facts in grouped.items():
         subject = step.field
         if len(grouped) > 1:
-            subject += of([owner for owner, _ in facts if owner is not None])
+            subject += of_items([owner for owner, _ in facts if owner is not None])
         places = list(dict.fromkeys(str(source) for _, fact in facts for source in fact.sources))
         first_places = ", ".join(map(printable, places[:3]))
         where = f" ({first_places}{and_more(places, 3, 'location')})" if places else ""
@@ -324,7 +332,7 @@ def _describe_expectation(step: PlanStep) -> str:
         return _unmet_by_issuer(step)
     if step.kind is not StepKind.CHECK or step.field in LISTINGS:
         return ""
-    return f"the plan assumes: {expected_values(step)}" + (", which is unusual" if step.unusual else "")
+    return f"the plan assumes: {describe_expected_values(step)}" + (", which is unusual" if step.unusual else "")
 
 
 def _unmet_by_issuer(step: PlanStep) -> str:
@@ -334,19 +342,19 @@ def _unmet_by_issuer(step: PlanStep) -> str:
     return f"needed by {counted(counts_by_issuer.total(), 'unmet rule')}: {shares}"
 
 
-def _describe_blocking(blocked: BlockedRequirement, *, with_facts: bool) -> Obstruction:
+def _describe_blocking(blocked: BlockedRequirement, *, with_facts: bool) -> BlockerLines:
     """Describe a blocking clause. Its facts are listed only if there is no plan; otherwise the steps show them."""
     obstacles = blocked.obstacles if with_facts else ()
     facts = [_describe_obstacle(obstacle) for obstacle in obstacles if obstacle.why or not isinstance(obstacle.fact, Unknown)]
-    return Obstruction(requirement_lines_of(blocked.requirement), tuple(facts))
+    return BlockerLines(requirement_lines_of(blocked.requirement), tuple(facts))
 
 
 def _describe_obstacle(obstacle: Obstacle) -> str:
     value = "unknown" if isinstance(obstacle.fact, Unknown) else format_fact(obstacle.fact)
-    reason = obstacle.why or f"it can be changed to {either(obstacle.could_be)}"
-    text = f"{obstacle.field}{of(obstacle.items)} is {value}: {reason}"
+    reason = obstacle.why or f"it can be changed to {describe_choices(obstacle.could_be)}"
+    text = f"{obstacle.field}{of_items(obstacle.items)} is {value}: {reason}"
     if obstacle.later:
-        releases = [f"{value_words(release)} (on {day_in_words(day)})" for release, day in obstacle.later[:_LATER_MAX]]
+        releases = [f"{describe_plan_value(release)} (on {day_in_words(day)})" for release, day in obstacle.later[:_LATER_MAX]]
         text += f"; not yet released: {', '.join(releases)}"
     if len(obstacle.later) > _LATER_MAX:
         text += " and others"

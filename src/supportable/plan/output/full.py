@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 
 from supportable.pages.html import sentence
 from supportable.pages.words import and_more, wrap_lines
-from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, StepLines, details_of
-from supportable.plan.output.path_words import UNMET_HEADING, PathPage, StageLines, path_page
+from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, StepLines, build_details
+from supportable.plan.output.path_words import UNMET_HEADING, RolloutLines, StageLines, describe_rollout
 from supportable.plan.output.summary import summary_of
 from supportable.plan.output.text import paragraphs, wrap_each, wrap_list
 from supportable.plan.output.text import render as screen
@@ -19,7 +19,7 @@ _REQUIREMENTS_MAX, _NAMED_MAX = 3, 16
 
 def render(planned: Planned, width: int = 80) -> str:
     """Return the default report followed by the details."""
-    details, caution = details_of(planned), summary_of(planned).rollout_caution
+    details, caution = build_details(planned), summary_of(planned).rollout_caution
     before = [f"before: {text}" for text in details.now]
     unread = [f"{file}: {reason}" for file, reason in details.unread]
     sections: list[Iterable[str]] = [
@@ -28,7 +28,7 @@ def render(planned: Planned, width: int = 80) -> str:
         [line for step in details.steps for line in _step(step, width)],
         _result(details, width) if details.has_plan else (),
         wrap_lines(caution, width),
-        _rollout_lines(path_page(planned.path), width) if planned.path is not None else (),
+        _rollout_lines(describe_rollout(planned.path), width) if planned.path is not None else (),
         _duties(details, width),
         _other_alternatives(details, width),
         _conflict_lines(details, width),
@@ -71,7 +71,7 @@ def _step(step: StepLines, width: int) -> Iterator[str]:
         yield from wrap_lines(f"and by {names}", width, indent, indent + 2)
 
 
-def _rollout_lines(path: PathPage, width: int) -> Iterator[str]:
+def _rollout_lines(path: RolloutLines, width: int) -> Iterator[str]:
     deadlines = [deadline.text for deadline in path.deadlines]
     yield from wrap_each((sentence(path.answer), *path.notes, path.unknown_facts_note, *deadlines, path.until, *path.start_lines), width)
     for stage in path.stages:

@@ -17,9 +17,9 @@ from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
 from supportable.pages.pictures import bar
 from supportable.pages.words import day_in_words
-from supportable.plan.output.details import DUTIES_HEADING, details_of
-from supportable.plan.output.path_pictures import picture
-from supportable.plan.output.path_words import path_page
+from supportable.plan.output.details import DUTIES_HEADING, build_details
+from supportable.plan.output.path_pictures import lay_out_rollout
+from supportable.plan.output.path_words import describe_rollout
 from supportable.plan.output.summary import ASK_VENDOR, INSTEAD_ON_A_PAGE, OUTLINE, QUESTIONS, summary_of
 from supportable.plan.output.words import describe_duty
 from supportable.plan.schedule.planned import Planned
@@ -45,7 +45,7 @@ _PLAN_FILTERS: Mapping[str, Callable[..., Any]] = {
 
 def render(planned: Planned) -> str:
     """Return the page."""
-    content, summary = details_of(planned), summary_of(planned, on_a_page=True)
+    content, summary = build_details(planned), summary_of(planned, on_a_page=True)
     solutions = planned.plan.solutions
     initial_answer = planned.advice.before
     packs = [compiled.pack for verdict in planned.plan.current_verdicts for compiled in verdict.packs]
@@ -70,8 +70,8 @@ def render(planned: Planned) -> str:
         costs=[step.cost for step in solutions[0].steps] if solutions else [],
         whole=solutions[0].cost if solutions else 0,
         bar=bar,
-        path=path_page(planned.path) if planned.path is not None else None,
-        drawn=picture(planned.path) if planned.path is not None else None,
+        path=describe_rollout(planned.path) if planned.path is not None else None,
+        drawn=lay_out_rollout(planned.path) if planned.path is not None else None,
         folded=FOLDED_AFTER,
         read=summarise_files_read(planned.read) if planned.read or planned.unread else "",
         reports=(),

@@ -9,10 +9,10 @@ from supportable.pages.calendar import Calendar, Entry, write_calendar
 from supportable.pages.html import sentence
 from supportable.pages.words import printable
 from supportable.plan.output.details import requirement_lines_of
-from supportable.plan.output.path_words import path_page
+from supportable.plan.output.path_words import describe_rollout
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import PlanSummary, summary_of
-from supportable.plan.output.words import inside
+from supportable.plan.output.words import lower_first
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.search_space import Requirement
 
@@ -61,7 +61,7 @@ def _advice_events(planned: Planned, summary: PlanSummary) -> Iterator[Entry]:
 
 
 def _list_titles(steps: Sequence[StepSummary]) -> str:
-    return "; ".join(inside(step.title) for step in steps)
+    return "; ".join(lower_first(step.title) for step in steps)
 
 
 def _describe_step(step: StepSummary) -> str:
@@ -73,7 +73,7 @@ def _rollout_events(planned: Planned, summary: PlanSummary) -> Iterator[Entry]:
     """Yield the deadlines of single rollout steps."""
     if planned.path is None:
         return
-    path = path_page(planned.path)
+    path = describe_rollout(planned.path)
     titles = {step.number: step.title for stage in path.stages for step in stage.steps}
     for deadline in path.deadlines:
         steps_due = [f"step {number}: {title}" for number, title in titles.items() if number <= deadline.step]

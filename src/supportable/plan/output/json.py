@@ -19,7 +19,7 @@ from supportable.facts.fact import ABSENT, Absence, Fact, Value
 from supportable.pages.words import printable
 from supportable.plan.model.changing import FactValue
 from supportable.plan.output.blockers import describe_hazard
-from supportable.plan.output.path_words import deadlines
+from supportable.plan.output.path_words import list_step_deadlines
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import PhaseSummary, summary_of
 from supportable.plan.path.path import BrokenRule, EvaluatedState, Rollout, RolloutStep, Stage, StepChange
@@ -215,7 +215,7 @@ def _path(path: Rollout) -> Json:
         "looks": [_expected_fact(fact_ref, expected) for fact_ref, expected in path.expected_facts],
         "start": _state(path.start),
         "stages": [_stage(stage) for stage in path.stages],
-        "deadlines": [{"day": due.day, "do": due.step, "because": list(map(_requirement, due.then))} for due in deadlines(path)],
+        "deadlines": [{"day": due.day, "do": due.step, "because": list(map(_requirement, due.then))} for due in list_step_deadlines(path)],
         "until": until,
         "blocked": [_block(block) for block in path.blocked],
         "beside": _path(path.with_second_machines) if path.with_second_machines is not None else None,

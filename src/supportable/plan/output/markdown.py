@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from supportable.pages.html import sentence
-from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, details_of
-from supportable.plan.output.path_words import UNMET_HEADING, PathPage, path_page
+from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, build_details
+from supportable.plan.output.path_words import UNMET_HEADING, RolloutLines, describe_rollout
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import ASK_VENDOR, INSTEAD, OUTLINE, QUESTIONS, PlanSummary, summary_of
 from supportable.plan.output.words import describe_duty
@@ -19,7 +19,7 @@ from supportable.report.markdown import code, prose, stack_table
 
 def render(planned: Planned, *, full: bool = False) -> str:
     """Return the report with its one checklist. `full` adds the rules behind the steps, their costs and the alternatives."""
-    details, summary = details_of(planned), summary_of(planned)
+    details, summary = build_details(planned), summary_of(planned)
     reasons = [*_levels_by_issuer(details), "", *_outcome(details), "", *_steps(details)]
     sections: dict[str, Iterable[str]] = {
         "What to do": [*_phases(summary), *_bullets(summary.notes)],
@@ -31,7 +31,7 @@ def render(planned: Planned, *, full: bool = False) -> str:
         "Assumptions": _bullets(summary.assumptions),
         DUTIES_HEADING: [f"- {prose(describe_duty(duty.says, duty.issuer))} ({code(duty.clause)})" for duty in details.duties],
         "Steps and the rules that require them": reasons if full else (),
-        "Rollout, step by step": _rollout(path_page(planned.path), summary.rollout_caution) if planned.path is not None else (),
+        "Rollout, step by step": _rollout(describe_rollout(planned.path), summary.rollout_caution) if planned.path is not None else (),
         "Alternatives": _other_alternatives(details) if full else (),
         "Why there is no cheaper plan" if details.has_plan else "Why there is no plan": _conflict(details) if full else (),
         "Not read": [f"- {code(file)}: {prose(reason)}" for file, reason in details.unread],
@@ -113,7 +113,7 @@ def _steps(details: PlanDetails) -> Iterator[str]:
         yield from ("", f"Total cost: {prose(details.cost)}.")
 
 
-def _rollout(path: PathPage, caution: str) -> Iterator[str]:
+def _rollout(path: RolloutLines, caution: str) -> Iterator[str]:
     if caution:
         yield from (prose(caution), "")
     deadlines = [deadline.text for deadline in path.deadlines]

@@ -10,8 +10,8 @@ from collections.abc import Iterator, Sequence
 
 from supportable.pages.mermaid import COLOURS, label
 from supportable.pages.words import day_in_words
-from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, StepLines, details_of, worst_of
-from supportable.plan.output.path_words import PathPage, StageLines, path_page
+from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, StepLines, build_details, worst_of
+from supportable.plan.output.path_words import RolloutLines, StageLines, describe_rollout
 from supportable.plan.output.summary import PhaseSummary, summary_of
 from supportable.plan.output.words import describe_duty
 from supportable.plan.schedule.planned import Planned
@@ -20,13 +20,13 @@ from supportable.plan.search.steps import StepKind
 
 def render(planned: Planned) -> str:
     """Return the flowchart."""
-    path = path_page(planned.path) if planned.path is not None else None
+    path = describe_rollout(planned.path) if planned.path is not None else None
     later_phases = summary_of(planned).phases[1:] if path is not None else ()
-    lines = ["flowchart TD", *(f"    {line}" for line in _lines(details_of(planned), path, later_phases))]
+    lines = ["flowchart TD", *(f"    {line}" for line in _lines(build_details(planned), path, later_phases))]
     return "\n".join([*lines, *(f"    classDef {name} {style}" for name, style in COLOURS.items())]) + "\n"
 
 
-def _lines(details: PlanDetails, path: PathPage | None, later_phases: Sequence[PhaseSummary]) -> Iterator[str]:
+def _lines(details: PlanDetails, path: RolloutLines | None, later_phases: Sequence[PhaseSummary]) -> Iterator[str]:
     now = [f"{levels.issuer}: {levels.now}" for levels in details.levels_by_issuer] or ["no document applies"]
     yield f"now[{label([details.name, details.target, *now])}]:::{worst_of(levels.now_state for levels in details.levels_by_issuer)}"
     if details.has_plan:
@@ -42,7 +42,7 @@ def _lines(details: PlanDetails, path: PathPage | None, later_phases: Sequence[P
     yield from _conflict(details)
 
 
-def _chain(details: PlanDetails, path: PathPage | None, later_phases: Sequence[PhaseSummary]) -> Iterator[str]:
+def _chain(details: PlanDetails, path: RolloutLines | None, later_phases: Sequence[PhaseSummary]) -> Iterator[str]:
     """Yield the steps in order; for a rollout, the checks and then the stages."""
     steps = [step for step in details.steps if path is None or step.kind is StepKind.CHECK]
     previous_id, arrow = "now", "-->"
@@ -82,7 +82,7 @@ def _chain(details: PlanDetails, path: PathPage | None, later_phases: Sequence[P
         yield f"now -.-> way{number} -.-> after"
 
 
-def _rollout(path: PathPage, later_phases: Sequence[PhaseSummary]) -> tuple[list[str], str]:
+def _rollout(path: RolloutLines, later_phases: Sequence[PhaseSummary]) -> tuple[list[str], str]:
     """Return the lines for the stages and the later phases, and the id of the last box."""
     lines = [line for stage in path.stages for line in _stage(stage)]
     due = {deadline.step: deadline.day for deadline in path.deadlines}
@@ -101,7 +101,7 @@ def _rollout(path: PathPage, later_phases: Sequence[PhaseSummary]) -> tuple[list
     return lines, previous_id
 
 
-def _describe_start(path: PathPage) -> Iterator[str]:
+def _describe_start(path: RolloutLines) -> Iterator[str]:
     yield from (text for text in (path.answer, *path.notes, path.unknown_facts_note) if text)
     yield from path.start_lines
     yield from (deadline.text for deadline in path.deadlines)

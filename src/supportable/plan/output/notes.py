@@ -13,7 +13,7 @@ from supportable.pages.words import joined, printable
 from supportable.plan.model.program_limits import is_other_instance, name_product
 from supportable.plan.output.deadline_words import describe_deadline, title_phase
 from supportable.plan.output.step_words import StepWords
-from supportable.plan.output.words import inside
+from supportable.plan.output.words import lower_first
 from supportable.plan.schedule.advice import Advice, Phase
 from supportable.plan.schedule.due_dates import Deadline
 from supportable.plan.schedule.planned import Planned
@@ -85,7 +85,7 @@ def _note_other_work(planned: Planned, advice: Advice) -> Iterator[str]:
     step_words = StepWords(planned, advice)
 
     def list_titles(phase: Phase) -> str:
-        return "; ".join(inside(step_words.title(scheduled, phase.steps)) for scheduled in phase.steps)
+        return "; ".join(lower_first(step_words.title(scheduled, phase.steps)) for scheduled in phase.steps)
 
     if advice.stopgap is not None:
         yield f"As a stopgap: {list_titles(advice.stopgap)}. Result: {step_words.after(advice.stopgap.after)}."

@@ -23,7 +23,7 @@ def name_offers(offers: Iterable[Offer]) -> str:
     return ", and ".join(f"{name} for {joined(covered)}" if covered else name for name, covered in products.items())
 
 
-def offer_words(offer: Offer) -> str:
+def describe_offer(offer: Offer) -> str:
     """Describe an offer, bought or not, with its dates and what it covers."""
     vendor = issuer_name(offer.issuer)
     what = name_offers([offer])
@@ -44,7 +44,7 @@ def warn_of_short_time(advice: Advice) -> Iterator[str]:
     warning = f"Time is short: this work is unlikely to be rehearsed and finished by {describe_deadline(deadline)}."
     is_covered = any(offer.ends == deadline.day for offer in offers)
     yield f"{warning} Arrange extended support first." if is_covered else f"{warning} Ask the vendor how to bridge the gap."
-    yield from map(offer_words, offers)
+    yield from map(describe_offer, offers)
 
 
 def list_other_offers(advice: Advice, *, near: str = "") -> Iterator[str]:
@@ -53,7 +53,7 @@ def list_other_offers(advice: Advice, *, near: str = "") -> Iterator[str]:
         if advice.short_time and advice.short_time.needs(offer):
             continue
         if offer.bought:
-            yield offer_words(offer)
+            yield describe_offer(offer)
         elif not (near and offer.ends and offer.ends > add_days(near, _NEAR_DAYS)):
             rest = " The other problems remain." if offer.ends is None and len(advice.before.problem_groups) > 1 else ""
-            yield f"If you need more time, {offer_words(offer)}{rest}"
+            yield f"If you need more time, {describe_offer(offer)}{rest}"

@@ -14,18 +14,20 @@ from itertools import takewhile
 from supportable.evidence.names import issuer_name
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE
 from supportable.pages.words import day_in_words, joined, printable
-from supportable.plan.output.path_words import NUMBERS, deadlines, work_words
-from supportable.plan.output.words import inside, named
+from supportable.plan.output.path_words import NUMBERS, describe_task, list_step_deadlines
+from supportable.plan.output.words import list_real_names, lower_first
 from supportable.plan.path.path import Rollout, Stage, StageKind
 from supportable.plan.schedule.phases import MIGRATION_FIELDS
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.upgrades.parts import PrerequisiteState
 
-MACHINES = frozenset((OS_RELEASE, HYPERVISOR, SERVICE))
+MACHINE_FIELDS = frozenset((OS_RELEASE, HYPERVISOR, SERVICE))
 """Fields that are usually changed by building new machines."""
 
 
-def order_of(path: Rollout, steps: Sequence[ScheduledStep], *, is_single_machine: bool, has_problems: bool) -> tuple[tuple[str, ...], str]:
+def summarise_rollout(
+    path: Rollout, steps: Sequence[ScheduledStep], *, is_single_machine: bool, has_problems: bool
+) -> tuple[tuple[str, ...], str]:
     """Return one line per stage, and the remarks on the rollout, which begin with the prerequisites that are not met."""
     stages, remarks = _stages_and_status(path, steps, is_single_machine=is_single_machine, has_problems=has_problems)
     prerequisites = (prerequisite for step in steps for prerequisite in step.prerequisites)
@@ -50,7 +52,9 @@ def _stages_and_status(
         if has_problems and not path.start.met:
             remark += " The old one is not fully supported until then."
         return (), remark
-    due = [f"Complete stage {_stage_number(path, deadline.step)} by {day_in_words(deadline.day)}." for deadline in deadlines(path)]
+    due = [
+        f"Complete stage {_stage_number(path, deadline.step)} by {day_in_words(deadline.day)}." for deadline in list_step_deadlines(path)
+    ]
     return tuple(_stage_lines(path)), " ".join([_describe_status(path), *due])
 
 
@@ -59,12 +63,12 @@ def _replaces_machines(path: Rollout) -> bool:
     has_cutover = any(stage.kind is StageKind.TOGETHER for stage in path.stages)
     if not has_cutover and path.with_second_machines is None:
         return False
-    return any(field in MACHINES for stage in path.stages for field, _, _ in stage.does)
+    return any(field in MACHINE_FIELDS for stage in path.stages for field, _, _ in stage.does)
 
 
 def _name_steps_before_migration(steps: Sequence[ScheduledStep]) -> str:
     """Return "Complete step 1 first. ", if some steps but not all precede the first one that needs new machines."""
-    earlier_steps = list(takewhile(lambda scheduled: scheduled.step.field not in (*MACHINES, *MIGRATION_FIELDS), steps))
+    earlier_steps = list(takewhile(lambda scheduled: scheduled.step.field not in (*MACHINE_FIELDS, *MIGRATION_FIELDS), steps))
     if not 0 < len(earlier_steps) < len(steps):
         return ""
     numbers = [str(number) for number, _ in enumerate(earlier_steps, 1)]
@@ -84,17 +88,17 @@ def _order_by_procedure(step: ScheduledStep) -> str:
 
 def _stage_lines(path: Rollout) -> Iterator[str]:
     for stage in path.stages:
-        first, *others = list(dict.fromkeys(work_words(*task) for task in stage.does)) or ["Validate the changes"]
+        first, *others = list(dict.fromkeys(describe_task(*task) for task in stage.does)) or ["Validate the changes"]
         where = _describe_nodes(stage)
-        yield where + joined([inside(first) if where else first, *map(inside, others)])
+        yield where + joined([lower_first(first) if where else first, *map(lower_first, others)])
 
 
 def _describe_nodes(stage: Stage) -> str:
     if stage.kind is not StageKind.ROLLING:
         return ""
     if len(stage.nodes) == 1:
-        return f"{joined(named(stage.nodes)) or 'One node'}: "
-    return f"{joined(named(stage.nodes)) or 'The nodes'}, {NUMBERS.get(stage.at_once, stage.at_once)} at a time: "
+        return f"{joined(list_real_names(stage.nodes)) or 'One node'}: "
+    return f"{joined(list_real_names(stage.nodes)) or 'The nodes'}, {NUMBERS.get(stage.at_once, stage.at_once)} at a time: "
 
 
 def _describe_status(path: Rollout) -> str:

@@ -18,8 +18,8 @@ from supportable.facts.deployment import Deployment
 from supportable.pages.pictures import percent, written
 from supportable.pages.words import printable
 from supportable.plan.model.changing import FactValue
-from supportable.plan.output.path_words import deadlines, state_at
-from supportable.plan.output.words import value_words
+from supportable.plan.output.path_words import list_step_deadlines, state_at
+from supportable.plan.output.words import describe_plan_value
 from supportable.plan.path.path import Rollout, StageKind
 from supportable.plan.path.tasks import VALIDATED_BY
 
@@ -36,7 +36,7 @@ _Values = tuple[tuple[str, FactValue], ...]
 """The fields of a cell with their values."""
 
 
-class Piece(NamedTuple):
+class RowSegment(NamedTuple):
     """A segment of a row: what it shows, its label and its position."""
 
     shows: str
@@ -51,7 +51,7 @@ class Row(NamedTuple):
     """A named row with its segments from left to right."""
 
     name: str
-    pieces: tuple[Piece, ...]
+    pieces: tuple[RowSegment, ...]
 
 
 class Heading(NamedTuple):
@@ -63,7 +63,7 @@ class Heading(NamedTuple):
     more: str = ""
 
 
-class Due(NamedTuple):
+class DeadlineMark(NamedTuple):
     """A deadline: the date, its position, and whether the label goes to its right for lack of room."""
 
     day: str
@@ -88,7 +88,7 @@ class Picture(NamedTuple):
     rows: tuple[Row, ...]
     levels: tuple[Row, ...]
     steps: tuple[Heading, ...]
-    dues: tuple[Due, ...]
+    dues: tuple[DeadlineMark, ...]
     legend: tuple[LegendEntry, ...]
     outs: bool
 
@@ -99,7 +99,7 @@ class Picture(NamedTuple):
         return [state for state in _STATES if state in states]
 
 
-def picture(path: Rollout) -> Picture | None:
+def lay_out_rollout(path: Rollout) -> Picture | None:
     """Return the picture of a path; `None` where it has no step."""
     if not path.stages:
         return None
@@ -117,8 +117,8 @@ def picture(path: Rollout) -> Picture | None:
         if set(states) != {"silent"}:
             level_rows.append(Row(issuer, _merge_into_segments([(state, state) for state in states], edges, "word")))
     deadline_marks = tuple(
-        Due(day=deadline.day, step=deadline.step, at=written(edges[deadline.step]), after=edges[deadline.step] < 45_000)
-        for deadline in deadlines(path)
+        DeadlineMark(day=deadline.day, step=deadline.step, at=written(edges[deadline.step]), after=edges[deadline.step] < 45_000)
+        for deadline in list_step_deadlines(path)
     )
     has_outages = any(piece.shows == OUT for row in rows for piece in row.pieces)
     return Picture(
@@ -181,15 +181,15 @@ def _label_cell(values: _Values | None, legend: dict[_Values, LegendEntry]) -> t
         return OUT, OUT
     if values not in legend:
         number = len(legend)
-        words = tuple(f"{field} {'not known' if value is None else value_words(value)}" for field, value in values)
+        words = tuple(f"{field} {'not known' if value is None else describe_plan_value(value)}" for field, value in values)
         letter = chr(ord("A") + number % 26) + str(number // 26 or "")  # After Z comes A1.
         legend[values] = LegendEntry(f"runs-{number % PATTERNS}", letter, words or ("unchanged",))
     return legend[values].shows, legend[values].letter
 
 
-def _merge_into_segments(cells: Sequence[tuple[str, str]], edges: Sequence[int], kind: str) -> tuple[Piece, ...]:
+def _merge_into_segments(cells: Sequence[tuple[str, str]], edges: Sequence[int], kind: str) -> tuple[RowSegment, ...]:
     """Merge equal adjacent cells into segments. A cell is what it shows and its label, whose `kind` is one of `_LABEL_WIDTHS`."""
-    pieces: list[Piece] = []
+    pieces: list[RowSegment] = []
     end = 0
     for (shows, word), equal_cells in groupby(cells):
         begin, end = end, end + len(list(equal_cells))
@@ -197,7 +197,7 @@ def _merge_into_segments(cells: Sequence[tuple[str, str]], edges: Sequence[int],
         phone_room, wide_room = _LABEL_WIDTHS[OUT if shows == OUT else kind]
         label = word if right - left >= wide_room else ""
         pieces.append(
-            Piece(
+            RowSegment(
                 shows=shows,
                 word=label,
                 rare=right - left < phone_room,

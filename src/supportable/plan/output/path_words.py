@@ -15,7 +15,7 @@ from supportable.pages.levels import target_words
 from supportable.pages.words import counted, day_in_words, joined, printable, shortened
 from supportable.plan.model.changing import FactValue
 from supportable.plan.output.details import RequirementLines, requirement_lines_of, worst_of
-from supportable.plan.output.words import done_words, value_words
+from supportable.plan.output.words import describe_plan_value, fill_in_title
 from supportable.plan.path.path import EvaluatedState, IssuerLevels, Rollout, RolloutStep, RolloutStepKind, Stage, StageKind, StepChange
 from supportable.plan.path.tasks import VALIDATED_BY
 from supportable.plan.search.search_space import Requirement
@@ -25,7 +25,7 @@ NUMBERS = {1: "one", 2: "two", 3: "three", 4: "four"}
 UNMET_HEADING = "Rules not met during the rollout or after its deadlines"
 
 
-class Deadline(NamedTuple):
+class StepDeadline(NamedTuple):
     """A step that must be complete by a date to keep the level, and the requirements that are unmet from the next day."""
 
     day: str
@@ -59,7 +59,7 @@ class StateLines(NamedTuple):
         return [f"{when}: {self.says}", *not_met]
 
 
-class PathStepLines(NamedTuple):
+class RolloutStepLines(NamedTuple):
     """The description of a step. `beside` lists what it resets, and `same` says that the status is unchanged."""
 
     number: int
@@ -82,10 +82,10 @@ class StageLines(NamedTuple):
     title: str
     does: tuple[str, ...]
     throughout: str
-    steps: tuple[PathStepLines, ...]
+    steps: tuple[RolloutStepLines, ...]
 
 
-class PathPage(NamedTuple):
+class RolloutLines(NamedTuple):
     """The description of a rollout, in display order. `clauses` are those that are unmet at any point."""
 
     answer: str
@@ -93,7 +93,7 @@ class PathPage(NamedTuple):
     unknown_facts_note: str
     start: StateLines
     stages: tuple[StageLines, ...]
-    deadlines: tuple[Deadline, ...]
+    deadlines: tuple[StepDeadline, ...]
     until: str
     clauses: tuple[RequirementLines, ...]
     blocked: tuple[tuple[RequirementLines, str], ...]
@@ -104,9 +104,9 @@ class PathPage(NamedTuple):
         return self.start.lines("at the start")
 
 
-def path_page(path: Rollout) -> PathPage:
+def describe_rollout(path: Rollout) -> RolloutLines:
     """Describe a rollout."""
-    due = deadlines(path)
+    due = list_step_deadlines(path)
     requirements = [unmet.requirement for state in path.states for unmet in state.blocking]
     for deadline in due:
         requirements += deadline.then
@@ -117,7 +117,7 @@ def path_page(path: Rollout) -> PathPage:
     for block in path.blocked:
         work = [f"{field} at {current_value_words(value)}" for field, value in block.by]
         blocked.append((requirement_lines_of(block.rule), f"broken by {joined(work)}" if work else "broken from the start"))
-    return PathPage(
+    return RolloutLines(
         answer=_summarise(path),
         notes=tuple(_notes(path)),
         unknown_facts_note=_unknown_facts_note(path),
@@ -140,13 +140,13 @@ def _summarise(path: Rollout) -> str:
     below = [step.number for step in path.below]
     if not below:
         return f"{steps}; the support level is {level} after every step"
-    return f"{steps}; the support level is below {level} after {'step' if len(below) == 1 else 'steps'} {ranges(below)}"
+    return f"{steps}; the support level is below {level} after {'step' if len(below) == 1 else 'steps'} {describe_ranges(below)}"
 
 
-def ranges(numbers: Sequence[int]) -> str:
+def describe_ranges(numbers: Sequence[int]) -> str:
     """Return ascending numbers with those in a row as one range.
 
-    >>> ranges([1, 2, 3, 5, 7, 8])
+    >>> describe_ranges([1, 2, 3, 5, 7, 8])
     '1 to 3, 5, 7 and 8'
     """
     runs: list[list[int]] = []
@@ -250,7 +250,7 @@ def _stages(path: Rollout) -> Iterator[StageLines]:
             yield StageLines(number, _title_stage(stage), does, throughout, steps)
 
 
-def _steps(stage: Stage, *, before: StateLines) -> Iterator[PathStepLines]:
+def _steps(stage: Stage, *, before: StateLines) -> Iterator[RolloutStepLines]:
     first_nodes_by_work: dict[tuple[str, tuple[str, ...]], str] = {}
     for step in stage.steps:
         after = _state_lines(step.after)
@@ -264,7 +264,7 @@ def _steps(stage: Stage, *, before: StateLines) -> Iterator[PathStepLines]:
                 resets = ()
         verb = "is" if len(step.out) == 1 else "are"
         outage = f"while {_names(step.out)} {verb} out" if step.out else ""
-        yield PathStepLines(step.number, title, resets, outage, after, same=after == before)
+        yield RolloutStepLines(step.number, title, resets, outage, after, same=after == before)
         before = after
 
 
@@ -280,24 +280,24 @@ def _title_stage(stage: Stage) -> str:
 
 def _stage_actions(stage: Stage) -> Iterator[str]:
     for field, does, value in stage.does:
-        yield work_words(field, does, value)
+        yield describe_task(field, does, value)
     if not stage.does:
         changes = [change for step in stage.steps for change in step.changes]
-        yield from dict.fromkeys(work_words(change.field, change.does, change.new) for change in changes)
+        yield from dict.fromkeys(describe_task(change.field, change.does, change.new) for change in changes)
 
 
-def work_words(field: str, does: str, value: FactValue) -> str:
+def describe_task(field: str, does: str, value: FactValue) -> str:
     """Describe a task with its target value."""
     if not does:
         return f"Set {field} to {current_value_words(value)}"
     if value is not None and field in FIELDS:
-        return done_words(does, field, value)
+        return fill_in_title(does, field, value)
     return does.replace("{value}", current_value_words(value))
 
 
 def current_value_words(value: FactValue) -> str:
     """Describe a value, which may be unknown."""
-    return "any value" if value is None else value_words(value)
+    return "any value" if value is None else describe_plan_value(value)
 
 
 def _title(step: RolloutStep) -> str:
@@ -327,7 +327,7 @@ def _describe_change(change: StepChange, step: RolloutStep) -> str:
     if change.item is not None and step.nodes != (change.item,):
         text += f" of {printable(change.item)}"
     if change.old is not None:
-        text += f" from {value_words(change.old)}"
+        text += f" from {describe_plan_value(change.old)}"
     text += f" to {current_value_words(change.new)}"
     return f"{text} (intermediate)" if change.detour else text
 
@@ -347,12 +347,12 @@ def _describe_resets(step: RolloutStep) -> Iterator[str]:
                 items.append(change.item)
     for (field, value), items in grouped.items():
         suffix = f" of {_names(items)}" if items and tuple(items) != step.nodes else ""
-        yield f"set {field}{suffix} to {value_words(value)}"
+        yield f"set {field}{suffix} to {describe_plan_value(value)}"
     if open_fields:
         yield f"also reset, to any value: {joined(list(open_fields))}"
 
 
-def deadlines(path: Rollout) -> tuple[Deadline, ...]:
+def list_step_deadlines(path: Rollout) -> tuple[StepDeadline, ...]:
     """Return the deadlines of steps, except those implied by another one or on which the final state expires anyway."""
     if not path.stages:
         return ()
@@ -362,7 +362,7 @@ def deadlines(path: Rollout) -> tuple[Deadline, ...]:
         if before.last is not None and before.last.day is not None:
             last_steps[before.last.day] = (step, before.last.unmet_afterwards)
     end = path.end.last.day if path.end.last is not None else None
-    due: list[Deadline] = []
+    due: list[StepDeadline] = []
     for day, (step, unmet_afterwards) in sorted(last_steps.items()):
         if end is not None and day >= end:
             # A date on which the final state also expires is no reason to hurry.
@@ -370,7 +370,7 @@ def deadlines(path: Rollout) -> tuple[Deadline, ...]:
         if due and step <= due[-1].step:
             continue
         text = f"complete rollout step {step} by {day_in_words(day)}, or support drops below {path.level.word}"
-        due.append(Deadline(day=day, step=step, text=text + _in_brackets(unmet_afterwards), then=unmet_afterwards))
+        due.append(StepDeadline(day=day, step=step, text=text + _in_brackets(unmet_afterwards), then=unmet_afterwards))
     return tuple(due)
 
 

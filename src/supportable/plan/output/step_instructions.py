@@ -13,7 +13,7 @@ from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_REL
 from supportable.pages.words import joined, printable
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.output.impact import moves_services
-from supportable.plan.output.words import done_words, named
+from supportable.plan.output.words import fill_in_title, list_real_names
 from supportable.plan.schedule.minimums import Minimum
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.policy.engine.fixes import Impact
@@ -101,11 +101,11 @@ def list_other_ways(scheduled: ScheduledStep, migration: ScheduledStep, node_nam
     """Return the cases in which a step is not needed, because the nodes that are ahead replace the others."""
     cases = []
     builds_for_migration = scheduled.builds and (scheduled.step.field == OS_RELEASE or not scheduled.beside)
-    ahead = named([name for name in node_names if name not in migration.behind])
+    ahead = list_real_names([name for name in node_names if name not in migration.behind])
     if builds_for_migration and migration.behind and ahead:
         cases.append(f"The new release already runs on {joined(ahead)}. If you are migrating there, build no further machines.")
     if scheduled.replaceable:
-        cases.append(describe_replacing(named(scheduled.replaceable)))
+        cases.append(describe_replacing(list_real_names(scheduled.replaceable)))
     return Checklist(before=tuple(cases))
 
 
@@ -140,7 +140,7 @@ def describe_minimum(minimum: Minimum, scheduled: ScheduledStep) -> str:
 def add_own_work(scheduled: ScheduledStep, checklist: Checklist) -> Checklist:
     """Add the reinstallation and the settings of a step. New machines get their settings before anything moves to them."""
     settings = [setting.how for setting in scheduled.settings]
-    if needs := [f"{label(step.field)}: {done_words('{value}', step.field, step.values[0])}" for step in scheduled.needs]:
+    if needs := [f"{label(step.field)}: {fill_in_title('{value}', step.field, step.values[0])}" for step in scheduled.needs]:
         settings.append(f"Use these settings ({'; '.join(dict.fromkeys(needs))}).")
     work = (REINSTALL, *checklist.do) if scheduled.reinstalls else checklist.do
     return checklist._replace(do=(*settings, *work) if scheduled.builds else (*work, *settings))

@@ -16,7 +16,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.single_server import UNNAMED_NODES
 from supportable.pages.words import joined, printable
-from supportable.plan.output.words import done_words, inside, named
+from supportable.plan.output.words import fill_in_title, list_real_names, lower_first
 from supportable.plan.schedule.phases import ROLE
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.plan.search.baseline import ANOTHER_NODE
@@ -38,7 +38,7 @@ class Machines(NamedTuple):
 
     def name(self, items: Sequence[str]) -> str:
         """Return the words for some of them; empty if they have neither names nor a known number."""
-        names, is_every = named(items), len(items) == self.number
+        names, is_every = list_real_names(items), len(items) == self.number
         if is_every and not self.is_counted and tuple(items) == UNNAMED_NODES:
             return ""  # These two stand for any number of nodes.
         if self.is_single and is_only_counted(names):
@@ -68,18 +68,18 @@ def write_title(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], machin
         verb = "Migrate" if scheduled.builds else "Upgrade"
         return printable(f"{verb} {subject} to {new.name}{' on the new system' if scheduled.beside else ''}")
     step, along = scheduled.step, _describe_accompanying(scheduled.step, scheduled.along)
-    value = (printable(scheduled.name) or done_words("{value}", step.field, step.values[0])) + along
+    value = (printable(scheduled.name) or fill_in_title("{value}", step.field, step.values[0])) + along
     if fix_title:
         action = fix_title
     elif step.values[0] is ABSENT and "{value}" in step.does:
         action = f"Stop using {label(step.field)}"
     else:
-        action = done_words(step.does, step.field, step.values[0]) + along
+        action = fill_in_title(step.does, step.field, step.values[0]) + along
     if scheduled.beside:
         return _name_new_cluster_work(scheduled, phase, machines, value=value, action=action)
     title = _name_work(scheduled, machines, value=value, action=action)
     if scheduled.behind and scheduled.in_place:
-        return f"On {joined(named(scheduled.behind)) or 'the nodes that are behind'}: {inside(title)}"
+        return f"On {joined(list_real_names(scheduled.behind)) or 'the nodes that are behind'}: {lower_first(title)}"
     return title
 
 
@@ -96,7 +96,7 @@ def _name_new_cluster_work(scheduled: ScheduledStep, phase: Sequence[ScheduledSt
         return f"On the new {new}, use {value}"
     if field == WORKLOAD_RELEASE:
         return f"Migrate to {value}"
-    work = f"install {value}" if scheduled.name else inside(action)
+    work = f"install {value}" if scheduled.name else lower_first(action)
     return f"On the new {new}, before the cutover: {work}"
 
 
@@ -113,14 +113,14 @@ def _name_work(scheduled: ScheduledStep, machines: Machines, *, value: str, acti
         return f"Move {targets} to {value}"
     if scheduled.name:
         return f"Update {targets} to {value}" if items else f"Update to {value}"
-    return f"On {targets}: {inside(action)}" if machines.name(items) else action
+    return f"On {targets}: {lower_first(action)}" if machines.name(items) else action
 
 
 def _describe_accompanying(main: PlanStep, along: Sequence[PlanStep]) -> str:
     """Describe the changes that come with a step, as a suffix: an update as part of the name, the rest in brackets."""
     steps = [step for step in along if _belongs_in_title(step)]
     updates = "".join(_describe_update(main, step) for step in steps if step.field in RELEASE_FIELD_OF)
-    names_by_field = {step.field: done_words("", step.field, step.values[0]) for step in steps}
+    names_by_field = {step.field: fill_in_title("", step.field, step.values[0]) for step in steps}
     others = []
     for field, name in names_by_field.items():
         if field not in RELEASE_FIELD_OF and field != TOPOLOGY:
@@ -145,8 +145,8 @@ def _describe_update(main: PlanStep, update: PlanStep) -> str:
     value = update.values[0]
     if main.field == OS_RELEASE == RELEASE_FIELD_OF[update.field]:
         # The vendor may number its service packs like minor releases.
-        release = done_words("{value}", OS_RELEASE, main.values[0])
+        release = fill_in_title("{value}", OS_RELEASE, main.values[0])
         full_name = release_name(update.field, {OS_RELEASE: main.values[0], update.field: value})
         if full_name.startswith(release):
             return full_name.removeprefix(release)
-    return f".{value}" if update.field == OS_MINOR_RELEASE else f" {done_words('', update.field, value)}"
+    return f".{value}" if update.field == OS_MINOR_RELEASE else f" {fill_in_title('', update.field, value)}"

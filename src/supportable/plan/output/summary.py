@@ -159,9 +159,9 @@ def _describe_rollout(planned: Planned, advice: Advice) -> tuple[tuple[str, ...]
     """Return a line for each stage of the rollout, and the remarks on it. Both are empty unless a rollout was computed."""
     if planned.path is None or advice.leading is None:
         return (), ""
-    from supportable.plan.output.path_brief import order_of  # A plan without a rollout needs none of its many words.
+    from supportable.plan.output.path_brief import summarise_rollout  # A plan without a rollout needs none of its many words.
 
-    return order_of(
+    return summarise_rollout(
         planned.path, advice.leading.steps, is_single_machine=advice.is_single_machine, has_problems=bool(advice.before.findings)
     )
 

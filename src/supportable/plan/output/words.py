@@ -18,16 +18,16 @@ _VALUES_MAX = 8
 _MODAL_VERBS = ("must ", "should ", "may ")
 
 
-def done_words(does: str, field: str, value: Value | Absence) -> str:
+def fill_in_title(does: str, field: str, value: Value | Absence) -> str:
     """Fill a step's description with its target value. Without a description, a bare value is prefixed with its field's meaning.
 
-    >>> done_words("Upgrade to {value}", "nodes.os.release", "rhel-9"), done_words("", "workload.service_pack", 3)
+    >>> fill_in_title("Upgrade to {value}", "nodes.os.release", "rhel-9"), fill_in_title("", "workload.service_pack", 3)
     ('Upgrade to RHEL 9', 'SP3')
     """
     if isinstance(value, bool) and " | " in does:
         return does.split(" | ")[0 if value else 1]
-    stands_for_others = not isinstance(value, bool) and value_words(value) != str(value)
-    name = value_words(value) if stands_for_others else name_of(field, value)
+    stands_for_others = not isinstance(value, bool) and describe_plan_value(value) != str(value)
+    name = describe_plan_value(value) if stands_for_others else name_of(field, value)
     if FIELDS[field].kind == "version" and name.isdigit():
         name += ".0"
     if does:
@@ -37,10 +37,10 @@ def done_words(does: str, field: str, value: Value | Absence) -> str:
     return printable(name)
 
 
-def inside(sentence: str) -> str:
+def lower_first(sentence: str) -> str:
     """Lower-case the first letter of a sentence, unless it starts an abbreviation.
 
-    >>> inside("End live migration"), inside("SBD in use: yes")
+    >>> lower_first("End live migration"), lower_first("SBD in use: yes")
     ('end live migration', 'SBD in use: yes')
     """
     return sentence if sentence[1:2].isupper() else f"{sentence[:1].lower()}{sentence[1:]}"
@@ -56,10 +56,10 @@ def describe_duty(says: str, issuer: str) -> str:
     return printable(f"{capitalised(issuer_name(issuer))} says that {subject} {says.removesuffix('.')}.")
 
 
-def named(items: Iterable[str]) -> list[str]:
+def list_real_names(items: Iterable[str]) -> list[str]:
     """Return the names of items, without placeholders. Numbered nodes get none if there are more of them.
 
-    >>> named(["db1", ANOTHER_NODE]), named(["node 1", "node 2", ANOTHER_NODE])
+    >>> list_real_names(["db1", ANOTHER_NODE]), list_real_names(["node 1", "node 2", ANOTHER_NODE])
     (['db1'], [])
     """
     items = tuple(items)
@@ -67,12 +67,12 @@ def named(items: Iterable[str]) -> list[str]:
     return [] if ANOTHER_NODE in items and is_only_counted(names) else names
 
 
-def value_words(value: Value | Absence) -> str:
+def describe_plan_value(value: Value | Absence) -> str:
     """Format a value as in a deployment file, or describe it if it only represents other values.
 
     The search tries one made-up version for each gap between those that rules name, such as "7.3.0.1" for any after 7.3.
 
-    >>> value_words("7.3.0.1"), value_words(ABSENT)
+    >>> describe_plan_value("7.3.0.1"), describe_plan_value(ABSENT)
     ('later than 7.3', 'none')
     """
     text = spell_value(value)
@@ -81,7 +81,7 @@ def value_words(value: Value | Absence) -> str:
     return {"0.0.1": "earlier than any named", "999999": "later than any named"}.get(text, printable(text))
 
 
-def expected_values(step: PlanStep) -> str:
+def describe_expected_values(step: PlanStep) -> str:
     """Describe the results of a check with which the plan works: as a range if possible, otherwise by the shorter list."""
     good, bad, field = step.values, step.other_values, FIELDS[step.field]
     if not bad:
@@ -89,11 +89,11 @@ def expected_values(step: PlanStep) -> str:
     if any(value in OTHER_TEXTS for value in good):
         if len(step.items) > 1:
             return "the same for all of these"
-        return f"anything but {either(value for value in bad if value not in OTHER_TEXTS)}"
+        return f"anything but {describe_choices(value for value in bad if value not in OTHER_TEXTS)}"
     bound = _describe_range(field, good, bad)
     if bound:
         return bound
-    return f"anything but {either(bad)}" if len(bad) < len(good) else either(good)
+    return f"anything but {describe_choices(bad)}" if len(bad) < len(good) else describe_choices(good)
 
 
 def _describe_range(field: Field, good: Sequence[Value | Absence], bad: Sequence[Value | Absence]) -> str:
@@ -107,7 +107,7 @@ def _describe_range(field: Field, good: Sequence[Value | Absence], bad: Sequence
     first, last = is_good.index(True), len(is_good) - 1 - is_good[::-1].index(True)
     if not all(is_good[first : last + 1]):
         return ""
-    low, high = (value_words(ranked[index][2]) for index in (first, last))
+    low, high = (describe_plan_value(ranked[index][2]) for index in (first, last))
     none = " or none" if ABSENT in good else ""
     if first == 0:
         if last < len(is_good) - 1:
@@ -116,19 +116,19 @@ def _describe_range(field: Field, good: Sequence[Value | Absence], bad: Sequence
     return f"at least {low}{none}" if last == len(is_good) - 1 else f"from {low} to {high}{none}"
 
 
-def either(values: Iterable[Value | Absence]) -> str:
+def describe_choices(values: Iterable[Value | Absence]) -> str:
     """Return values as alternatives."""
-    words = [value_words(value) for value in values]
+    words = [describe_plan_value(value) for value in values]
     return joined(shortened(words, _VALUES_MAX), "or")
 
 
-def of(items: Sequence[str]) -> str:
+def of_items(items: Sequence[str]) -> str:
     """Return the suffix " of ITEMS", or nothing if no item has a name."""
-    return f" of {item_names(items)}" if named(items) else ""
+    return f" of {item_names(items)}" if list_real_names(items) else ""
 
 
 def item_names(items: Sequence[str]) -> str:
     """List the first few items that have a name."""
-    names = named(items)
+    names = list_real_names(items)
     more = and_more(names, _ITEMS_MAX)
     return ", ".join(names[:_ITEMS_MAX]) + more
