@@ -74,7 +74,7 @@ def broken_promises(case: Case) -> Iterator[str]:
     if not advice.phases:
         return
     rewritten = case.path.with_name("rewritten.yaml")
-    rewritten.write_text(apply.applied(case.planned, case.path).new, encoding="utf-8")
+    rewritten.write_text(apply.apply_to_file(case.planned, case.path).new, encoding="utf-8")
     answer = checked(rewritten)
     for part in ("status", "conditions", "until"):
         promised, found = getattr(advice.last, part), getattr(answer, part)

@@ -250,7 +250,7 @@ def test_applying_a_plan_gives_the_status_that_it_promised(cases, tmp_path):
         if any(known.listing(listing).items for listing in LISTINGS if listing != "nodes") or not known.listing("nodes").items:
             # The file names nodes where the evidence has none, and leaves other lists out.
             planned = case(name, read_evidence([path]).deployment, day).planned
-        apply.save(apply.applied(planned, path))
+        apply.save(apply.apply_to_file(planned, path))
         answer, promised = checked(read_evidence([path]).deployment, day), planned.advice.last
         assert (answer.status, answer.conditions) == (promised.status, promised.conditions), name
 

@@ -187,7 +187,7 @@ def test_applying_the_plan_rewrites_the_names(tmp_path, old, new):
 
     planned = make.plan([path], make.Request(reasons=False), ADVISOR.question(DAY))
 
-    assert apply.applied(planned, path).new == f"os: Windows Server 2022\ncluster: none\n{new}\n"
+    assert apply.apply_to_file(planned, path).new == f"os: Windows Server 2022\ncluster: none\n{new}\n"
 
 
 @pytest.mark.parametrize("words", ["MySQL 8.4", "application=MySQL 8.4", "workload.release=mysql-8.4"])
@@ -238,7 +238,7 @@ def test_the_only_program_is_planned_and_changed_like_any_other(tmp_path, lines,
     want = make.parse_field_values([f"application={new}"], (), "--want", reading.deployment)
     planned = make.plan([path], make.Request(want=want, reasons=False), ADVISOR.question(DAY))
 
-    assert apply.applied(planned, path).new == text.format(new) and planned.target_met
+    assert apply.apply_to_file(planned, path).new == text.format(new) and planned.target_met
     assert [problem.application for problem in check_change(ADVISOR, reading, new, as_of=DAY).comparison.fixed] == [old]
 
 

@@ -11,7 +11,7 @@ from supportable.facts.field_names import (
     WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS
-from supportable.plan.apply import differences
+from supportable.plan.apply import find_changed_facts
 from supportable.plan.output.summary import summary_of
 from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, Method
 from supportable.upgrades.unfinished import nodes_differ_in
@@ -150,7 +150,7 @@ def unnamed_changes(answer, planned):
     named = {(part.field, part.values[0]): done for done in steps for part in (done.step, *done.along, *done.needs)}
     named |= {(setting.field, setting.value): done for done in steps for setting in done.settings}
     in_evidence = {(found.field, found.value) for found in planned.advice.start.unattributed}
-    for (field, _), value in differences(planned.advice.start, planned.advice.phases[-1].result).items():
+    for (field, _), value in find_changed_facts(planned.advice.start, planned.advice.phases[-1].result).items():
         if value is None or RESTATED.get(field) == value or (field, value) in in_evidence:
             continue
         # The nodes get the application's release, and cluster software that was only derived is written out.

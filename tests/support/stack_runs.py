@@ -141,7 +141,7 @@ def _try_change(advisor, path, target) -> Change:
 
 def _apply(advisor, path, planned) -> State | str:
     try:
-        apply.save(apply.applied(planned, path))
+        apply.save(apply.apply_to_file(planned, path))
     except SupportableError as error:
         return str(error)
     return _state_of(advisor.check(path, **DATES).answer)

@@ -247,7 +247,7 @@ def list_plan_faults(pair: Pair, path) -> Iterator[str]:
 
     after = planned.advice.last
     if plan["advice"]["phases"]:
-        apply.save(apply.applied(planned, path))
+        apply.save(apply.apply_to_file(planned, path))
         followed = check_text(path.name, path.read_text())
         if (followed.group, followed.until) != (after.group, after.until):
             yield f"promises {after.headline!r}, and gives {followed.headline!r}"

@@ -29,8 +29,8 @@ from supportable.facts.fields import TOPIC_PREFIX
 from supportable.files.decoding import decode_with_encoding
 from supportable.files.save import free_name, save_files, save_text
 from supportable.pages.words import counted, printable, wrap_lines
-from supportable.plan.rewrite.deployment import opened
-from supportable.plan.rewrite.rewriting import Change, rewritten
+from supportable.plan.rewrite.deployment import parse_located
+from supportable.plan.rewrite.rewriting import FieldEdit, rewrite_text
 from supportable.plan.rewrite.spelling import with_node_mappings
 
 Given = list[dict[str, Value | None]]
@@ -141,10 +141,10 @@ class Interview(Dialogue):
         new_nodes = [name for name in node_names if name not in nodes_in_file]
         changes = self._list_changes(node_names)
         try:
-            parsed_file = opened(self.original_file.text, self.file.name)
+            parsed_file = parse_located(self.original_file.text, self.file.name)
             if any(new_nodes) or any(change.item for change in changes):
                 parsed_file = with_node_mappings(parsed_file)
-            text = rewritten(parsed_file.text, self.file.name, changes, new_nodes)
+            text = rewrite_text(parsed_file.text, self.file.name, changes, new_nodes)
             text = _add_topics(text, self._answers(), self.file.name)
             codec = self.original_file.encoding.codec
             if text.encode(codec, "replace").decode(codec) != text:
@@ -160,7 +160,7 @@ class Interview(Dialogue):
             text = re.sub(rf"(?m)^ *# [\w.]+: .*# {re.escape(question.text)}\n", "", text)
         save_files([(self.file, self.original_file.encoding.encode(text))], replace=True, private=False)
 
-    def _list_changes(self, node_names: list[str]) -> list[Change]:
+    def _list_changes(self, node_names: list[str]) -> list[FieldEdit]:
         """Return the edits that put the answers into the original file. An answer about the nodes applies to each of them."""
         changes = []
         for field, value in self._answers().items():
@@ -169,9 +169,9 @@ class Interview(Dialogue):
                 continue
             new_value = ABSENT if value == "none" else value
             if field.startswith("nodes."):
-                changes += [Change(field, name, new_value) for name in node_names]
+                changes += [FieldEdit(field, name, new_value) for name in node_names]
             else:
-                changes.append(Change(field, None, new_value))
+                changes.append(FieldEdit(field, None, new_value))
         return changes
 
 

@@ -173,7 +173,7 @@ def _apply(planned: Planned, path: Path, without_asking: bool) -> None:
     from supportable.plan import apply
 
     first_way = planned.plan.solutions[0]
-    edit = apply.applied(planned, path)
+    edit = apply.apply_to_file(planned, path)
     print_report("\n" + (edit.difference(colour()) or f"`{path}` already has these changes\n"))
     for line in apply.reset_reminders(first_way, planned.plan.deployment):
         print_report(f"{line}\n")

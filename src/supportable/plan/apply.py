@@ -30,7 +30,7 @@ from supportable.plan.model.changing import FactValue
 from supportable.plan.rewrite import rewriting
 from supportable.plan.rewrite.aliases import replace_aliases
 from supportable.plan.rewrite.applications import list_fields_in_name, with_new_names
-from supportable.plan.rewrite.deployment import opened
+from supportable.plan.rewrite.deployment import parse_located
 from supportable.plan.rewrite.spelling import with_values
 from supportable.plan.rewrite.statements import contents_of
 from supportable.plan.rewrite.topics import with_topic
@@ -50,13 +50,13 @@ class Rewriting(NamedTuple):
 
     def difference(self, colour: bool = False) -> str:
         """Return a unified diff, empty where nothing changes."""
-        return rewriting.difference(self.old, self.new, self.path.name, colour)
+        return rewriting.make_diff(self.old, self.new, self.path.name, colour)
 
 
-def applied(planned: Planned, path: Path) -> Rewriting:
+def apply_to_file(planned: Planned, path: Path) -> Rewriting:
     """Return a deployment file that states the result of a plan. Nothing is written."""
     advice = planned.advice
-    values = differences(advice.start, advice.phases[-1].result) if advice.phases else {}
+    values = find_changed_facts(advice.start, advice.phases[-1].result) if advice.phases else {}
     if not advice.start.programs or not advice.phases:
         return rewrite(path, values)
 
@@ -103,14 +103,14 @@ def _write_values(old: str, path: Path, values: Mapping[FactRef, FactValue]) -> 
             dropped_topics.append((field, item))
     if dropped_topics:
         # A dropped topic may have no line of its own, because its number is a part of a release's name.
-        stated = contents_of(opened(new, path.name)).values
+        stated = contents_of(parse_located(new, path.name)).values
         still_stated = [fact_ref for fact_ref in dropped_topics if stated.get(fact_ref, ABSENT) is not ABSENT]
         new = with_values(new, path.name, dict.fromkeys(still_stated))
     _require_valid_file(path.name, new)
     return new
 
 
-def differences(before: Deployment, after: Deployment) -> dict[FactRef, FactValue]:
+def find_changed_facts(before: Deployment, after: Deployment) -> dict[FactRef, FactValue]:
     """Return the facts that are stated differently afterwards. One that is no longer stated gets its derived value, if it has one."""
     stated = after.filter_facts(_is_stated)
     old, new = _values_of(before.filter_facts(_is_stated)), _values_of(stated)

@@ -22,9 +22,9 @@ from supportable.facts.fact import ABSENT, INFERRED, Known, NameList, Observatio
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key
 from supportable.plan.apply import rewrite, save
-from supportable.plan.rewrite.edits import removed
-from supportable.plan.rewrite.offsets import comments, edited, spots
-from supportable.plan.rewrite.rewriting import Change, difference, rewritten
+from supportable.plan.rewrite.edits import remove_list_item
+from supportable.plan.rewrite.offsets import apply_text_edits, find_comments, parse_spans
+from supportable.plan.rewrite.rewriting import FieldEdit, make_diff, rewrite_text
 from text_encodings import ENCODINGS
 
 WHOLE = (
@@ -218,24 +218,24 @@ def observations(text: str) -> list[Observation | NameList]:
 
 
 @st.composite
-def changes_of(draw, text: str) -> tuple[list[Change], list[str]]:
+def changes_of(draw, text: str) -> tuple[list[FieldEdit], list[str]]:
     """Generate changes that are valid for a file, and the nodes that they add."""
     names: dict[str, list[str]] = {listing: [] for listing in OF_ITEMS}
     for observation in observations(text):
         if isinstance(observation, Observation) and observation.item is not None and observation.field in names:
             names[observation.field].append(observation.item)
-    made = {field: Change(field, None, draw(values(field))) for field in draw(st.lists(st.sampled_from(WHOLE), unique=True, max_size=3))}
+    made = {field: FieldEdit(field, None, draw(values(field))) for field in draw(st.lists(st.sampled_from(WHOLE), unique=True, max_size=3))}
     keys = {item_key("nodes", name) for name in names["nodes"]}
     added = [name for name in draw(st.lists(st.sampled_from(NAMES), unique=True, max_size=1)) if item_key("nodes", name) not in keys]
     names["nodes"] += added
     for listing, fields in OF_ITEMS.items():
         for name in names[listing]:
             for field in draw(st.lists(st.sampled_from(fields), unique=True, max_size=2)):
-                made[field, name] = Change(field, name, draw(values(field)))
+                made[field, name] = FieldEdit(field, name, draw(values(field)))
     return draw(st.permutations(list(made.values()))), added
 
 
-def changed(old: list[Observation | NameList], changes: list[Change], added=()) -> list[Observation | NameList]:
+def changed(old: list[Observation | NameList], changes: list[FieldEdit], added=()) -> list[Observation | NameList]:
     """Return the observations expected after the changes, computed without any text."""
     made = [one._replace(names=(*one.names, *added)) if isinstance(one, NameList) and one.listing == "nodes" else one for one in old]
     made += [Observation("nodes", name, Source("d.yaml"), name) for name in added]
@@ -284,7 +284,7 @@ def test_a_rewrite_makes_exactly_the_requested_changes(data):
     changes, added = data.draw(changes_of(text))
     # An empty value is read as an omitted one.
     assume(all(change.value != "" for change in changes))
-    new = rewritten(text, "d.yaml", changes, added)
+    new = rewrite_text(text, "d.yaml", changes, added)
     # A product, or `none`, beside another product's release stays unread.
     facts, _ = plain(changed(before, changes, added))
     product, release = facts.get("workload.product"), facts.get("workload.release")
@@ -292,14 +292,14 @@ def test_a_rewrite_makes_exactly_the_requested_changes(data):
         assume(product in FIELDS["workload.release"].family_names and release in FIELDS["workload.release"].family(product))
 
     assert plain(observations(new)) == plain(changed(before, changes, added))
-    assert Counter(comments(text)) == Counter(comments(new))
+    assert Counter(find_comments(text)) == Counter(find_comments(new))
     assert not (set(re.findall("\r?\n", new)) - set(re.findall("\r?\n", text))) or "\n" not in text
     if text.startswith('{"'):
         json.loads(new)
     # A field costs the line it stands on (three where it is a block), an insertion a comma, or a last line its missing end.
     assert lines_lost(text, new) <= 1 + len(added) + sum(3 if change.field == "nodes.hba" else 1 for change in changes)
     assert text.endswith("\n") == new.endswith("\n")
-    assert rewritten(new, "d.yaml", changes) == new
+    assert rewrite_text(new, "d.yaml", changes) == new
 
 
 @pytest.mark.swept(sample=60)
@@ -310,15 +310,15 @@ def test_removing_an_item_keeps_the_other_items_and_all_comments(text, drawn):
     """This is how a topic leaves the list below `uses:`, in any style."""
     load = json.loads if '"deployment"' in text else partial(yaml.load, Loader=yaml.BaseLoader)
     before = load(text)
-    for key, value in spots(text).pairs:
-        if value.kind == "items" and value.below:
-            number = drawn % len(value.below)
-            new = edited(text, removed(text, key, value, number))
+    for key, value in parse_spans(text).pairs:
+        if value.kind == "items" and value.children:
+            number = drawn % len(value.children)
+            new = apply_text_edits(text, remove_list_item(text, key, value, number))
 
             others = before[key.text][:number] + before[key.text][number + 1 :]
             left = load(new)[key.text]
             assert left == others or (left, others) == ("none", [])
-            assert Counter(comments(text)) == Counter(comments(new))
+            assert Counter(find_comments(text)) == Counter(find_comments(new))
 
 
 BLOCK = """\
@@ -340,22 +340,23 @@ contracts:
 # end"""
 
 
-def hunks(old: str, changes: list[Change]) -> list[str]:
+def hunks(old: str, changes: list[FieldEdit]) -> list[str]:
     """Return the lines that a rewrite removes and adds."""
-    return [line for line in difference(old, rewritten(old, "d.yaml", changes), "d.yaml").splitlines()[2:] if line[0] in "+-"]
+    return [line for line in make_diff(old, rewrite_text(old, "d.yaml", changes), "d.yaml").splitlines()[2:] if line[0] in "+-"]
 
 
 def test_only_the_affected_lines_change():
     """A value keeps its quotes, spaces and comment; a new field is inserted next to similar ones."""
     assert hunks(
-        BLOCK, [Change("cluster.service", None, "veritas-cluster-server"), Change("nodes.os.release", "exn2.contoso.local", "windows-2000")]
+        BLOCK,
+        [FieldEdit("cluster.service", None, "veritas-cluster-server"), FieldEdit("nodes.os.release", "exn2.contoso.local", "windows-2000")],
     ) == [
         "-  service:   'mscs'   # since 2003",
         "+  service:   'veritas-cluster-server'   # since 2003",
         '-    os.release: "windows-server-2003"   # same',
         '+    os.release: "windows-2000"   # same',
     ]
-    assert hunks(BLOCK, [Change("nodes.os.service_pack", "EXN1", 2), Change("nodes.os.service_pack", "EXN2", 2)]) == [
+    assert hunks(BLOCK, [FieldEdit("nodes.os.service_pack", "EXN1", 2), FieldEdit("nodes.os.service_pack", "EXN2", 2)]) == [
         "-    os: {release: windows-server-2003, edition: enterprise}",
         "+    os: {release: windows-server-2003, edition: enterprise, service_pack: 2}",
         "+    os.service_pack: 2",
@@ -364,28 +365,28 @@ def test_only_the_affected_lines_change():
 
 def test_adding_an_item_to_a_missing_list_creates_a_partial_list():
     """A list that did not exist is marked as partial; an existing list keeps its completeness."""
-    assert rewritten("deployment: a\n", "d.yaml", [], ["A"]) == "deployment: a\nnodes:\n  partial: true\n  items:\n    - name: A\n"
-    assert rewritten("nodes: none  # yet", "d.yaml", [], ["A"]) == "nodes:  # yet\n  - name: A"
+    assert rewrite_text("deployment: a\n", "d.yaml", [], ["A"]) == "deployment: a\nnodes:\n  partial: true\n  items:\n    - name: A\n"
+    assert rewrite_text("nodes: none  # yet", "d.yaml", [], ["A"]) == "nodes:  # yet\n  - name: A"
 
 
 def test_a_group_set_to_none_is_expanded():
     """Setting one field of a `none` group writes `none` for the other fields, and fails if that would mean 0."""
-    new = rewritten("cluster.witness: none  # c\n", "d.yaml", [Change("cluster.witness.os.release", None, "windows-server-2016")])
+    new = rewrite_text("cluster.witness: none  # c\n", "d.yaml", [FieldEdit("cluster.witness.os.release", None, "windows-server-2016")])
 
     old = observations("cluster.witness: none")
-    assert plain(observations(new)) == plain(changed(old, [Change("cluster.witness.os.release", None, "windows-server-2016")]))
+    assert plain(observations(new)) == plain(changed(old, [FieldEdit("cluster.witness.os.release", None, "windows-server-2016")]))
     assert new.startswith("cluster.witness:  # c\n")
     with pytest.raises(DeploymentFileError, match=r"none` for `workload.service_pack` means 0"):
-        rewritten("workload: none", "d.yaml", [Change("workload.product", None, "exchange-server")])
-    counted = [Change(f"cluster.{name}", None, 0) for name in ("quorum_devices", "sbd_devices")]
-    also = [Change("cluster.service", None, "mscs"), *counted]
-    assert plain(observations(rewritten("cluster: none", "d.yaml", also))) == plain(changed(observations("cluster: none"), also))
+        rewrite_text("workload: none", "d.yaml", [FieldEdit("workload.product", None, "exchange-server")])
+    counted = [FieldEdit(f"cluster.{name}", None, 0) for name in ("quorum_devices", "sbd_devices")]
+    also = [FieldEdit("cluster.service", None, "mscs"), *counted]
+    assert plain(observations(rewrite_text("cluster: none", "d.yaml", also))) == plain(changed(observations("cluster: none"), also))
 
 
 def test_json_stays_json_with_its_indentation():
     """In a JSON file every string is quoted, and a new field is inserted below similar ones."""
     old = '{\n\t"cluster": {\n\t\t"service": "mscs"\n\t},\n\t"nodes": [\n\t\t{"name": "A"}\n\t]\n}\n'
-    new = rewritten(old, "d.json", [Change("cluster.version", None, "5.2"), Change("nodes.virtual", "B", True)], ["B"])
+    new = rewrite_text(old, "d.json", [FieldEdit("cluster.version", None, "5.2"), FieldEdit("nodes.virtual", "B", True)], ["B"])
 
     assert new == old.replace('"mscs"', '"mscs",\n\t\t"version": "5.2"').replace(
         '{"name": "A"}', '{"name": "A"},\n\t\t{"name": "B", "virtual": true}'
@@ -395,24 +396,24 @@ def test_json_stays_json_with_its_indentation():
 @pytest.mark.parametrize(
     ("text", "change", "told"),
     [
-        ("[a", Change("cluster.service", None, "mscs"), "d.yaml:2:1: invalid YAML or JSON"),
-        ("", Change("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
-        ("a: b", Change("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
-        ("- a", Change("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
-        ("cluster: {service: mscs, service: mscs}", Change("cluster.version", None, "5.2"), "d.yaml:1:26: duplicate key `service`"),
-        ("cluster: {service: mscs}\ncluster.service: x", Change("cluster.service", None, ABSENT), "d.yaml:2:1: `cluster.service` is set "),
-        ("cluster: {service: [mscs]}", Change("cluster.service", None, ABSENT), "d.yaml:1:20: `cluster.service` takes one value"),
-        ("nodes: [{name: A}]", Change("nodes.virtual", "B", True), "d.yaml:1:8: `B` is not in `nodes`"),
-        ("deployment: a", Change("nodes.virtual", "B", True), "d.yaml: `B` is not in `nodes`"),
-        ("nodes: [{name: A.x}, {name: a}]", Change("nodes.virtual", "A", True), "d.yaml:1:22: `A.x` and `a` in `nodes` are"),
-        ("nodes: some", Change("nodes.virtual", "A", True), "d.yaml:1:8: `nodes` must be a list"),
-        ("? cluster\n: service: mscs\n? hardware\n", Change("hardware.catalog_listing", None, ABSENT), "d.yaml: the changes cannot"),
+        ("[a", FieldEdit("cluster.service", None, "mscs"), "d.yaml:2:1: invalid YAML or JSON"),
+        ("", FieldEdit("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
+        ("a: b", FieldEdit("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
+        ("- a", FieldEdit("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
+        ("cluster: {service: mscs, service: mscs}", FieldEdit("cluster.version", None, "5.2"), "d.yaml:1:26: duplicate key `service`"),
+        ("cluster: {service: mscs}\ncluster.service: x", FieldEdit("cluster.service", None, ABSENT), "d.yaml:2:1: `cluster.service` is set "),
+        ("cluster: {service: [mscs]}", FieldEdit("cluster.service", None, ABSENT), "d.yaml:1:20: `cluster.service` takes one value"),
+        ("nodes: [{name: A}]", FieldEdit("nodes.virtual", "B", True), "d.yaml:1:8: `B` is not in `nodes`"),
+        ("deployment: a", FieldEdit("nodes.virtual", "B", True), "d.yaml: `B` is not in `nodes`"),
+        ("nodes: [{name: A.x}, {name: a}]", FieldEdit("nodes.virtual", "A", True), "d.yaml:1:22: `A.x` and `a` in `nodes` are"),
+        ("nodes: some", FieldEdit("nodes.virtual", "A", True), "d.yaml:1:8: `nodes` must be a list"),
+        ("? cluster\n: service: mscs\n? hardware\n", FieldEdit("hardware.catalog_listing", None, ABSENT), "d.yaml: the changes cannot"),
     ],
 )  # fmt: skip
 def test_a_file_that_cannot_be_rewritten_is_reported_with_its_location(text, change, told):
     """One sentence locates the problem in the file, and a second line says what to do."""
     with pytest.raises(DeploymentFileError) as caught:
-        rewritten(text, "d.yaml", [change])
+        rewrite_text(text, "d.yaml", [change])
 
     assert str(caught.value).startswith(told)
     assert str(caught.value).count("\nhint: ") == 1
@@ -421,21 +422,21 @@ def test_a_file_that_cannot_be_rewritten_is_reported_with_its_location(text, cha
 @pytest.mark.parametrize(
     ("changes", "told"),
     [
-        ([Change("cluster.servise", None, "mscs")], "`cluster.servise` is not a field\nhint: did you mean `cluster.service`?"),
-        ([Change("nodes", "A", "B")], "`nodes` of `A` is a list, not a field"),
-        ([Change("nodes.virtual", None, True)], "`nodes.virtual` belongs to each of the nodes"),
-        ([Change("cluster.service", "A", "mscs")], "`cluster.service` of `A` belongs to the whole deployment"),
-        ([Change("cluster.service", None, "mcsc")], "`cluster.service` cannot be `mcsc` in a deployment file"),
-        ([Change("nodes.virtual", "A", 1)], "`nodes.virtual` of `A` cannot be `1` in a deployment file"),
-        ([Change("nodes.hba", "A", "none")], "`nodes.hba` of `A` cannot be `none` in a deployment file"),
-        ([Change("workload.service_pack", None, ABSENT)], "`workload.service_pack` cannot be `none` in a deployment file"),
-        ([Change("nodes.virtual", "A", True), Change("nodes.virtual", "a.b", False)], "`nodes.virtual` of `a.b` is changed twice"),
+        ([FieldEdit("cluster.servise", None, "mscs")], "`cluster.servise` is not a field\nhint: did you mean `cluster.service`?"),
+        ([FieldEdit("nodes", "A", "B")], "`nodes` of `A` is a list, not a field"),
+        ([FieldEdit("nodes.virtual", None, True)], "`nodes.virtual` belongs to each of the nodes"),
+        ([FieldEdit("cluster.service", "A", "mscs")], "`cluster.service` of `A` belongs to the whole deployment"),
+        ([FieldEdit("cluster.service", None, "mcsc")], "`cluster.service` cannot be `mcsc` in a deployment file"),
+        ([FieldEdit("nodes.virtual", "A", 1)], "`nodes.virtual` of `A` cannot be `1` in a deployment file"),
+        ([FieldEdit("nodes.hba", "A", "none")], "`nodes.hba` of `A` cannot be `none` in a deployment file"),
+        ([FieldEdit("workload.service_pack", None, ABSENT)], "`workload.service_pack` cannot be `none` in a deployment file"),
+        ([FieldEdit("nodes.virtual", "A", True), FieldEdit("nodes.virtual", "a.b", False)], "`nodes.virtual` of `a.b` is changed twice"),
     ],
 )
 def test_invalid_changes_are_refused(changes, told):
     """A change with an invalid field, item or value is a usage error of one sentence."""
     with pytest.raises(UsageError) as caught:
-        rewritten("nodes: [{name: A}]\n", "d.yaml", changes)
+        rewrite_text("nodes: [{name: A}]\n", "d.yaml", changes)
 
     assert str(caught.value).startswith(told)
     assert "\nhint: " in str(caught.value)
@@ -443,25 +444,25 @@ def test_invalid_changes_are_refused(changes, told):
 
 def test_a_new_node_needs_a_name_of_its_own():
     with pytest.raises(DeploymentFileError, match=r"d.yaml:1:9: `A` already exists in `nodes`.*\nhint: "):
-        rewritten("nodes: [{name: A}]", "d.yaml", [], ["a.b"])
+        rewrite_text("nodes: [{name: A}]", "d.yaml", [], ["a.b"])
     with pytest.raises(UsageError, match=r"an item of `nodes` needs a name.*\nhint: "):
-        rewritten("nodes: [{name: A}]", "d.yaml", [], [""])
+        rewrite_text("nodes: [{name: A}]", "d.yaml", [], [""])
 
 
 @pytest.mark.system("needs patch")
 def test_the_diff_can_be_applied_with_patch(tmp_path):
     """`patch` turns the old text into the new one, and colours appear only on request."""
-    new = rewritten(BLOCK, "d.yaml", [Change("contracts.until", "contract 2", "2007-11-09")], ["EXN3"])
-    told = difference(BLOCK, new, "d.yaml")
+    new = rewrite_text(BLOCK, "d.yaml", [FieldEdit("contracts.until", "contract 2", "2007-11-09")], ["EXN3"])
+    told = make_diff(BLOCK, new, "d.yaml")
     (tmp_path / "d.yaml").write_text(BLOCK, newline="")
     subprocess.run([program("patch"), "--binary", "-s", "d.yaml"], input=told.encode(), cwd=tmp_path, check=True)
 
     assert (tmp_path / "d.yaml").read_bytes().decode() == new
     assert "\x1b" not in told
-    coloured = difference(BLOCK, new, "d.yaml", colour=True)
+    coloured = make_diff(BLOCK, new, "d.yaml", colour=True)
     assert "\x1b[32m+  - name: EXN3\x1b[0m\n" in coloured
     assert re.sub("\x1b\\[[0-9]*m", "", coloured) == told
-    assert difference(new, new, "d.yaml") == ""
+    assert make_diff(new, new, "d.yaml") == ""
 
 
 @pytest.fixture

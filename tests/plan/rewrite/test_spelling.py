@@ -8,7 +8,7 @@ import pytest
 
 from supportable.errors import DeploymentFileError
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE
-from supportable.plan.rewrite.deployment import opened
+from supportable.plan.rewrite.deployment import parse_located
 from supportable.plan.rewrite.spelling import with_values
 from supportable.plan.rewrite.statements import contents_of
 
@@ -24,14 +24,14 @@ def test_a_value_for_all_nodes_can_be_changed_for_some_or_all(nodes, changed_nod
     """The file then states exactly the old facts with the new values."""
     for system, hosts in product(SYSTEMS, HOSTS):
         text = f"cluster: Pacemaker  # ours\n{system}\n{hosts}\n{nodes}\n"
-        before = contents_of(opened(text, "d.yaml"))
+        before = contents_of(parse_located(text, "d.yaml"))
         values = {OS_RELEASE: "rhel-9", OS_MINOR_RELEASE: None, HYPERVISOR_VERSION: "8.0"}
         new = {(field, node): value for field, value in values.items() for node in before.nodes[:changed_nodes]}
 
         changed = with_values(text, "d.yaml", new)
 
         expected = {slot: value for slot, value in (before.values | new).items() if value is not None}
-        assert contents_of(opened(changed, "d.yaml")).values == expected, changed
+        assert contents_of(parse_located(changed, "d.yaml")).values == expected, changed
         assert changed.startswith("cluster: Pacemaker  # ours\n")
 
 

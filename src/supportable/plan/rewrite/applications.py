@@ -9,9 +9,9 @@ from supportable.evidence.names.applications import PROGRAM_FIELDS, name_applica
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 from supportable.facts.scopes import KnownValues
-from supportable.plan.rewrite.deployment import LocatedFile, opened
-from supportable.plan.rewrite.edits import replaced
-from supportable.plan.rewrite.offsets import Span, edited
+from supportable.plan.rewrite.deployment import LocatedFile, parse_located
+from supportable.plan.rewrite.edits import replace_scalar
+from supportable.plan.rewrite.offsets import Span, apply_text_edits
 from supportable.plan.rewrite.rewriting import BY_HAND
 from supportable.plan.rewrite.statements import contents_of
 from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
@@ -19,7 +19,7 @@ from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
 
 def list_fields_in_name(text: str, file: str) -> set[str]:
     """Return the fields of the main application that change with its name; none if no single value is that name."""
-    located = opened(text, file)
+    located = parse_located(text, file)
     observations = contents_of(located).observations
     names = {
         observation.written
@@ -32,15 +32,15 @@ def list_fields_in_name(text: str, file: str) -> set[str]:
 
 def with_new_names(text: str, file: str, programs: Sequence[Program], steps: Sequence[ScheduledStep], main_facts: KnownValues) -> str:
     """Return the text with its programs as they are after some steps. `main_facts` give the main application a new name."""
-    observations = contents_of(opened(text, file)).observations
+    observations = contents_of(parse_located(text, file)).observations
     for program in programs:
-        located, after = opened(text, file), follow_steps(program, steps)
+        located, after = parse_located(text, file), follow_steps(program, steps)
         # A program may also be known from evidence.
         if after != program and _find_value(located, program.name, program.source.line):
             text = _rename(located, program.full_name, after.name, program.source.line)
     for observation in observations if main_facts else ():
         if observation.field == WORKLOAD_RELEASE:
-            text = _rename(opened(text, file), observation.written or "", name_application(main_facts), observation.source.line)
+            text = _rename(parse_located(text, file), observation.written or "", name_application(main_facts), observation.source.line)
     return text
 
 
@@ -48,7 +48,7 @@ def _rename(located: LocatedFile, old: str, new: str, line: int | None) -> str:
     value = _find_value(located, old, line)
     if value is None:
         located.refuse(BY_HAND, span=None, hint=f"change `{old}` to `{new}` by hand")
-    return edited(located.text, replaced(located, value, _compile_name(old).sub(lambda _: new, value.text, count=1)))
+    return apply_text_edits(located.text, replace_scalar(located, value, _compile_name(old).sub(lambda _: new, value.text, count=1)))
 
 
 def _find_value(located: LocatedFile, name: str, line: int | None) -> Span | None:
@@ -66,5 +66,5 @@ def _compile_name(name: str) -> re.Pattern[str]:
 def _list_values(span: Span) -> Iterator[Span]:
     if span.kind == "scalar":
         yield span
-    for inner in span.below[1::2] if span.kind == "table" else span.below:
+    for inner in span.children[1::2] if span.kind == "table" else span.children:
         yield from _list_values(inner)

@@ -19,7 +19,7 @@ from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, field_groups
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import Namesakes
 from supportable.files.strict_yaml import parse_yaml_tree
-from supportable.plan.rewrite.offsets import BREAK, Edit, Span, edited, line_start, spots
+from supportable.plan.rewrite.offsets import LINE_BREAK, Span, TextEdit, apply_text_edits, line_start, parse_spans
 
 _TOP_LEVEL_KEYS = {name.partition(".")[0] for name in FIELDS} | {"deployment"} | set(LISTINGS)
 
@@ -37,21 +37,21 @@ class FieldLocation(NamedTuple):
     group: str = ""
 
 
-class Entry(NamedTuple):
+class ListItem(NamedTuple):
     """A list item: its explicit or generated name, and its location."""
 
     name: str
-    spot: Span
+    span: Span
 
 
-class List(NamedTuple):
+class ItemList(NamedTuple):
     """A list of items: its key and value, the enclosing mapping, and whether it is complete."""
 
     key: Span
     value: Span
     table: Span
     complete: bool
-    entries: tuple[Entry, ...]
+    entries: tuple[ListItem, ...]
 
 
 class LocatedFile(NamedTuple):
@@ -65,15 +65,15 @@ class LocatedFile(NamedTuple):
     def place(self, span: Span) -> Place:
         """Return the line and column of a span."""
         column = span.start - line_start(self.text, span.start) + 1
-        return Place(self.file, 1 + len(BREAK.findall(self.text, 0, span.start)), column)
+        return Place(self.file, 1 + len(LINE_BREAK.findall(self.text, 0, span.start)), column)
 
     def refuse(self, message: str, span: Span | None, hint: str) -> NoReturn:
         raise DeploymentFileError([ErrorDetail(message, self.place(span) if span is not None else Place(self.file), hint)])
 
-    def with_edits(self, edits: list[Edit]) -> LocatedFile:
+    def with_edits(self, edits: list[TextEdit]) -> LocatedFile:
         """Return the file after some edits, or raise `DeploymentFileError` if it is then no deployment file."""
-        text = edited(self.text, edits)
-        return self if text == self.text else opened(text, self.file)
+        text = apply_text_edits(self.text, edits)
+        return self if text == self.text else parse_located(text, self.file)
 
     @property
     def written_nodes(self) -> Span | None:
@@ -89,10 +89,10 @@ class LocatedFile(NamedTuple):
         nodes = self.written_nodes
         if nodes is None:
             return False
-        has_only_names = {node.kind for node in nodes.below} == {"scalar"}
+        has_only_names = {node.kind for node in nodes.children} == {"scalar"}
         return nodes.text.isdigit() or has_only_names
 
-    def list_of(self, listing: str) -> List | None:
+    def list_of(self, listing: str) -> ItemList | None:
         """Return the list of a listing, `None` where the file has none."""
         pair = next(((key, value) for key, value in self.root.pairs if full_name("", key.text) == listing), None)
         if pair is None:
@@ -115,17 +115,17 @@ class LocatedFile(NamedTuple):
         # Items with the same name get a mark that tells them apart.
         namesakes = Namesakes([[entry.name for entry in entries]])
         entries = tuple(entry._replace(name=namesakes.mark(entry.name)) for entry in entries)
-        return List(key=key, value=value, table=table, complete=complete, entries=entries)
+        return ItemList(key=key, value=value, table=table, complete=complete, entries=entries)
 
-    def _list_entries(self, listing: str, value: Span) -> Iterator[Entry]:
-        for number, item in enumerate(value.below, 1):
+    def _list_entries(self, listing: str, value: Span) -> Iterator[ListItem]:
+        for number, item in enumerate(value.children, 1):
             if item.kind != "table":
                 self.refuse(f"an item of `{listing}` must be a mapping of fields", item, "write `- name: ...`")
             names = (span for key, span in item.pairs if key.text == "name")
             name = next((span.text for span in names if span.kind == "scalar"), "")
-            yield Entry(name or f"{listing.removesuffix('s')} {number}", item)
+            yield ListItem(name or f"{listing.removesuffix('s')} {number}", item)
 
-    def entry(self, listing: str, item: str) -> Entry:
+    def entry(self, listing: str, item: str) -> ListItem:
         """Return the item with this name. It is an error if there is none, or more than one."""
         item_list = self.list_of(listing)
         entries = item_list.entries if item_list else ()
@@ -140,8 +140,8 @@ class LocatedFile(NamedTuple):
         if len(matching) > 1:
             self.refuse(
                 f"`{matching[0].name}` and `{matching[1].name}` in `{listing}` are the same item",
-                matching[1].spot,
-                f"the first is at line {self.place(matching[0].spot).line}; merge them",
+                matching[1].span,
+                f"the first is at line {self.place(matching[0].span).line}; merge them",
             )
         return matching[0]
 
@@ -158,13 +158,13 @@ class LocatedFile(NamedTuple):
                 continue
             meaning[listing, None] = [written_list.complete, *(entry.name for entry in written_list.entries)]
             for entry in written_list.entries:
-                for location in fields_of(entry.spot, f"{listing}."):
+                for location in fields_of(entry.span, f"{listing}."):
                     meaning.setdefault((location.field, item_key(listing, entry.name)), []).append(value_of(location))
         meaning["deployment", None] = [value.text for key, value in self.root.pairs if key.text == "deployment"]
         return meaning
 
 
-def opened(text: str, file: str) -> LocatedFile:
+def parse_located(text: str, file: str) -> LocatedFile:
     """Parse a text as a deployment file, or raise `DeploymentFileError`."""
     tree, problems = parse_yaml_tree(text, file)
     if problems:
@@ -179,7 +179,7 @@ def opened(text: str, file: str) -> LocatedFile:
 
 def locate(text: str, file: str) -> LocatedFile:
     """Locate the values of valid YAML or JSON, whatever its keys."""
-    root = spots(text)
+    root = parse_spans(text)
     is_in_braces = root.kind == "table" and root.flow
     is_json = is_in_braces and all(key.style == '"' for key, _ in root.pairs)
     return LocatedFile(text, file, root, json=is_json)

@@ -9,20 +9,31 @@ import re
 from collections.abc import Mapping
 
 from supportable.facts.fact import Absence, Value
-from supportable.plan.rewrite.deployment import FieldLocation, List, LocatedFile
-from supportable.plan.rewrite.offsets import BLOCK_HEADER, BREAK, Edit, Span, below, comments, line_end, line_start, margin, newline
-from supportable.plan.rewrite.values import Made, block_item, in_block, in_flow, key_text, literal
+from supportable.plan.rewrite.deployment import FieldLocation, ItemList, LocatedFile
+from supportable.plan.rewrite.offsets import (
+    BLOCK_HEADER,
+    LINE_BREAK,
+    Span,
+    TextEdit,
+    find_comments,
+    insert_below,
+    line_end,
+    line_start,
+    margin,
+    newline,
+)
+from supportable.plan.rewrite.values import Formatted, block_item, format_scalar, in_block, in_flow, key_text
 
 _COLON = re.compile(r"\s*:")
 _SEPARATOR = re.compile(r",[ \t]*")
 _BETWEEN = re.compile(r"(?:\s|#[^\r\n\x85\u2028\u2029]*)*")
 
 
-def replaced(located: LocatedFile, old: Span, value: Value | Absence) -> list[Edit]:
+def replace_scalar(located: LocatedFile, old: Span, value: Value | Absence) -> list[TextEdit]:
     """Return the edits that put a value in place of a scalar, in its style."""
     text, start, end = located.text, old.start, old.end
     style = old.style if old.style in ("'", '"') else ""
-    new_text = literal(value, style, plain=not old.style, json=located.json)
+    new_text = format_scalar(value, style, plain=not old.style, json=located.json)
     if old.style in ("|", ">"):
         header = BLOCK_HEADER.match(text, start)
         assert header is not None, "a block scalar begins with its indicator"
@@ -30,11 +41,13 @@ def replaced(located: LocatedFile, old: Span, value: Value | Absence) -> list[Ed
         new_text += text[header.end() : line_end(text, start)].rstrip()
         end = start + len(text[start:end].rstrip())
     elif start == end and not text[:start].rstrip().endswith(":"):
-        return [Edit(start, end, f": {new_text}")]
-    return [Edit(start, end, f" {new_text}" if text[start - 1 : start] == ":" else new_text)]
+        return [TextEdit(start, end, f": {new_text}")]
+    return [TextEdit(start, end, f" {new_text}" if text[start - 1 : start] == ":" else new_text)]
 
 
-def put(located: LocatedFile, table: Span, key: str, structure: Made, after: tuple[Span, Span] | None = None) -> list[Edit]:
+def insert_pair(
+    located: LocatedFile, table: Span, key: str, structure: Formatted, after: tuple[Span, Span] | None = None
+) -> list[TextEdit]:
     """Return the edits that insert a key and value into a mapping: after a given pair, or last."""
     text, pairs = located.text, table.pairs
     quote = pairs[-1][0].style == '"' if pairs else located.json
@@ -46,12 +59,12 @@ def put(located: LocatedFile, table: Span, key: str, structure: Made, after: tup
     indentation = margin(text, table.start)
     lines = in_block(key, structure, quote, _indent_step(located))
     last_key, value_span = after or pairs[-1]
-    return [below(text, max(last_key.end, value_span.end), [indentation + line for line in lines])]
+    return [insert_below(text, max(last_key.end, value_span.end), [indentation + line for line in lines])]
 
 
-def into_group(located: LocatedFile, location: FieldLocation, fields: Mapping[str, str]) -> list[Edit]:
+def expand_none_group(located: LocatedFile, location: FieldLocation, fields: Mapping[str, str]) -> list[TextEdit]:
     """Return the edits that write out the fields of a group that was `none`."""
-    nested: dict[str, Made] = {}
+    nested: dict[str, Formatted] = {}
     for field, value in fields.items():
         *path, last = field.split(".")
         tree = nested
@@ -61,87 +74,87 @@ def into_group(located: LocatedFile, location: FieldLocation, fields: Mapping[st
     return _instead_of_none(located, location.key, location.value, location.table, nested)
 
 
-def into_list(located: LocatedFile, item_list: List, item: Mapping[str, Made]) -> list[Edit]:
+def append_list_item(located: LocatedFile, item_list: ItemList, item: Mapping[str, Formatted]) -> list[TextEdit]:
     """Return the edits that append an item to a list, in the style of the last one."""
     text, value, quote = located.text, item_list.value, item_list.key.style == '"'
     if value.kind == "scalar":
         return _instead_of_none(located, item_list.key, value, item_list.table, [item])
     if value.flow:
-        return _into_flow(text, value, list(value.below), in_flow(item, quote))
-    indentation, last = margin(text, value.start), value.below[-1]
+        return _into_flow(text, value, list(value.children), in_flow(item, quote))
+    indentation, last = margin(text, value.start), value.children[-1]
     before = text[_find_dash(text, value, len(item_list.entries) - 1) : last.start]
     dash = before if re.fullmatch("- +", before) else "- "
     lines = [dash + in_flow(item, quote)] if last.flow else block_item(item, quote, dash, _indent_step(located))
-    return [below(text, last.end, [indentation + line for line in lines])]
+    return [insert_below(text, last.end, [indentation + line for line in lines])]
 
 
-def removed(text: str, key: Span, value: Span, number: int) -> list[Edit]:
+def remove_list_item(text: str, key: Span, value: Span, number: int) -> list[TextEdit]:
     """Return the edits that remove an item from the list at a top-level key, keeping its comments."""
     edits = _remove_item(text, value, number)
-    if len(value.below) > 1 or value.flow:
+    if len(value.children) > 1 or value.flow:
         return edits
     # Without brackets, only `none` shows that the list is empty.
     colon = _COLON.match(text, key.end)
     offset = colon.end() if colon else key.end
-    return [*edits, Edit(offset, offset, " none")]
+    return [*edits, TextEdit(offset, offset, " none")]
 
 
-def _remove_item(text: str, value: Span, number: int) -> list[Edit]:
-    items, line_break = value.below, newline(text, value.start)
+def _remove_item(text: str, value: Span, number: int) -> list[TextEdit]:
+    items, line_break = value.children, newline(text, value.start)
     if not value.flow:
         start, end = line_start(text, _find_dash(text, value, number)), items[number].end
         # A block scalar with `|+` ends at the start of a line; everything else ends within one.
-        ends_within_line = not BREAK.fullmatch(text[end - 1 : end])
+        ends_within_line = not LINE_BREAK.fullmatch(text[end - 1 : end])
         end = line_end(text, end) if ends_within_line else end
-        comment_lines = [margin(text, value.start) + comment for comment in comments(text, start, end)]
+        comment_lines = [margin(text, value.start) + comment for comment in find_comments(text, start, end)]
         if not ends_within_line:
-            return [Edit(start, end, "".join(line + line_break for line in comment_lines))]
+            return [TextEdit(start, end, "".join(line + line_break for line in comment_lines))]
         if end == len(text):
             # If the file has no final line break, remove the preceding one.
             start -= 2 if text[:start].endswith("\r\n") else min(start, 1)
-            return [Edit(start, end, "".join(line_break + line for line in comment_lines))]
-        return [Edit(start, end + len(newline(text, end)), "".join(line + line_break for line in comment_lines))]
+            return [TextEdit(start, end, "".join(line_break + line for line in comment_lines))]
+        return [TextEdit(start, end + len(newline(text, end)), "".join(line + line_break for line in comment_lines))]
     indentation = line_break + margin(text, items[number].start)
     if number + 1 < len(items):
         start, end = items[number].start, items[number + 1].start
-        return [Edit(start, end, "".join(comment + indentation for comment in comments(text, start, end)))]
+        return [TextEdit(start, end, "".join(comment + indentation for comment in find_comments(text, start, end)))]
     start, end = items[number - 1].end if number else items[number].start, items[number].end
     comma = _find_comma(text, items[number]) if number == 0 else None
     if comma is not None:
         end = comma + 1
-    between = comments(text, start, end)
-    return [Edit(start, end, " " + "".join(comment + indentation for comment in between) if between else "")]
+    between = find_comments(text, start, end)
+    return [TextEdit(start, end, " " + "".join(comment + indentation for comment in between) if between else "")]
 
 
-def _instead_of_none(located: LocatedFile, key: Span, value: Span, table: Span, structure: Made) -> list[Edit]:
+def _instead_of_none(located: LocatedFile, key: Span, value: Span, table: Span, structure: Formatted) -> list[TextEdit]:
     """Return the edits that replace `none`: below its key if possible, otherwise in flow style."""
     text, quote = located.text, key.style == '"'
     colon = _COLON.match(text, key.end)
     if table.flow or colon is None or value.style in ("|", ">") or line_end(text, key.start) < value.end:
-        return [Edit(value.start, value.end, in_flow(structure, quote))]
+        return [TextEdit(value.start, value.end, in_flow(structure, quote))]
     indentation = margin(text, table.start)
     return [
-        Edit(colon.end(), value.end, ""),
-        below(text, value.end, [indentation + line for line in in_block("", structure, quote, _indent_step(located))[1:]]),
+        TextEdit(colon.end(), value.end, ""),
+        insert_below(text, value.end, [indentation + line for line in in_block("", structure, quote, _indent_step(located))[1:]]),
     ]
 
 
-def _into_flow(text: str, collection: Span, parts: list[Span], entry: str) -> list[Edit]:
+def _into_flow(text: str, collection: Span, parts: list[Span], entry: str) -> list[TextEdit]:
     """Return the edits that append an entry inside brackets, on its own line if the last entry has one."""
     if not parts:
         start = collection.start + 1
-        return [Edit(start, start, entry + (" " if text[start] == "#" else ""))]
+        return [TextEdit(start, start, entry + (" " if text[start] == "#" else ""))]
     last = parts[-1]
     comma = _find_comma(text, last)
     if not _opens_its_line(text, last.start) or last.start < collection.start:
         between = text[parts[-2].end : last.start] if len(parts) > 1 else ""
-        return [Edit(last.end, last.end, (between if _SEPARATOR.fullmatch(between) else ", ") + entry)]
+        return [TextEdit(last.end, last.end, (between if _SEPARATOR.fullmatch(between) else ", ") + entry)]
     indentation = newline(text, last.start) + margin(text, last.start)
     end = line_end(text, last.end if comma is None else comma)
     if collection.end <= end:
         end = last.end if comma is None else comma + 1
-    edits = [Edit(end, end, indentation + entry + ("," if comma is not None else ""))]
-    return edits if comma is not None else [Edit(last.end, last.end, ","), *edits]
+    edits = [TextEdit(end, end, indentation + entry + ("," if comma is not None else ""))]
+    return edits if comma is not None else [TextEdit(last.end, last.end, ","), *edits]
 
 
 def _find_comma(text: str, part: Span) -> int | None:
@@ -158,7 +171,7 @@ def _opens_its_line(text: str, offset: int) -> bool:
 def _find_dash(text: str, items: Span, number: int) -> int:
     """Return the offset of an item's dash: in the column of the first dash, on the item's line or above."""
     column = items.start - line_start(text, items.start)
-    start = line_start(text, items.below[number].start)
+    start = line_start(text, items.children[number].start)
     while start > items.start and not (_opens_its_line(text, start + column) and text[start + column : start + column + 1] == "-"):
         start = line_start(text, start - 1)
     return max(start + column, items.start)

@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 import yaml
 
-BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
+LINE_BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
 """The line breaks of YAML 1.1."""
 _SURROGATE_ESCAPES = re.compile(r"\\u[dD][89a-fA-F][0-9a-fA-F]{2}")
 """Surrogate escapes in JSON. `files/strict_yaml` joins them; here they only need to keep their length."""
@@ -31,12 +31,12 @@ class Span(NamedTuple):
     text: str = ""
     style: str = ""
     flow: bool = False
-    below: tuple[Span, ...] = ()
+    children: tuple[Span, ...] = ()
 
     @property
     def pairs(self) -> list[tuple[Span, Span]]:
         """The keys and values of a mapping, in the order written."""
-        return list(zip(self.below[::2], self.below[1::2], strict=True))
+        return list(zip(self.children[::2], self.children[1::2], strict=True))
 
     @property
     def is_none(self) -> bool:
@@ -44,7 +44,7 @@ class Span(NamedTuple):
         return self.kind == "scalar" and self.text == "none"
 
 
-class Edit(NamedTuple):
+class TextEdit(NamedTuple):
     """A replacement of the text between two offsets."""
 
     start: int
@@ -52,10 +52,10 @@ class Edit(NamedTuple):
     text: str
 
 
-def spots(text: str) -> Span:
+def parse_spans(text: str) -> Span:
     """Return the root value of a text, or an empty scalar for an empty text.
 
-    >>> [(key.text, value.start, value.end) for key, value in spots("a: b # c\\nd: {e: f}").pairs]
+    >>> [(key.text, value.start, value.end) for key, value in parse_spans("a: b # c\\nd: {e: f}").pairs]
     [('a', 3, 4), ('d', 12, 18)]
     """
     # Tabs are replaced one for one, as in `files/strict_yaml`.
@@ -76,7 +76,7 @@ def spots(text: str) -> Span:
             start, end = _offsets_of(start_event, event)
             kind = "items" if isinstance(event, yaml.SequenceEndEvent) else "table"
             flow = bool(getattr(start_event, "flow_style", False))
-            span = Span(kind, start, end if flow else children[-1].end, flow=flow, below=tuple(children))
+            span = Span(kind, start, end if flow else children[-1].end, flow=flow, children=tuple(children))
         else:
             continue
         (open_collections[-1][1] if open_collections else roots).append(span)
@@ -99,14 +99,14 @@ def _scalar(text: str, event: yaml.ScalarEvent) -> Span:
     return Span(kind="scalar", start=start, end=end, text=event.value, style=style)
 
 
-def comments(text: str, start: int = 0, end: int | None = None) -> list[str]:
+def find_comments(text: str, start: int = 0, end: int | None = None) -> list[str]:
     """Return the comments between two offsets, in order and stripped.
 
-    >>> comments("# a\\nb: 'c # d' # e\\nf: |  # g\\n  # h\\n")
+    >>> find_comments("# a\\nb: 'c # d' # e\\nf: |  # g\\n  # h\\n")
     ['# a', '# e', '# g']
     """
     end = len(text) if end is None else end
-    covered = [scalar for scalar in _scalars(spots(text)) if scalar.end > start and scalar.start < end]
+    covered = [scalar for scalar in _scalars(parse_spans(text)) if scalar.end > start and scalar.start < end]
     comments: list[str] = []
     offset = start
     for scalar in covered:
@@ -120,7 +120,7 @@ def comments(text: str, start: int = 0, end: int | None = None) -> list[str]:
 def _scalars(span: Span) -> Iterator[Span]:
     if span.kind == "scalar":
         yield span
-    for child in span.below:
+    for child in span.children:
         yield from _scalars(child)
 
 
@@ -134,12 +134,12 @@ def _comments_between(text: str, start: int, end: int) -> list[str]:
 
 def line_start(text: str, offset: int) -> int:
     """Return the start of the line that contains an offset."""
-    return max((match.end() for match in BREAK.finditer(text, 0, offset)), default=0)
+    return max((match.end() for match in LINE_BREAK.finditer(text, 0, offset)), default=0)
 
 
 def line_end(text: str, offset: int) -> int:
     """Return the offset at which a line ends, before its line break."""
-    line_break = BREAK.search(text, offset)
+    line_break = LINE_BREAK.search(text, offset)
     return line_break.start() if line_break else len(text)
 
 
@@ -154,24 +154,24 @@ def margin(text: str, offset: int) -> str:
 
 def newline(text: str, offset: int) -> str:
     """Return the line break of an offset's line, else that of the line above, else a line feed."""
-    if line_break := BREAK.search(text, offset):
+    if line_break := LINE_BREAK.search(text, offset):
         return line_break.group()
-    above = list(BREAK.finditer(text, 0, offset))
+    above = list(LINE_BREAK.finditer(text, 0, offset))
     return above[-1].group() if above else "\n"
 
 
-def below(text: str, offset: int, lines: list[str]) -> Edit:
+def insert_below(text: str, offset: int, lines: list[str]) -> TextEdit:
     """Return the edit that inserts lines below an offset's line, without adding a missing final line break."""
     end, line_break = line_end(text, offset), newline(text, offset)
-    if offset and BREAK.fullmatch(text[offset - 1]):
-        return Edit(offset, offset, "".join(line + line_break for line in lines))
+    if offset and LINE_BREAK.fullmatch(text[offset - 1]):
+        return TextEdit(offset, offset, "".join(line + line_break for line in lines))
     if end == len(text):
-        return Edit(end, end, "".join(line_break + line for line in lines))
+        return TextEdit(end, end, "".join(line_break + line for line in lines))
     after = end + len(line_break)
-    return Edit(after, after, "".join(line + line_break for line in lines))
+    return TextEdit(after, after, "".join(line + line_break for line in lines))
 
 
-def edited(text: str, edits: list[Edit]) -> str:
+def apply_text_edits(text: str, edits: list[TextEdit]) -> str:
     """Apply edits that do not overlap. Edits at the same offset keep their order."""
     parts, offset = [], 0
     for edit in sorted(edits, key=lambda edit: (edit.start, edit.end)):

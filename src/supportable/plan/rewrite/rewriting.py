@@ -19,13 +19,13 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import item_key
-from supportable.plan.rewrite.deployment import FieldLocation, LocatedFile, Meaning, fields_of, opened, tables_of, value_of
-from supportable.plan.rewrite.edits import into_group, into_list, put, replaced
-from supportable.plan.rewrite.offsets import Edit, Span, comments
-from supportable.plan.rewrite.values import Made, literal, writable
+from supportable.plan.rewrite.deployment import FieldLocation, LocatedFile, Meaning, fields_of, parse_located, tables_of, value_of
+from supportable.plan.rewrite.edits import append_list_item, expand_none_group, insert_pair, replace_scalar
+from supportable.plan.rewrite.offsets import Span, TextEdit, find_comments
+from supportable.plan.rewrite.values import Formatted, format_scalar, is_writable
 
 
-class Change(NamedTuple):
+class FieldEdit(NamedTuple):
     """A new value for a field, which may be that of an item."""
 
     field: str
@@ -40,13 +40,13 @@ _COLOUR_BY_MARK = {"@": "36", "+": "32", "-": "31"}
 _TargetValues = dict[tuple[str, str | None], Value | Absence]
 
 
-def rewritten(text: str, file: str, changes: Sequence[Change], new_nodes: Sequence[str] = ()) -> str:
+def rewrite_text(text: str, file: str, changes: Sequence[FieldEdit], new_nodes: Sequence[str] = ()) -> str:
     """Return the text of a deployment file with the changes. The `new_nodes` are added first, so that changes can give them fields.
 
-    >>> print(rewritten("cluster: {service: mscs}  # since 2003\\n", "d.yaml", [Change("cluster.version", None, "5.2")]), end="")
+    >>> print(rewrite_text("cluster: {service: mscs}  # since 2003\\n", "d.yaml", [FieldEdit("cluster.version", None, "5.2")]), end="")
     cluster: {service: mscs, version: "5.2"}  # since 2003
     """
-    located = opened(text, file)
+    located = parse_located(text, file)
     _refuse_invalid(changes, new_nodes)
     wanted = {_key(change.field, change.item): change.value for change in changes}
     current = located
@@ -54,16 +54,16 @@ def rewritten(text: str, file: str, changes: Sequence[Change], new_nodes: Sequen
         current = _apply(current, _add_node_edits(current, name))
     for change in changes:
         current = _apply(current, _set_field_edits(current, change, wanted))
-    lost_comments = Counter(comments(text)) - Counter(comments(current.text))
+    lost_comments = Counter(find_comments(text)) - Counter(find_comments(current.text))
     if lost_comments or _comparable(current.meaning()) != _comparable(_expected(located.meaning(), wanted, new_nodes)):
         located.refuse(BY_HAND, span=None, hint="make the changes by hand")
     return current.text
 
 
-def difference(old: str, new: str, file: str, colour: bool = False) -> str:
+def make_diff(old: str, new: str, file: str, colour: bool = False) -> str:
     """Return a unified diff of two versions of a file, empty if they are equal.
 
-    >>> print(difference("a\\n", "a\\nb", "d.yaml"))
+    >>> print(make_diff("a\\n", "a\\nb", "d.yaml"))
     --- d.yaml
     +++ d.yaml
     @@ -1 +1,2 @@
@@ -93,7 +93,7 @@ def _colour_line(line: str, *, is_file_name: bool) -> str:
     return f"\x1b[{code}m{body}\x1b[0m{line[len(body) :]}"
 
 
-def _apply(before: LocatedFile, edits: list[Edit]) -> LocatedFile:
+def _apply(before: LocatedFile, edits: list[TextEdit]) -> LocatedFile:
     try:
         return before.with_edits(edits)
     except DeploymentFileError:
@@ -105,7 +105,7 @@ def _key(field: str, item: str | None) -> tuple[str, str | None]:
     return field, None if item is None else item_key(field.partition(".")[0], item)
 
 
-def _refuse_invalid(changes: Sequence[Change], new_nodes: Sequence[str]) -> None:
+def _refuse_invalid(changes: Sequence[FieldEdit], new_nodes: Sequence[str]) -> None:
     """Raise `UsageError` for changes that a deployment file cannot express, or that contradict each other."""
     if not all(name and name.isprintable() for name in new_nodes):
         raise UsageError(f"an item of `{NODES}` needs a name", hint="specify the item to be added")
@@ -118,7 +118,7 @@ def _refuse_invalid(changes: Sequence[Change], new_nodes: Sequence[str]) -> None
             raise UsageError(f"{shown} is changed twice", hint="keep one of the two changes")
 
 
-def _refuse_field(change: Change, shown: str) -> None:
+def _refuse_field(change: FieldEdit, shown: str) -> None:
     field, value = FIELDS.get(change.field), change.value
     if field is None:
         if change.field in LISTINGS:
@@ -128,7 +128,7 @@ def _refuse_field(change: Change, shown: str) -> None:
         raise UsageError(f"{shown} belongs to each of the {field.listing}", hint=f"specify one of the {field.listing}")
     if field.listing is None and change.item is not None:
         raise UsageError(f"{shown} belongs to the whole deployment", hint="do not specify an item")
-    if not writable(change.field, value):
+    if not is_writable(change.field, value):
         text = "none" if value is ABSENT else str(value)
         raise UsageError(f"{shown} cannot be `{text}` in a deployment file", hint=f"it takes {', '.join(field.values) or field.kind}")
 
@@ -138,9 +138,9 @@ def _is_same_value(first: object, other: object) -> bool:
     return type(first) is type(other) and first == other
 
 
-def _set_field_edits(located: LocatedFile, change: Change, wanted: _TargetValues) -> list[Edit]:
+def _set_field_edits(located: LocatedFile, change: FieldEdit, wanted: _TargetValues) -> list[TextEdit]:
     listing, value = FIELDS[change.field].listing, change.value
-    owner = located.root if listing is None else located.entry(listing, change.item or "").spot
+    owner = located.root if listing is None else located.entry(listing, change.item or "").span
     prefix = f"{listing}." if listing else ""
     locations = [location for location in fields_of(owner, prefix) if location.field == change.field]
     if len(locations) > 1:
@@ -154,11 +154,11 @@ def _set_field_edits(located: LocatedFile, change: Change, wanted: _TargetValues
     if _is_same_value(value_of(location), value):
         return []
     if location.group:
-        return into_group(located, location, _spell_out_group(located, location, change, wanted))
-    return replaced(located, location.value, value)
+        return expand_none_group(located, location, _spell_out_group(located, location, change, wanted))
+    return replace_scalar(located, location.value, value)
 
 
-def _spell_out_group(located: LocatedFile, source: FieldLocation, change: Change, wanted: _TargetValues) -> Mapping[str, str]:
+def _spell_out_group(located: LocatedFile, source: FieldLocation, change: FieldEdit, wanted: _TargetValues) -> Mapping[str, str]:
     """Return the fields of a group that was `none`, with the requested values."""
     group_fields = {}
     for field in FIELDS:
@@ -167,46 +167,46 @@ def _spell_out_group(located: LocatedFile, source: FieldLocation, change: Change
             if value is ABSENT and FIELDS[field].kind == "boolean":
                 # For this field, `none` would say no. It stays unknown.
                 continue
-            if not writable(field, value):
+            if not is_writable(field, value):
                 located.refuse(
                     f"`{source.group}` is `none` as a whole, but next to other fields, `none` for `{field}` means {FIELDS[field].none_is}",
                     source.value,
                     f"write the fields of `{source.group}` below it, or change `{field}` too",
                 )
-            group_fields[field.removeprefix(source.group + ".")] = literal(value, json=located.json)
+            group_fields[field.removeprefix(source.group + ".")] = format_scalar(value, json=located.json)
     return group_fields
 
 
-def _insert_field_edits(located: LocatedFile, owner: Span, prefix: str, field: str, value: Value | Absence) -> list[Edit]:
+def _insert_field_edits(located: LocatedFile, owner: Span, prefix: str, field: str, value: Value | Absence) -> list[TextEdit]:
     """Return the edits that insert a new field: into its group, next to similar keys, or as a new group."""
     enclosing = [(name, table) for name, table in tables_of(owner, prefix) if field.startswith(name)]
     innermost_prefix, table = max(enclosing, key=lambda pair: len(pair[0]))
     key = field.removeprefix(innermost_prefix)
-    text = literal(value, json=located.json)
+    text = format_scalar(value, json=located.json)
     group = key.rpartition(".")[0]
     if not group:
-        return put(located, table, key, text)
+        return insert_pair(located, table, key, text)
     # A file that has `cluster.service: mscs` gets `cluster.version` after it, and no `cluster:` mapping.
     dotted_pairs = [(other, span) for other, span in table.pairs if other.text.startswith(group + ".")]
     if dotted_pairs:
-        return put(located, table, key, text, dotted_pairs[-1])
+        return insert_pair(located, table, key, text, dotted_pairs[-1])
     head, *inner_keys = key.split(".")
-    inserted: Made = text
+    inserted: Formatted = text
     for part in reversed(inner_keys):
         inserted = {part: inserted}
-    return put(located, table, head, inserted)
+    return insert_pair(located, table, head, inserted)
 
 
-def _add_node_edits(located: LocatedFile, item: str) -> list[Edit]:
+def _add_node_edits(located: LocatedFile, item: str) -> list[TextEdit]:
     written_list = located.list_of(NODES)
-    name = literal(item, plain=not located.json, json=located.json)
+    name = format_scalar(item, plain=not located.json, json=located.json)
     if written_list is None:
         # A plain list counts as complete, but there may be other items.
-        return put(located, located.root, NODES, {"partial": literal(True), "items": [{"name": name}]})
+        return insert_pair(located, located.root, NODES, {"partial": format_scalar(True), "items": [{"name": name}]})
     for entry in written_list.entries:
         if item_key(NODES, entry.name) == item_key(NODES, item):
-            located.refuse(f"`{entry.name}` already exists in `{NODES}`", entry.spot, "change its fields, or add an item with another name")
-    return into_list(located, written_list, {"name": name})
+            located.refuse(f"`{entry.name}` already exists in `{NODES}`", entry.span, "change its fields, or add an item with another name")
+    return append_list_item(located, written_list, {"name": name})
 
 
 def _comparable(meaning: Meaning) -> Meaning:

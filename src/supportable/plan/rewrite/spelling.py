@@ -18,12 +18,12 @@ from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key
 from supportable.plan.model.changing import FactValue
-from supportable.plan.rewrite.deployment import LocatedFile, full_name, opened, tables_of
-from supportable.plan.rewrite.edits import put, replaced
-from supportable.plan.rewrite.offsets import Edit, comments
-from supportable.plan.rewrite.rewriting import BY_HAND, Change, rewritten
+from supportable.plan.rewrite.deployment import LocatedFile, full_name, parse_located, tables_of
+from supportable.plan.rewrite.edits import insert_pair, replace_scalar
+from supportable.plan.rewrite.offsets import TextEdit, find_comments
+from supportable.plan.rewrite.rewriting import BY_HAND, FieldEdit, rewrite_text
 from supportable.plan.rewrite.statements import Contents, Statement, contents_of, statements_of
-from supportable.plan.rewrite.values import in_flow, literal
+from supportable.plan.rewrite.values import format_scalar, in_flow
 from supportable.verdict.deciding import FactRef
 
 Values = Mapping[FactRef, FactValue]
@@ -35,14 +35,14 @@ def with_values(text: str, file: str, new: Values) -> str:
     >>> print(with_values("{os: RHEL 9.4, nodes: [a]}", "d.yaml", {("nodes.os.minor_release", "a"): 6}))
     {os: {release: rhel-9, minor_release: 6}, nodes: [a]}
     """
-    original = opened(text, file)
+    original = parse_located(text, file)
     before = contents_of(original)
     old = before.values
     changed = {fact_ref: value for fact_ref, value in _as_named_in(before, new).items() if value != old.get(fact_ref)}
     wanted = {**old, **changed}
 
     located = original if original.has_short_nodes else with_node_mappings(original)
-    edits: list[Edit] = []
+    edits: list[TextEdit] = []
     for statement in statements_of(located, before):
         if any(_affects(fact_ref, statement) for fact_ref in changed):
             edits += _rewrite_statement(located, statement, wanted)
@@ -50,7 +50,7 @@ def with_values(text: str, file: str, new: Values) -> str:
 
     after = contents_of(located)
     has_wanted_values = _has_values(after.values, wanted, changed)
-    lost_comments = Counter(comments(text)) - Counter(comments(located.text))
+    lost_comments = Counter(find_comments(text)) - Counter(find_comments(located.text))
     if not has_wanted_values or lost_comments or not _keeps_unrecognised_words(before, after, changed):
         original.refuse(BY_HAND, span=None, hint="make the changes by hand")
     return located.text
@@ -92,7 +92,7 @@ def _affects(fact_ref: FactRef, statement: Statement) -> bool:
     return fact_ref in statement.fact_refs or (field.startswith(f"{statement.name}.") and statement.node in (None, owner))
 
 
-def _rewrite_statement(located: LocatedFile, statement: Statement, wanted: Values) -> list[Edit]:
+def _rewrite_statement(located: LocatedFile, statement: Statement, wanted: Values) -> list[TextEdit]:
     """Return the edits after which a statement has the wanted values of its own field or group, and says nothing else."""
     name, span = statement.name, statement.value
     own_values: dict[str, Value | Absence] = {}
@@ -101,11 +101,11 @@ def _rewrite_statement(located: LocatedFile, statement: Statement, wanted: Value
         if value is not None and (field == name or field.startswith(f"{name}.")):
             own_values[field] = value
     if name in own_values and span.kind == "scalar":
-        return replaced(located, span, own_values[name])
+        return replace_scalar(located, span, own_values[name])
     if name in FIELDS:
-        return [Edit(span.start, span.end, literal(own_values[name], json=located.json) if name in own_values else "null")]
-    group = {field.removeprefix(f"{name}."): literal(value, json=located.json) for field, value in own_values.items()}
-    return [Edit(span.start, span.end, in_flow(group, located.json))]
+        return [TextEdit(span.start, span.end, format_scalar(own_values[name], json=located.json) if name in own_values else "null")]
+    group = {field.removeprefix(f"{name}."): format_scalar(value, json=located.json) for field, value in own_values.items()}
+    return [TextEdit(span.start, span.end, in_flow(group, located.json))]
 
 
 def _common_value(fact_refs: Sequence[FactRef], wanted: Values) -> FactValue:
@@ -121,7 +121,7 @@ def _with_missing_values(located: LocatedFile, wanted: Values) -> LocatedFile:
     missing = []
     for fact_ref, value in wanted.items():
         if value is not None and stated.get(fact_ref) != value:
-            missing.append(Change(*fact_ref, value))
+            missing.append(FieldEdit(*fact_ref, value))
     nodes = contents.nodes or [THIS_MACHINE]
     if located.has_short_nodes or not contents.nodes:
         for field in dict.fromkeys(change.field for change in missing):
@@ -132,32 +132,32 @@ def _with_missing_values(located: LocatedFile, wanted: Values) -> LocatedFile:
                 missing = [change for change in missing if (change.field, change.item) not in fact_refs]
     if any(FIELDS[change.field].listing == NODES for change in missing):
         located = with_node_mappings(located)
-    return opened(rewritten(located.text, located.file, missing), located.file)
+    return parse_located(rewrite_text(located.text, located.file, missing), located.file)
 
 
-def _state_for_all_nodes(located: LocatedFile, field: str, value: Value | Absence) -> list[Edit]:
+def _state_for_all_nodes(located: LocatedFile, field: str, value: Value | Absence) -> list[TextEdit]:
     """Return the edits that state a node field outside the list: in its group if the file has that, or else by its shortest key."""
-    text = literal(value, json=located.json)
+    text = format_scalar(value, json=located.json)
     for prefix, table in tables_of(located.root, ""):
         for key, span in table.pairs:
             if full_name(prefix, key.text) == field and span.text == "null":
-                return replaced(located, span, value)
+                return replace_scalar(located, span, value)
         if prefix and field.startswith(prefix):
-            return put(located, table, field.removeprefix(prefix), text)
+            return insert_pair(located, table, field.removeprefix(prefix), text)
     short_key = field.removeprefix(f"{NODES}.")
-    return put(located, located.root, short_key if full_name("", short_key) == field else field, text)
+    return insert_pair(located, located.root, short_key if full_name("", short_key) == field else field, text)
 
 
 def with_node_mappings(located: LocatedFile) -> LocatedFile:
     """Return the file with a mapping, which can take fields, for each node that it only counts or names."""
 
     def mapping(name: str) -> str:
-        return in_flow({"name": literal(name, json=located.json)}, located.json)
+        return in_flow({"name": format_scalar(name, json=located.json)}, located.json)
 
     nodes = located.written_nodes
     if nodes is None:
         return located
     if nodes.text.isdigit():
         entries = [mapping(name) for name in contents_of(located).nodes]
-        return located.with_edits([Edit(nodes.start, nodes.end, in_flow(entries, located.json))])
-    return located.with_edits([Edit(node.start, node.end, mapping(node.text)) for node in nodes.below if node.kind == "scalar"])
+        return located.with_edits([TextEdit(nodes.start, nodes.end, in_flow(entries, located.json))])
+    return located.with_edits([TextEdit(node.start, node.end, mapping(node.text)) for node in nodes.children if node.kind == "scalar"])

@@ -60,7 +60,7 @@ def statements_of(located: LocatedFile, contents: Contents) -> Iterator[Statemen
     statements = list(_list_statements(located.root, "", None))
     nodes = None if located.has_short_nodes else located.list_of(NODES)
     for entry in nodes.entries if nodes is not None else ():
-        statements += _list_statements(entry.spot, f"{NODES}.", entry.name)
+        statements += _list_statements(entry.span, f"{NODES}.", entry.name)
     for statement in statements:
         first_line = located.place(statement.value).line or 0
         last_line = located.place(statement.value._replace(start=statement.value.end)).line or 0

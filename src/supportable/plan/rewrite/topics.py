@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import topic_called
-from supportable.plan.rewrite.deployment import LocatedFile, opened
-from supportable.plan.rewrite.edits import removed, replaced
-from supportable.plan.rewrite.offsets import Edit, Span, edited
-from supportable.plan.rewrite.values import literal
+from supportable.plan.rewrite.deployment import LocatedFile, parse_located
+from supportable.plan.rewrite.edits import remove_list_item, replace_scalar
+from supportable.plan.rewrite.offsets import Span, TextEdit, apply_text_edits
+from supportable.plan.rewrite.values import format_scalar
 from supportable.policy.engine.topics import unused
 
 
@@ -19,13 +19,13 @@ def with_topic(text: str, file: str, topic: str, value: Value | Absence) -> str:
     """Return the text of a deployment file with a topic set to this value. A topic that the file omits is not added."""
     # The file may state the topic several times, and each edit moves the offsets of what follows it.
     while True:
-        new_text = edited(text, _next_edits(opened(text, file), topic, value))
+        new_text = apply_text_edits(text, _next_edits(parse_located(text, file), topic, value))
         if new_text == text:
             return text
         text = new_text
 
 
-def _next_edits(located: LocatedFile, topic: str, value: Value | Absence) -> list[Edit]:
+def _next_edits(located: LocatedFile, topic: str, value: Value | Absence) -> list[TextEdit]:
     """Return the edits for the first location that still has another value for the topic."""
     is_removal = value is unused(topic)
     for key, span in located.root.pairs:
@@ -33,12 +33,12 @@ def _next_edits(located: LocatedFile, topic: str, value: Value | Absence) -> lis
             return _replace_if_different(located, span, value)
         if key.text == "uses":
             if span.kind == "scalar":
-                return [Edit(span.start, span.end, "[]")] if is_removal and _names_topic(span, topic) else []
+                return [TextEdit(span.start, span.end, "[]")] if is_removal and _names_topic(span, topic) else []
             if edits := _edit_uses(located, key, span, topic, value):
                 return edits
         elif is_removal and key.text != "deployment" and _names_topic(span, topic):
             # The value of another key, such as the topology, can name the topic too.
-            return [Edit(span.start, span.end, "null")]
+            return [TextEdit(span.start, span.end, "null")]
     return []
 
 
@@ -46,10 +46,10 @@ def _names_topic(span: Span, topic: str) -> bool:
     return span.kind == "scalar" and topic_called(span.text) == topic
 
 
-def _edit_uses(located: LocatedFile, key: Span, uses: Span, topic: str, value: Value | Absence) -> list[Edit]:
+def _edit_uses(located: LocatedFile, key: Span, uses: Span, topic: str, value: Value | Absence) -> list[TextEdit]:
     """Return the edits for the first entry below `uses:` that has another value for the topic."""
     is_list = uses.kind == "items"
-    entries = uses.below if is_list else (uses,)
+    entries = uses.children if is_list else (uses,)
     for position, entry in enumerate(entries):
         is_bare_name = entry.kind == "scalar"
         pairs = [(entry, entry)] if is_bare_name else entry.pairs
@@ -57,12 +57,12 @@ def _edit_uses(located: LocatedFile, key: Span, uses: Span, topic: str, value: V
         if old_value is None:
             continue
         if is_list and len(pairs) == 1 and value is unused(topic):
-            return removed(located.text, key, uses, position)
+            return remove_list_item(located.text, key, uses, position)
         if not is_bare_name:
             if edits := _replace_if_different(located, old_value, value):
                 return edits
     return []
 
 
-def _replace_if_different(located: LocatedFile, span: Span, value: Value | Absence) -> list[Edit]:
-    return [] if span.text == literal(value).strip('"') else replaced(located, span, value)
+def _replace_if_different(located: LocatedFile, span: Span, value: Value | Absence) -> list[TextEdit]:
+    return [] if span.text == format_scalar(value).strip('"') else replace_scalar(located, span, value)

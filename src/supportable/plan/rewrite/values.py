@@ -12,7 +12,7 @@ from typing import Union
 from supportable.facts.fact import ABSENT, Absence, Value, spell_value
 from supportable.facts.fields import FIELDS
 
-Made = Union[str, "Mapping[str, Made]", "Sequence[Made]"]
+Formatted = Union[str, "Mapping[str, Made]", "Sequence[Made]"]
 """A structure to insert into a file. Its scalars are already formatted."""
 
 _WORD = re.compile(r"[a-z][a-z0-9-]*")
@@ -26,10 +26,10 @@ _NEEDS_DOUBLE_QUOTES = "[\x00-\x1f\x7f-\xa0\u2028\u2029\ufeff\ufffe\uffff]"
 _ESCAPED = re.compile('[\x00-\x1f"\\\\\x7f-\xa0\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]')
 
 
-def literal(value: Value | Absence, style: str = "", plain: bool = False, json: bool = False) -> str:
+def format_scalar(value: Value | Absence, style: str = "", plain: bool = False, json: bool = False) -> str:
     """Format a value. `style` is the quotation mark of the value that it replaces; `plain` says that it had none.
 
-    >>> [literal("2007"), literal("2007", plain=True), literal("it's", "'"), literal(True, json=True), literal(ABSENT, json=True)]
+    >>> [format_scalar("2007"), format_scalar("2007", plain=True), format_scalar("it's", "'"), format_scalar(True, json=True), format_scalar(ABSENT, json=True)]
     ['"2007"', '2007', "'it''s'", 'true', '"none"']
     """
     if value is ABSENT:
@@ -57,10 +57,10 @@ def quoted(text: str) -> str:
     return '"' + _ESCAPED.sub(lambda match: short.get(match.group()) or f"\\u{ord(match.group()):04x}", text) + '"'
 
 
-def writable(field: str, value: Value | Absence) -> bool:
+def is_writable(field: str, value: Value | Absence) -> bool:
     """Return whether a deployment file can express this value for a field.
 
-    >>> [writable("workload.service_pack", 2), writable("workload.service_pack", ABSENT), writable("cluster.service", "none")]
+    >>> [is_writable("workload.service_pack", 2), is_writable("workload.service_pack", ABSENT), is_writable("cluster.service", "none")]
     [True, False, False]
     """
     definition = FIELDS[field]
@@ -76,7 +76,7 @@ def writable(field: str, value: Value | Absence) -> bool:
     return type(parsed) is type(value) and parsed == value
 
 
-def in_flow(structure: Made, quote: bool) -> str:
+def in_flow(structure: Formatted, quote: bool) -> str:
     """Format a structure in flow style.
 
     >>> in_flow({"partial": "true", "items": [{"name": "a"}]}, False)
@@ -89,7 +89,7 @@ def in_flow(structure: Made, quote: bool) -> str:
     return "[" + ", ".join(in_flow(part, quote) for part in structure) + "]"
 
 
-def in_block(key: str, structure: Made, quote: bool, indent: str = "  ") -> list[str]:
+def in_block(key: str, structure: Formatted, quote: bool, indent: str = "  ") -> list[str]:
     """Format a key and its value as lines in block style.
 
     >>> in_block("nodes", [{"name": "a", "os": {"release": "rhel-9"}}], False)
@@ -106,7 +106,7 @@ def in_block(key: str, structure: Made, quote: bool, indent: str = "  ") -> list
     return [head, *(indent + line for line in body)]
 
 
-def block_item(item: Mapping[str, Made], quote: bool, dash: str, indent: str) -> list[str]:
+def block_item(item: Mapping[str, Formatted], quote: bool, dash: str, indent: str) -> list[str]:
     """Format one list item in block style. `dash` includes the spaces after it."""
     lines = [line for name, part in item.items() for line in in_block(name, part, quote, indent)]
     return [(" " * len(dash) if number else dash) + line for number, line in enumerate(lines)]
