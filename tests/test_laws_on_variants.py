@@ -13,7 +13,7 @@ import plan_laws
 from answer_laws import list_contradictions
 from mixed_variants import has_valid_parts, list_mixes
 from supportable import Advisor, Answer, CheckedChange, Deployment, Known, Reading, SupportableError, read_evidence
-from supportable.change.checker import Checker
+from supportable.change.checker import StateChecker
 from supportable.change.make import compare_states
 from supportable.change.sequence import make_changes
 from supportable.evidence.names.written import absent_text
@@ -43,7 +43,7 @@ class Case(NamedTuple):
     deployment: Deployment
     answer: Answer
     planned: Planned
-    checker: Checker
+    checker: StateChecker
     """One for all laws, so that each state is checked once."""
 
 
@@ -63,7 +63,7 @@ def changed(case: Case, deployment: Deployment, changes: Sequence[str]) -> Check
 def case_of(variant: Variant, folder: Path) -> Case:
     path = variant.write(folder)
     deployment = read_evidence([path]).deployment
-    checker = Checker(Reading(deployment, (), ()), advisor().question(DAY, DAY), lambda query, _: advisor().packs(query))
+    checker = StateChecker(Reading(deployment, (), ()), advisor().question(DAY, DAY), lambda query, _: advisor().packs(query))
     return Case(variant, path, deployment, checked(path), planning(topics_of(deployment)).plan(deployment), checker)
 
 

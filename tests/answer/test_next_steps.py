@@ -15,7 +15,7 @@ from supportable import checking
 from supportable.answer.make import answer_of
 from supportable.answer.output.next_step_words import next_entries
 from supportable.authoring.work_lists import SYSTEMS
-from supportable.change.applying import changed
+from supportable.change.applying import apply_change
 from supportable.change.parts import Change
 from supportable.evidence.names import name_of
 from supportable.evidence.plain_values import deployment_from
@@ -88,7 +88,7 @@ def test_a_named_release_is_in_support_and_fits_or_the_fix_says_what_else_must_c
         for step in before.next_steps:
             for target in step.targets:
                 checked += 1
-                after = judged(changed(deployment, Change(target.release, dict(target.facts))), day).answer
+                after = judged(apply_change(deployment, Change(target.release, dict(target.facts))), day).answer
                 others = {other.product for other in before.next_steps if other is not step}
                 ended = [other.product for other in after.next_steps if other.ended and other.product not in others]
                 unsaid = [problem.text for problem in after.findings if problem.clause not in known and problem.fix not in target.also]

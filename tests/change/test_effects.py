@@ -14,8 +14,8 @@ from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.answer.steps.evaluate import Evaluated
-from supportable.change.parts import Change, Effect, End, Permission, Replacement, Result, Ruling, Shift, strictest
-from supportable.change.result import effect_of, end_of, result_of
+from supportable.change.parts import Change, ChangeResult, Effect, FirstEnd, Permission, Replacement, Ruling, Shift, strictest
+from supportable.change.result import compare_ends, compare_results, effect_of
 from supportable.facts.field_names import CLOUD, OS_MINOR_RELEASE
 from supportable.policy.engine.compile import CODE_UNKNOWN
 
@@ -46,7 +46,7 @@ WAYS = {
 def test_the_way_can_only_lower_the_effect(changes, in_place, replacements, at_best):
     worst_first = [WORSE, UNKNOWN, SAME, BETTER]
     for effect in worst_first:
-        result = Result(effect, (), (), End(), has_only_old_gaps=False)
+        result = ChangeResult(effect, (), (), FirstEnd(), has_only_old_gaps=False)
         assert effect_of(changes, result, in_place, replacements) is min(effect, at_best, key=worst_first.index)
 
 
@@ -113,7 +113,7 @@ RESULTS = {
 
 @table("before, after, effect", RESULTS)
 def test_the_end_of_support_decides_only_if_nothing_else_does(before, after, effect):
-    effects = [result_of(before, after, End(shift=shift)).effect for shift in (Shift.EARLIER, Shift.NONE, Shift.LATER)]
+    effects = [compare_results(before, after, FirstEnd(shift=shift)).effect for shift in (Shift.EARLIER, Shift.NONE, Shift.LATER)]
 
     assert effects == ([WORSE, SAME, BETTER] if effect is SAME else [effect] * 3)
 
@@ -144,7 +144,7 @@ SHIFTS = {
 
 @table("before, after, shift", SHIFTS)
 def test_an_unknown_end_is_neither_later_nor_earlier(before, after, shift):
-    assert end_of(before, after, checker=None).shift is shift
+    assert compare_ends(before, after, checker=None).shift is shift
 
 
 LINUX = {"cluster": "Pacemaker", "os": "RHEL 9", "nodes": 2}

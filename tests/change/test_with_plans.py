@@ -6,7 +6,7 @@ import pytest
 
 from supportable import Advisor, read_evidence
 from supportable.answer.output.next_step_words import describe_due
-from supportable.change.make import compare
+from supportable.change.make import compare_change
 from supportable.change.words import way_sections
 from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
@@ -35,7 +35,7 @@ def system(advisor, tmp_path):
             self.reading = read_evidence([self.path])
 
         def change(self, *changes):
-            return compare(self.reading, changes, self.question, lambda query, _: advisor.packs(query), with_plan=False)
+            return compare_change(self.reading, changes, self.question, lambda query, _: advisor.packs(query), with_plan=False)
 
         def plan(self, **options):
             return make.plan(self.reading, make.Request(reasons=False, **options), self.question)

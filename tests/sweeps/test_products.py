@@ -16,7 +16,7 @@ import pytest
 from console_in_process import console_in_process
 from supportable import Advisor
 from supportable.answer.groups import Group
-from supportable.change.applying import changed
+from supportable.change.applying import apply_change
 from supportable.change.reading import read_change, read_name
 from supportable.errors import SupportableError
 from supportable.evidence.names import name_of
@@ -161,13 +161,13 @@ def by_statement_over_a_report(system, new):
 
 def by_change(system, new):
     [(field, value)] = new.identifiers.items()
-    return changed(system, read_change(f"{field}={value}", system, None))
+    return apply_change(system, read_change(f"{field}={value}", system, None))
 
 
 def by_change_in_words(system, new):
     change = read_name(new.name, system, DAY)
     # `Hyper-V` and `Azure Local` name products of several layers.
-    return changed(system, change) if new.field in change.facts else None
+    return apply_change(system, change) if new.field in change.facts else None
 
 
 def by_sentence(system, new):
@@ -273,7 +273,7 @@ def test_no_product_has_the_version_of_another(sweep, way):
 )
 def test_a_version_that_names_its_product_brings_it_along(field, text, facts):
     system = deployment_from({"workload": "SQL Server 2016", "cluster": "WSFC", "nodes": [{"name": "n1", "hypervisor": "ESXi 7.0"}]})
-    for after in (with_answers(system, {field: text}), changed(system, read_change(f"{field}={text}", system, None))):
+    for after in (with_answers(system, {field: text}), apply_change(system, read_change(f"{field}={text}", system, None))):
         assert after.node_views()[0].items() >= facts.items()
 
 

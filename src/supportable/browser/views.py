@@ -23,7 +23,7 @@ from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.ask.added_facts import context_in
 from supportable.ask.demands.kinds import DEMAND_WORDS
 from supportable.browser.subject import SHORTER, TEXT_ALONE, Subject
-from supportable.change.make import compare
+from supportable.change.make import compare_change
 from supportable.change.requested import read_request
 from supportable.errors import UsageError
 from supportable.evidence.names.descriptions import describe_values
@@ -190,7 +190,9 @@ def change_report(request: Step) -> str:
     changes = changes_in(request.given["planned"])
     if not changes:
         raise UsageError("there is no change to save", hint="enter the planned changes first")
-    return compare(request.reading, changes, request.question, lambda query, _: request.advisor.packs(query), with_plan=False).render()
+    return compare_change(
+        request.reading, changes, request.question, lambda query, _: request.advisor.packs(query), with_plan=False
+    ).render()
 
 
 def demand_report(request: Step) -> str:

@@ -63,7 +63,7 @@ def is_another_platform(node: Facts, facts: Facts) -> bool:
     return any(field in node or facts[field] not in (ABSENT, True) for field in moving)
 
 
-def changed(deployment: Deployment, change: Change) -> Deployment:
+def apply_change(deployment: Deployment, change: Change) -> Deployment:
     """Return the deployment after a change; itself if it has all these values already."""
     source = Source(USER_INPUT, line=None, place=change.words)
     if change.component is not None:

@@ -26,7 +26,7 @@ PacksFor = Callable[[PolicyQuery, Deployment], list[Compiled]]
 """Returns at least the packs that apply to a deployment on the dates of a query."""
 
 
-class Checked:
+class CheckedState:
     """What `check` says about one state of the system."""
 
     def __init__(self, judgement: Judgement, assessment: RuleEvaluation, decision: Decision) -> None:
@@ -53,7 +53,7 @@ class Checked:
         return Reason(text, document.title, document.address, rule.rule, rule.fix)
 
 
-class Checker:
+class StateChecker:
     """What all states have in common: the evidence with its waivers, the dates, the packs and the selected vendors."""
 
     def __init__(self, reading: Reading, question: PolicyQuery, packs_for: PacksFor, issuers: Sequence[str] = ()) -> None:
@@ -62,13 +62,13 @@ class Checker:
         self.packs_for = packs_for
         self.issuers = issuers
         self._cache = SharedCache()
-        self._checked: list[Checked] = []
+        self._checked: list[CheckedState] = []
 
-    def on(self, day: str) -> Checker:
+    def on(self, day: str) -> StateChecker:
         """Return the checker for another date."""
-        return Checker(self.reading, self.question._replace(as_of=day), self.packs_for, self.issuers)
+        return StateChecker(self.reading, self.question._replace(as_of=day), self.packs_for, self.issuers)
 
-    def check(self, deployment: Deployment) -> Checked:
+    def check(self, deployment: Deployment) -> CheckedState:
         """Check one state, or return its earlier result."""
         for earlier in self._checked:
             if earlier.judgement.deployment == deployment:
@@ -80,14 +80,14 @@ class Checker:
             decision = add_details(decision, assessment, judgement)
         else:
             decision = complete_decision(decision, assessment, judgement, reading.asides)
-        checked = Checked(judgement, assessment, decision)
+        checked = CheckedState(judgement, assessment, decision)
         self._checked.append(checked)
         return checked
 
-    def try_out(self, deployment: Deployment) -> Checked:
+    def try_out(self, deployment: Deployment) -> CheckedState:
         """Check a state whose answer is not shown, so that it needs no details or next steps."""
         _, judgement, assessment = self._assess(deployment)
-        return Checked(judgement, assessment, decide(assessment, as_of=judgement.as_of))
+        return CheckedState(judgement, assessment, decide(assessment, as_of=judgement.as_of))
 
     def _assess(self, deployment: Deployment) -> tuple[Reading, Judgement, RuleEvaluation]:
         reading = interpret_remarks(self.reading._replace(deployment=deployment))

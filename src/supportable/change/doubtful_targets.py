@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from supportable.change.named_releases import CLAUSE_END, NamedRelease
-from supportable.change.targets import Candidates, Move, aim_target
+from supportable.change.targets import RequestedMove, TargetCandidates, aim_target
 from supportable.change.wording import DENIAL, WISH, is_aimed_at, is_asked_for, is_wished
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
@@ -40,7 +40,7 @@ def _options_to_avoid(field: str, release: Value, node: KnownValues) -> list[str
     return ["--allow", f"{field}={earlier}"] if earlier else ["--keep", field]
 
 
-def find_doubtful_targets(move: Move, text: str, system: Deployment, *, is_guess: bool = False) -> Iterator[DoubtfulTarget]:
+def find_doubtful_targets(move: RequestedMove, text: str, system: Deployment, *, is_guess: bool = False) -> Iterator[DoubtfulTarget]:
     """Yield a doubt for each product whose target the text does not settle. `system` was read from the rest of the text."""
     all_wanted = [release for candidates in move.candidates for release in candidates.wanted]
     for candidates in move.candidates:
@@ -48,7 +48,7 @@ def find_doubtful_targets(move: Move, text: str, system: Deployment, *, is_guess
             yield _list_meanings(candidates, system)
 
 
-def _has_rival(candidates: Candidates, text: str) -> bool:
+def _has_rival(candidates: TargetCandidates, text: str) -> bool:
     """Return whether another release is as likely a target as the chosen one, as in "we want 2019 or maybe we want 2022"."""
     rivals = [release for release in candidates.wanted if candidates.chosen.find_difference(release)]
     if is_asked_for(candidates.chosen, text):
@@ -93,7 +93,7 @@ def _split_words(text: str) -> list[str]:
     return _WORD.findall(text.casefold())
 
 
-def _list_meanings(candidates: Candidates, system: Deployment) -> DoubtfulTarget:
+def _list_meanings(candidates: TargetCandidates, system: Deployment) -> DoubtfulTarget:
     """Return the options that move to each of the wanted releases, and those that avoid the chosen one."""
     meanings: dict[str, list[str]] = {}
     fields: set[str] = set()

@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.answer.focus import FAILED, PASSED, UNDECIDED
-from supportable.change.applying import changed
-from supportable.change.checker import Checker
-from supportable.change.parts import Change, Permission, Reason, Ruling, cited, strictest
+from supportable.change.applying import apply_change
+from supportable.change.checker import StateChecker
+from supportable.change.parts import Change, Permission, Reason, Ruling, cite_as_reason, strictest
 from supportable.change.upgrade import Upgrade
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
@@ -28,7 +28,7 @@ from supportable.upgrades.way import find_upgrade_path, may_skip_too_much
 _PERMISSIONS = {FAILED: Permission.FORBIDDEN, UNDECIDED: Permission.DOUBTFUL, PASSED: Permission.ALLOWED}
 
 
-def rule_on_each(upgrades: Sequence[Upgrade], checker: Checker) -> dict[str, Ruling]:
+def rule_on_each(upgrades: Sequence[Upgrade], checker: StateChecker) -> dict[str, Ruling]:
     """Return whether each of these upgrades is allowed in place, by the name of its target."""
     by_target: dict[str, list[Ruling]] = {}
     for upgrade in upgrades:
@@ -39,10 +39,10 @@ def rule_on_each(upgrades: Sequence[Upgrade], checker: Checker) -> dict[str, Rul
 def cite_procedures(upgrades: Sequence[Upgrade]) -> tuple[Reason, ...]:
     """Return the procedures of some upgrades, as the rulings cite them."""
     procedures = (upgrade.way.procedure for upgrade in upgrades)
-    return tuple(cited(procedure.how, procedure.source) for procedure in procedures if procedure is not None)
+    return tuple(cite_as_reason(procedure.how, procedure.source) for procedure in procedures if procedure is not None)
 
 
-def _judge_upgrade(upgrade: Upgrade, checker: Checker) -> Ruling:
+def _judge_upgrade(upgrade: Upgrade, checker: StateChecker) -> Ruling:
     if upgrade.has_unknown_start:
         return _depends_on(upgrade.field, Permission.DOUBTFUL)
     if upgrade.replaces_product:
@@ -67,10 +67,10 @@ def _judge_upgrade(upgrade: Upgrade, checker: Checker) -> Ruling:
     return _judge_unknown_update(upgrade, checker) or ruling
 
 
-def _judge_unknown_update(upgrade: Upgrade, checker: Checker) -> Ruling | None:
+def _judge_unknown_update(upgrade: Upgrade, checker: StateChecker) -> Ruling | None:
     """Return a doubt if the installed update is not known, and the upgrade would be forbidden without any."""
     for field in upgrade.levels:
-        if field not in upgrade.old and field in upgrade.part.previous:
+        if field not in upgrade.old and field in upgrade.part.upgraded_from_topics:
             worst_case = _judge_later_release(upgrade._replace(nodes=[{**upgrade.old, field: 0}]), checker)
             if worst_case.permission is Permission.FORBIDDEN:
                 return _depends_on(field, Permission.DOUBTFUL, worst_case.reasons)
@@ -82,7 +82,7 @@ def _depends_on(field: str, permission: Permission, reasons: Sequence[Reason] = 
     return Ruling(permission, (Reason(f"Not known: {missing}."), *reasons), limit=f"the way depends on {missing}", missing=(field,))
 
 
-def _judge_later_release(upgrade: Upgrade, checker: Checker) -> Ruling:
+def _judge_later_release(upgrade: Upgrade, checker: StateChecker) -> Ruling:
     """Return the ruling on an upgrade to a later release. A rule is cited before a procedure, because it has the vendor's words."""
     upgrade_path = upgrade.way
     by_rules = _judge_by_rules(upgrade, checker)
@@ -100,19 +100,19 @@ def _judge_later_release(upgrade: Upgrade, checker: Checker) -> Ruling:
         return _judge_by_procedure(upgrade, upgrade_path)
     if upgrade_path.procedure is not None and upgrade_path.method is not Method.NEW_CLUSTER:
         # The rule allows it, and the procedure has the precautions.
-        return by_rules._replace(reasons=(*by_rules.reasons, cited(upgrade_path.procedure.how, upgrade_path.procedure.source)))
+        return by_rules._replace(reasons=(*by_rules.reasons, cite_as_reason(upgrade_path.procedure.how, upgrade_path.procedure.source)))
     return by_rules
 
 
-def _judge_by_rules(upgrade: Upgrade, checker: Checker) -> Ruling | None:
+def _judge_by_rules(upgrade: Upgrade, checker: StateChecker) -> Ruling | None:
     """Check the changed system with the topics that say what it was upgraded from."""
     topics = {}
-    for field, topic in upgrade.part.previous.items():
+    for field, topic in upgrade.part.upgraded_from_topics.items():
         if field in upgrade.levels and upgrade.old.get(field, ABSENT) is not ABSENT:
             topics[topic] = upgrade.old[field]
     if not topics:
         return None
-    checked = checker.try_out(changed(upgrade.after, Change("the upgrade", topics)))
+    checked = checker.try_out(apply_change(upgrade.after, Change("the upgrade", topics)))
     deciding = [rule for rule in checked.rules_on(list(topics)) if rule.outcome in _PERMISSIONS]
     return strictest([Ruling(_PERMISSIONS[rule.outcome], (checked.reason_of(rule),), missing=rule.missing) for rule in deciding])
 
@@ -121,16 +121,18 @@ def _find_obstacle(upgrade: Upgrade, upgrade_path: HopChain) -> Ruling | None:
     """Return what stands in the direct way: the need for a new cluster, another release first, or a prerequisite that is not met."""
     if upgrade_path.procedure is not None and upgrade_path.procedure.not_in_place:
         why = " ".join(make_checklist(upgrade_path.procedure, ()).warnings) or upgrade_path.procedure.how
-        return Ruling(Permission.FORBIDDEN, (cited(why, upgrade_path.procedure.source),), _only_on_new_nodes(upgrade), has_other_way=True)
+        return Ruling(
+            Permission.FORBIDDEN, (cite_as_reason(why, upgrade_path.procedure.source),), _only_on_new_nodes(upgrade), has_other_way=True
+        )
     rulings = []
     stops = _name_stops(upgrade, upgrade_path)
     for hop in upgrade_path.through:
         assert hop.path is not None
-        reason = cited(hop.path.why, hop.path.source)._replace(fix=f"Go to {', then '.join(stops)} first.")
+        reason = cite_as_reason(hop.path.why, hop.path.source)._replace(fix=f"Go to {', then '.join(stops)} first.")
         rulings.append(Ruling(_permission_against(hop.path.source), (reason,), f"only by way of {joined(stops)}", has_other_way=True))
     for prerequisite in upgrade_path.prerequisites:
         if prerequisite.state is PrerequisiteState.CONTRADICTED and prerequisite not in upgrade_path.met_on_the_way:
-            reason = cited(prerequisite.sentence, prerequisite.source)
+            reason = cite_as_reason(prerequisite.sentence, prerequisite.source)
             limit = f"not yet: {prerequisite.says.rstrip('.')}"
             rulings.append(Ruling(_permission_against(prerequisite.source), (reason,), limit, has_other_way=True))
     return strictest(rulings)
@@ -153,9 +155,9 @@ def _judge_by_procedure(upgrade: Upgrade, upgrade_path: HopChain) -> Ruling:
     procedure = upgrade_path.procedure
     if procedure is None:
         return Ruling(Permission.UNKNOWN)
-    how = cited(procedure.how, procedure.source)
+    how = cite_as_reason(procedure.how, procedure.source)
     if upgrade_path.method is Method.NEW_CLUSTER:
-        reason = cited(f"The only procedure here needs {_describe_new_nodes(upgrade)}.", procedure.source)
+        reason = cite_as_reason(f"The only procedure here needs {_describe_new_nodes(upgrade)}.", procedure.source)
         return Ruling(Permission.DOUBTFUL, (reason, how), f"the only known way is {_describe_new_nodes(upgrade)}")
     if upgrade.field == OS_RELEASE and not procedure.source.vendor:
         return Ruling(Permission.UNKNOWN, (how,), "the vendor must confirm the way in place", is_second_hand=True)

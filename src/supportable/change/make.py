@@ -10,12 +10,12 @@ from supportable.answer.answer import Answer
 from supportable.answer.judgement import Judgement
 from supportable.answer.stack_row import Layer
 from supportable.change import json, text, words
-from supportable.change.checker import Checker, PacksFor
+from supportable.change.checker import PacksFor, StateChecker
 from supportable.change.in_place import cite_procedures, rule_on_each
-from supportable.change.mixed import mixed_cluster
+from supportable.change.mixed import judge_mixed_cluster
 from supportable.change.parts import Comparison, Effect, strictest
 from supportable.change.platforms import replacements_for
-from supportable.change.result import effect_of, end_of, result_of
+from supportable.change.result import compare_ends, compare_results, effect_of
 from supportable.change.sequence import make_changes
 from supportable.change.upgrade import Upgrade
 from supportable.errors import UsageError
@@ -99,10 +99,10 @@ def check_change(
     issuers = as_texts("issuers", issuers)
     with advisor.scope():
         reading = as_reading("facts", facts)
-        return compare(reading, texts, question, lambda query, _: advisor.packs(query), issuers=issuers)
+        return compare_change(reading, texts, question, lambda query, _: advisor.packs(query), issuers=issuers)
 
 
-def compare(
+def compare_change(
     reading: Reading,
     texts: Sequence[str],
     question: PolicyQuery,
@@ -113,21 +113,21 @@ def compare(
 ) -> CheckedChange:
     """Check evidence that was read before and after a change. `with_plan` also asks the planner what else must change."""
     if reading.instances:
-        compare_one = partial(compare, texts=texts, question=question, packs_for=packs_for, issuers=issuers, with_plan=with_plan)
+        compare_one = partial(compare_change, texts=texts, question=question, packs_for=packs_for, issuers=issuers, with_plan=with_plan)
         return _compare_instances(rank_instances(reading, question), compare_one)
-    return compare_states(reading.deployment, texts, Checker(reading, question, packs_for, issuers), with_plan=with_plan)
+    return compare_states(reading.deployment, texts, StateChecker(reading, question, packs_for, issuers), with_plan=with_plan)
 
 
-def compare_states(deployment: Deployment, texts: Sequence[str], checker: Checker, *, with_plan: bool) -> CheckedChange:
+def compare_states(deployment: Deployment, texts: Sequence[str], checker: StateChecker, *, with_plan: bool) -> CheckedChange:
     """Check one instance before and after a change."""
     changes_made = make_changes(deployment, [redact_typed(text) for text in texts], checker)
     before = checker.check(deployment)
     after = checker.check(changes_made.deployment)
-    result = result_of(before, after, end_of(before, after, checker))
+    result = compare_results(before, after, compare_ends(before, after, checker))
 
     by_target = rule_on_each(changes_made.upgrades, checker)
     in_place = strictest(list(by_target.values()))
-    mixed = mixed_cluster(changes_made.upgrades, (*before.answer.findings, *after.answer.findings), checker)
+    mixed = judge_mixed_cluster(changes_made.upgrades, (*before.answer.findings, *after.answer.findings), checker)
     prerequisites = dict.fromkeys(prerequisite for upgrade in changes_made.upgrades for prerequisite in upgrade.prerequisites)
     replacements = replacements_for(changes_made.left_behind, after, checker)
 

@@ -12,9 +12,9 @@ from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.answer.focus import PASSED
 from supportable.answer.problem import Problem
 from supportable.answer.problems.comparing import subtract_problems
-from supportable.change.applying import changed
-from supportable.change.checker import Checked, Checker
-from supportable.change.parts import Change, Facts, Permission, Reason, Ruling, cited, strictest
+from supportable.change.applying import apply_change
+from supportable.change.checker import CheckedState, StateChecker
+from supportable.change.parts import Change, Facts, Permission, Reason, Ruling, cite_as_reason, strictest
 from supportable.change.upgrade import Upgrade
 from supportable.facts.deployment import Deployment, Item, item_of
 from supportable.facts.fact import USER_INPUT, Source, fact_for
@@ -28,7 +28,7 @@ _SOURCE = Source(USER_INPUT, line=None, place="the rolling upgrade")
 _PERMISSIONS = {Method.ROLLING: Permission.ALLOWED, Method.OFFLINE: Permission.FORBIDDEN}
 
 
-def mixed_cluster(upgrades: Sequence[Upgrade], other_problems: Sequence[Problem], checker: Checker) -> Ruling | None:
+def judge_mixed_cluster(upgrades: Sequence[Upgrade], other_problems: Sequence[Problem], checker: StateChecker) -> Ruling | None:
     """Return the ruling on old and new nodes side by side; `None` if that cannot happen.
 
     The `other_problems` are those before or after the change, and so are not due to the mixture.
@@ -40,10 +40,10 @@ def mixed_cluster(upgrades: Sequence[Upgrade], other_problems: Sequence[Problem]
     return strictest(rulings)
 
 
-def _judge_by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker: Checker) -> Ruling | None:
+def _judge_by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker: StateChecker) -> Ruling | None:
     """Return what the rules say about the cluster after its first node; `None` if they say nothing."""
     mixed_field = NODE_WORKLOAD_RELEASE if upgrade.field == WORKLOAD_RELEASE else upgrade.field
-    if not upgrade.part.rolling or FIELDS[mixed_field].listing != NODES or upgrade.field not in upgrade.old:
+    if not upgrade.part.rolling_layer or FIELDS[mixed_field].listing != NODES or upgrade.field not in upgrade.old:
         # No facts describe this mixture: no field holds the update of the application on one node, for example.
         return None
     halfway = checker.try_out(_upgrade_first_node(upgrade))
@@ -63,7 +63,7 @@ def _judge_by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker
     return _find_permission(upgrade, mixed_field, halfway)
 
 
-def _find_permission(upgrade: Upgrade, mixed_field: str, halfway: Checked) -> Ruling | None:
+def _find_permission(upgrade: Upgrade, mixed_field: str, halfway: CheckedState) -> Ruling | None:
     """Return the ruling of the rules that allow a mixture. They must read both the mixed field and the fact that an upgrade is rolling."""
     on_mixed_field = {rule.rule for rule in halfway.rules_on([mixed_field])}
     passed = [rule for rule in halfway.rules_on([ROLLING_UPGRADE]) if rule.outcome == PASSED and rule.rule in on_mixed_field]
@@ -74,7 +74,7 @@ def _find_permission(upgrade: Upgrade, mixed_field: str, halfway: Checked) -> Ru
         return Ruling(Permission.ALLOWED, tuple(map(halfway.reason_of, passed)))
     # A rule that asks for equal nodes passes here only by its exception. Its sentence would read as a ban, so the procedure is cited.
     conditions = [halfway.reason_of(rule) for rule in passed if rule.provided]
-    return Ruling(Permission.ALLOWED, (cited("Only for as long as the rolling upgrade takes.", procedure.source), *conditions))
+    return Ruling(Permission.ALLOWED, (cite_as_reason("Only for as long as the rolling upgrade takes.", procedure.source), *conditions))
 
 
 def _judge_by_procedure(upgrade: Upgrade) -> Ruling:
@@ -85,12 +85,12 @@ def _judge_by_procedure(upgrade: Upgrade) -> Ruling:
         return Ruling(Permission.UNKNOWN)
     if procedure is None or not procedure.source.vendor:
         return Ruling(Permission.UNKNOWN)
-    return Ruling(_PERMISSIONS[upgrade_path.method], (cited(procedure.how, procedure.source),))
+    return Ruling(_PERMISSIONS[upgrade_path.method], (cite_as_reason(procedure.how, procedure.source),))
 
 
 def _upgrade_first_node(upgrade: Upgrade) -> Deployment:
     """Return the system with only its first node upgraded. A single node stands for several."""
-    during = changed(upgrade.before, Change(str(_SOURCE.place), {ROLLING_UPGRADE: upgrade.part.rolling}))
+    during = apply_change(upgrade.before, Change(str(_SOURCE.place), {ROLLING_UPGRADE: upgrade.part.rolling_layer}))
     during = fill_missing_nodes(during).deployment
     first, *others = during.nodes or (item_of("node 1", {}),)
     others = others or [first._replace(name="another node")]

@@ -25,18 +25,18 @@ from supportable.facts.scopes import KnownValues
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import is_later
 
-LEVELS = {
+LEVELS_BY_PART = {
     WORKLOAD_RELEASE: (WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update", VERSION),
     OS_RELEASE: (OS_RELEASE, OS_SERVICE_PACK, OS_MINOR_RELEASE),
     HYPERVISOR: (HYPERVISOR, HYPERVISOR_VERSION),
     SERVICE: ("cluster.version",),
 }
 """The levels of each part, from large to small."""
-_PART_OF = {field: part for part, levels in LEVELS.items() for field in levels}
+_PART_OF = {field: part for part, levels in LEVELS_BY_PART.items() for field in levels}
 
 CLAUSE_END = re.compile(r"[,;:?!()]|\.(?: |$)| (?:but|because) ")
 
-Releases = dict[str, Value]
+LevelValues = dict[str, Value]
 """The values of some levels, by field."""
 
 
@@ -71,10 +71,10 @@ class NamedRelease(NamedTuple):
 
 def list_levels(part: str) -> tuple[str, ...]:
     """Return the levels of a part. Those of a hypervisor include each version that a pack lists for hosts."""
-    return (HYPERVISOR, *sorted(host_fields())) if part == HYPERVISOR else LEVELS[part]
+    return (HYPERVISOR, *sorted(host_fields())) if part == HYPERVISOR else LEVELS_BY_PART[part]
 
 
-def read_levels(name: str, part: str) -> Releases:
+def read_levels(name: str, part: str) -> LevelValues:
     """Return the levels that a name states; none unless every word is recognised, and is about this part.
 
     >>> read_levels("SLES 15 SP4", OS_RELEASE)
@@ -86,7 +86,7 @@ def read_levels(name: str, part: str) -> Releases:
     parsed = parse_names(name, field=HYPERVISOR if part == HYPERVISOR else None)
     if parsed.unread_spans or parsed.corrections or parsed.ambiguities:
         return {}
-    stated: Releases = {}
+    stated: LevelValues = {}
     for mention in parsed.mentions:
         stated |= {field: value for field, value in mention.fields.items() if not isinstance(value, Absence)}
     if any(_PART_OF.get(field, part) != part for field in stated):

@@ -62,7 +62,7 @@ class Reason(NamedTuple):
     fix: str | None = None
 
 
-def cited(text: str, source: Source) -> Reason:
+def cite_as_reason(text: str, source: Source) -> Reason:
     """Return a sentence of a procedure as a reason."""
     return Reason(text, source.name, source.address)
 
@@ -115,7 +115,7 @@ class Shift(StrEnum):
     NONE = "none"
 
 
-class End(NamedTuple):
+class FirstEnd(NamedTuple):
     """The first end of support after a change."""
 
     day: str | None = None
@@ -126,13 +126,13 @@ class End(NamedTuple):
     """The answer once extended support that was bought ahead has begun."""
 
 
-class Result(NamedTuple):
+class ChangeResult(NamedTuple):
     """How the changed system compares with the present one, whatever the way there."""
 
     effect: Effect
     new_problems: tuple[Problem, ...]
     fixed: tuple[Problem, ...]
-    end: End
+    end: FirstEnd
     has_only_old_gaps: bool
     """Whether it would be supported but for gaps in the rules that the change cannot affect."""
 
@@ -148,7 +148,7 @@ class Comparison(NamedTuple):
     effect: Effect
     before: Answer
     after: Answer
-    result: Result
+    result: ChangeResult
     in_place: Ruling | None
     mixed: Ruling | None
     also_needed: tuple[str, ...] = ()

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.answer.problems.comparing import subtract_problems
-from supportable.change.applying import changed, is_another_platform, node_views
-from supportable.change.checker import Checked, Checker
+from supportable.change.applying import apply_change, is_another_platform, node_views
+from supportable.change.checker import CheckedState, StateChecker
 from supportable.change.parts import Change, Facts, Replacement
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
@@ -17,7 +17,7 @@ from supportable.facts.truth import FALSE
 from supportable.policy.tables.platform_values import PlatformValue, platform_values
 
 
-def left_behind(deployment: Deployment, change: Change) -> list[PlatformValue]:
+def list_unportable(deployment: Deployment, change: Change) -> list[PlatformValue]:
     """Return the values of a system that do not work on the platform to which a change moves it."""
     old = node_views(deployment)[0]
     if not is_another_platform(old, change.facts):
@@ -25,7 +25,7 @@ def left_behind(deployment: Deployment, change: Change) -> list[PlatformValue]:
     in_use = [entry for entry in platform_values() if old.get(entry.field) == entry.value]
     fields = tuple(dict.fromkeys(entry.field for entry in in_use))
     # These values would imply the old platform again.
-    new = node_views(changed(deployment, change._replace(dropped=fields)))[0]
+    new = node_views(apply_change(deployment, change._replace(dropped=fields)))[0]
     unportable = []
     for field in fields:
         entries = [entry for entry in in_use if entry.field == field]
@@ -40,7 +40,7 @@ def left_behind(deployment: Deployment, change: Change) -> list[PlatformValue]:
     return unportable
 
 
-def replacements_for(unportable: Sequence[PlatformValue], after: Checked, checker: Checker) -> tuple[Replacement, ...]:
+def replacements_for(unportable: Sequence[PlatformValue], after: CheckedState, checker: StateChecker) -> tuple[Replacement, ...]:
     """Return what must still replace the values that were left behind, once for each field."""
     by_field = {entry.replaced_by: entry for entry in unportable}
     # Name the shared disks themselves, rather than the array that holds them.
@@ -48,7 +48,7 @@ def replacements_for(unportable: Sequence[PlatformValue], after: Checked, checke
     return tuple(filter(None, (_replacement(entry, after, checker) for entry in by_field.values())))
 
 
-def _replacement(old: PlatformValue, after: Checked, checker: Checker) -> Replacement | None:
+def _replacement(old: PlatformValue, after: CheckedState, checker: StateChecker) -> Replacement | None:
     """Return what can replace a value on the changed system without a new problem; `None` if a later change has replaced it."""
     deployment = after.judgement.deployment
     node = node_views(deployment)[0]
@@ -59,7 +59,7 @@ def _replacement(old: PlatformValue, after: Checked, checker: Checker) -> Replac
         return None
     options = []
     for entry in possible:
-        tried = checker.try_out(changed(deployment, Change(_name(entry), {entry.field: entry.value})))
+        tried = checker.try_out(apply_change(deployment, Change(_name(entry), {entry.field: entry.value})))
         if not subtract_problems(tried.answer.findings, after.answer.findings):
             options.append(_name(entry))
     return Replacement(old.replaced_by, _name(old), tuple(options))

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.answer.assessment import RuleEvaluation
-from supportable.change.checker import Checker
+from supportable.change.checker import StateChecker
 from supportable.change.parts import Change, Facts
 from supportable.errors import UsageError
 from supportable.evidence.names import name_of, parse_names
@@ -33,7 +33,7 @@ class NotOffered(UsageError):
     """The extended support is for other products than those of the system."""
 
 
-def read_purchase(typed_text: str, deployment: Deployment, checker: Checker) -> Change | None:
+def read_purchase(typed_text: str, deployment: Deployment, checker: StateChecker) -> Change | None:
     """Return the change that buys an offer, which is named alone or with its product; `None` for any other text."""
     for offer, product in _list_splits(typed_text):
         offer_values = _read_offer(offer)

@@ -11,7 +11,7 @@ from collections.abc import Sequence, Set
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.change.applying import node_views
-from supportable.change.checker import Checker
+from supportable.change.checker import StateChecker
 from supportable.change.parts import Change, Facts
 from supportable.change.purchases import read_purchase
 from supportable.errors import DeploymentFileError, UsageError, nearest
@@ -44,7 +44,7 @@ _CONTEXT_FIELDS = ("workload.product", "workload.release", "nodes.os.release")
 """The facts that say what a bare release or update belongs to."""
 
 
-def read_change(text: str, deployment: Deployment, checker: Checker) -> Change:
+def read_change(text: str, deployment: Deployment, checker: StateChecker) -> Change:
     """Return the change that a text describes for a system; raise `UsageError` if it is not understood."""
     typed_text = " ".join(text.split())
     if in_place := _IN_PLACE.fullmatch(typed_text):
@@ -61,7 +61,7 @@ def read_change(text: str, deployment: Deployment, checker: Checker) -> Change:
     return change
 
 
-def _read_facts(typed_text: str, deployment: Deployment, checker: Checker) -> Change:
+def _read_facts(typed_text: str, deployment: Deployment, checker: StateChecker) -> Change:
     present = node_views(deployment)[0]
     if "=" in typed_text:
         return _make_change(typed_text, _read_assignment(typed_text, present), present)

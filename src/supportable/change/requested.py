@@ -18,9 +18,9 @@ from supportable.ask.deployments.reading import parse
 from supportable.ask.system_description import name_system, reading_of_words
 from supportable.change.applying import node_views
 from supportable.change.doubtful_targets import LEAD_IN, DoubtfulTarget, find_doubtful_targets
-from supportable.change.named_releases import CLAUSE_END, Releases
-from supportable.change.stated_limits import Kind, ReadLimit, read_limit, split_limits
-from supportable.change.targets import GAP, Move, aim_target, split_targets
+from supportable.change.named_releases import CLAUSE_END, LevelValues
+from supportable.change.stated_limits import LimitKind, ReadLimit, read_limit, split_limits
+from supportable.change.targets import GAP, RequestedMove, aim_target, split_targets
 from supportable.change.wording import DENIAL
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
@@ -105,7 +105,7 @@ class RequestedPlan(NamedTuple):
 
     reading: Reading
     """Today's system."""
-    target: Releases
+    target: LevelValues
     in_place: bool = False
     unread_limits: tuple[UnreadLimit, ...] = ()
     """A wish whose target was not recognised: "upgrade to 2028"."""
@@ -210,9 +210,9 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
         reading = reading_of_words(text if use_whole_text else described, question)
         reading, target = _find_system_before_move(reading, described, today)
 
-    other_limits = [limit for limit in limits if limit.kind is not Kind.IN_PLACE]
+    other_limits = [limit for limit in limits if limit.kind is not LimitKind.IN_PLACE]
     read_limits = [read_limit(limit, reading.deployment, today) for limit in other_limits]
-    understood = [limit.words for limit in limits if limit.kind is Kind.IN_PLACE]
+    understood = [limit.words for limit in limits if limit.kind is LimitKind.IN_PLACE]
     understood += [limit.quoted.words for limit in read_limits if limit.meaning is not None]
     unread_wish = "" if target else _find_unread_wish(described)
 
@@ -222,7 +222,7 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
     system = _drop_understood_words(reading.deployment, still_in_text, has_target=bool(move.target))
     system = system.with_unread_clauses(_find_as_typed(clause, typed) for clause in system.unread_clauses)
     system = _add_unread(system, _list_unread_node_counts(described, system))
-    has_in_place_limit = any(limit.kind is Kind.IN_PLACE for limit in limits)
+    has_in_place_limit = any(limit.kind is LimitKind.IN_PLACE for limit in limits)
     return RequestedPlan(
         reading=reading._replace(deployment=system),
         target=target,
@@ -234,12 +234,12 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
     )
 
 
-def _is_product_among(words: str, target: Releases) -> bool:
+def _is_product_among(words: str, target: LevelValues) -> bool:
     has_programs = not FIELDS.keys() >= target.keys()
     return has_programs and not any(map(str.isdigit, words)) and name_product(words) in target
 
 
-def _split_denied_release(text: str, today: str) -> Move | None:
+def _split_denied_release(text: str, today: str) -> RequestedMove | None:
     """Take out a later release in an unread denial, if it hides today's.
 
     In "PostgreSQL 14. PostgreSQL 17 is not approved", both releases stay unread until 17 is taken
@@ -309,14 +309,14 @@ def _list_unread_node_counts(text: str, system: Deployment) -> list[str]:
     return [] if not share or is_in_fact or is_quoted or any(other != first for other in others) else [share]
 
 
-def _find_system_before_move(reading: Reading, text: str, today: str) -> tuple[Reading, Releases]:
+def _find_system_before_move(reading: Reading, text: str, today: str) -> tuple[Reading, LevelValues]:
     """Return the older system and any target, where a text was read as the newer system."""
     before = parse(text, today).before_move
     if before is None:
         return reading, {}
     old = node_views(before.deployment)[0]
     new = node_views(reading.deployment)[0]
-    target: Releases = {}
+    target: LevelValues = {}
     for field in (WORKLOAD_RELEASE, OS_RELEASE):
         if field in old and field in new and new[field] != old[field]:
             target[field] = str(new[field])
@@ -363,7 +363,7 @@ def _find_unread_wish(text: str) -> str:
     return ""
 
 
-def _asks_for_in_place(move: Move, system: Deployment) -> bool:
+def _asks_for_in_place(move: RequestedMove, system: Deployment) -> bool:
     """Return whether the move to a target is to be made on today's machines."""
     if not move.target:
         return False

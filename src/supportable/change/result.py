@@ -12,8 +12,8 @@ from supportable.answer.problems.comparing import find_new_or_worse, subtract_pr
 from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.change.applying import differing_fields, node_views
-from supportable.change.checker import Checked, Checker
-from supportable.change.parts import Change, Effect, End, Permission, Replacement, Result, Ruling, Shift
+from supportable.change.checker import CheckedState, StateChecker
+from supportable.change.parts import Change, ChangeResult, Effect, FirstEnd, Permission, Replacement, Ruling, Shift
 from supportable.facts.dates import add_days
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import CLOUD, EXTENDED_RELEASES
@@ -22,7 +22,7 @@ from supportable.policy.engine.compile import CODE_UNKNOWN
 _RANKS = {NOT_SUPPORTED: 0, LIMITED: 1, OPEN: 2, NOT_COVERED: 2, SUPPORTED: 3}
 
 
-def result_of(before: Checked, after: Checked, end: End) -> Result:
+def compare_results(before: CheckedState, after: CheckedState, end: FirstEnd) -> ChangeResult:
     """Return how the changed system compares. Its effect is that of the first test that fits."""
     new_problems = _new_problems(before, after)
     eased = _eased_problems(before, after)
@@ -42,10 +42,10 @@ def result_of(before: Checked, after: Checked, end: End) -> Result:
         effect = Effect.WORSE
     else:
         effect = Effect.SAME
-    return Result(effect, new_problems, fixed, end, has_only_old_gaps)
+    return ChangeResult(effect, new_problems, fixed, end, has_only_old_gaps)
 
 
-def _new_problems(before: Checked, after: Checked) -> tuple[Problem, ...]:
+def _new_problems(before: CheckedState, after: CheckedState) -> tuple[Problem, ...]:
     """Return the problems that the change brings or makes worse."""
     problems = find_new_or_worse(before.answer.findings, after.answer.findings)
     if after.answer.status != OPEN or before.answer.status not in (LIMITED, NOT_SUPPORTED):
@@ -55,7 +55,7 @@ def _new_problems(before: Checked, after: Checked) -> tuple[Problem, ...]:
     return tuple(problem for problem in problems if problem.unless or not touched.isdisjoint(dict(problem.cause)))
 
 
-def _eased_problems(before: Checked, after: Checked) -> tuple[Problem, ...]:
+def _eased_problems(before: CheckedState, after: CheckedState) -> tuple[Problem, ...]:
     """Return the problems that are gone or milder. One whose rule can no longer be decided is not among them."""
     gone = subtract_problems(before.answer.findings, after.answer.findings)
     if not gone or after.answer.status == SUPPORTED:
@@ -64,7 +64,7 @@ def _eased_problems(before: Checked, after: Checked) -> tuple[Problem, ...]:
     return tuple(problem for problem in gone if problem.clause not in undecided)
 
 
-def _has_only_old_gaps(before: Checked, after: Checked) -> bool:
+def _has_only_old_gaps(before: CheckedState, after: CheckedState) -> bool:
     """Return whether the changed system would be supported but for gaps in the rules that the change cannot affect."""
     if after.answer.status != NOT_COVERED or after.answer.not_understood:
         return False
@@ -78,24 +78,24 @@ def _has_only_old_gaps(before: Checked, after: Checked) -> bool:
     return all(gap in old_gaps and touched.isdisjoint(gap.fields) for gap in after.assessment.statuses.gaps)
 
 
-def _changed_fields(before: Checked, after: Checked) -> set[str]:
+def _changed_fields(before: CheckedState, after: CheckedState) -> set[str]:
     fields: set[str] = set()
     for old, new in zip(node_views(before.judgement.deployment), node_views(after.judgement.deployment), strict=False):
         fields |= differing_fields(new, old) | differing_fields(old, new)
     return fields
 
 
-def end_of(before: Checked, after: Checked, checker: Checker) -> End:
+def compare_ends(before: CheckedState, after: CheckedState, checker: StateChecker) -> FirstEnd:
     """Return the first end of support after a change, and how it moves. An end that is not known is neither later nor earlier.
 
     Extended support that was bought counts: where it lifts the first end, the end after that is compared.
     """
     if after.answer.until is None or after.answer.status == NOT_SUPPORTED:
-        return End()
+        return FirstEnd()
     extended = _with_extended_support(after, checker)
     old = _with_extended_support(before, checker) or before
     new = extended or after
-    end = End(new.answer.until, extended=extended.answer if extended else None)
+    end = FirstEnd(new.answer.until, extended=extended.answer if extended else None)
     if old.answer.until is None or old.answer.until == end.day:
         return end
     if end.day is not None and end.day < old.answer.until:
@@ -107,7 +107,7 @@ def end_of(before: Checked, after: Checked, checker: Checker) -> End:
     return end._replace(shift=Shift.LATER if is_later else Shift.NONE, unknown=unknown)
 
 
-def _with_extended_support(system: Checked, checker: Checker) -> Checked | None:
+def _with_extended_support(system: CheckedState, checker: StateChecker) -> CheckedState | None:
     """Return the system on the day after the first end, if a purchase lifts that end. Today's rules have no offer that begins later."""
     deployment, today = system.judgement.deployment, system.answer
     node = node_views(deployment)[0]
@@ -118,7 +118,7 @@ def _with_extended_support(system: Checked, checker: Checker) -> Checked | None:
     return after_end if is_lifted and after_end.answer.outlook.bought_offers else None
 
 
-def _unknown_ends(system: Checked, *, in_place_of: Checked) -> tuple[str, ...]:
+def _unknown_ends(system: CheckedState, *, in_place_of: CheckedState) -> tuple[str, ...]:
     """Return the products without a known end that stand where the other system has its first end. A supported cloud has no end."""
     layers = {row.layer for row in in_place_of.answer.stack if row.until == in_place_of.answer.until}
     is_in_cloud = node_views(system.judgement.deployment)[0].get(CLOUD, ABSENT) is not ABSENT
@@ -130,7 +130,7 @@ def _unknown_ends(system: Checked, *, in_place_of: Checked) -> tuple[str, ...]:
     return tuple(products)
 
 
-def effect_of(changes: Sequence[Change], result: Result, in_place: Ruling | None, replacements: Sequence[Replacement]) -> Effect:
+def effect_of(changes: Sequence[Change], result: ChangeResult, in_place: Ruling | None, replacements: Sequence[Replacement]) -> Effect:
     """Return the effect of the changes. The way can only lower that of the result.
 
     A result that needs another way is not worse, but neither may it pass: scripts upgrade in place after the exit code 0.

@@ -7,10 +7,10 @@ from typing import NamedTuple
 
 from supportable.answer.programs.main_program import with_named_programs
 from supportable.answer.programs.placing import place_applications
-from supportable.change.applying import changed, node_views
-from supportable.change.checker import Checker
+from supportable.change.applying import apply_change, node_views
+from supportable.change.checker import StateChecker
 from supportable.change.parts import Change
-from supportable.change.platforms import left_behind
+from supportable.change.platforms import list_unportable
 from supportable.change.reading import read_change
 from supportable.change.upgrade import Upgrade, upgrades_of
 from supportable.errors import UsageError
@@ -32,7 +32,7 @@ class ChangesMade(NamedTuple):
     left_behind: list[PlatformValue]
 
 
-def make_changes(deployment: Deployment, texts: Sequence[str], checker: Checker) -> ChangesMade:
+def make_changes(deployment: Deployment, texts: Sequence[str], checker: StateChecker) -> ChangesMade:
     """Make the changes in order; raise `UsageError` for one that is not understood."""
     if not texts:
         raise UsageError("no change was given", hint="give a product and its release, or FIELD=VALUE")
@@ -44,10 +44,10 @@ def make_changes(deployment: Deployment, texts: Sequence[str], checker: Checker)
             upgrades += program_upgrades
             change = change._replace(facts={field: value for field, value in change.facts.items() if FIELDS[field].listing})
         before = deployment
-        for unportable in left_behind(before, change):
+        for unportable in list_unportable(before, change):
             change = change._replace(dropped=(*change.dropped, unportable.field, *fields_reset_by(unportable.field)))
             all_unportable.append(unportable)
-        deployment = changed(before, change)
+        deployment = apply_change(before, change)
         changes.append(change)
         upgrades += upgrades_of(before, deployment, change)
     return ChangesMade(deployment, changes, upgrades, all_unportable)
@@ -66,7 +66,7 @@ def _change_programs(deployment: Deployment, change: Change) -> tuple[Deployment
     for program in programs:
         if read_application(program.full_name):
             before = assume_single_server(next(place_applications([program], deployment.without(PROGRAM_FIELDS))).alone)
-            after = changed(before, release_change)
+            after = apply_change(before, release_change)
             names[program] = name_application(node_views(after)[0])
             upgrades += upgrades_of(before, after, release_change)
     renamed = (program._replace(name=names[program], version="") if program in names else program for program in deployment.programs)

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.ask.deployments.reading import parse
 from supportable.change.applying import node_views
 from supportable.change.finding_releases import find_releases
-from supportable.change.named_releases import Releases
+from supportable.change.named_releases import LevelValues
 from supportable.change.targets import list_new_values
 from supportable.evidence.names import name_of
 from supportable.evidence.names.main_application import make_main, read_program
@@ -47,7 +47,7 @@ _RETAIN = r"(?:stay on|keep|reuse|^(?:staying on|keeping|reusing))"
 _DENIAL = re.compile(r"(?i)\b(?:not|cannot|no|never)\b|n't\b")
 
 
-class Kind(Enum):
+class LimitKind(Enum):
     """The kinds of limit, each with the words that begin it."""
 
     UP_TO = (
@@ -74,7 +74,7 @@ class Kind(Enum):
 class StatedLimit(NamedTuple):
     """A limit as it was typed. `following` is the part after the words that begin it."""
 
-    kind: Kind
+    kind: LimitKind
     words: str
     following: str
 
@@ -84,19 +84,19 @@ def split_limits(text: str, today: str) -> tuple[str, list[StatedLimit]]:
     limits = []
     parts = ["", *_BETWEEN_CLAUSES.split(text.rstrip(".?!"))]
     for separator, clause in zip(parts[::2], parts[1::2], strict=True):
-        for kind in Kind:
+        for kind in LimitKind:
             match = re.search(rf"(?i)\b(?:{kind.value})\b", clause)
-            if match is None or (kind is Kind.IN_PLACE and _DENIAL.search(clause[: match.start()])):
+            if match is None or (kind is LimitKind.IN_PLACE and _DENIAL.search(clause[: match.start()])):
                 continue
-            begins_with_facts = kind is not Kind.KEEP and _list_fields(clause[: match.start()], today)
+            begins_with_facts = kind is not LimitKind.KEEP and _list_fields(clause[: match.start()], today)
             words = clause[match.start() :] if begins_with_facts else clause
             limit = StatedLimit(kind, words, clause[match.end() :].strip())
             rest = _remove_clause(text, words, separator)
-            if kind in (Kind.UP_TO, Kind.BELOW) and not _read_bound(limit, parse(rest, today).deployment, today):
+            if kind in (LimitKind.UP_TO, LimitKind.BELOW) and not _read_bound(limit, parse(rest, today).deployment, today):
                 continue  # It limits something other than a release.
             limits.append(limit)
             # What must stay is a part of the system, and so is anything that only this clause states.
-            if kind is not Kind.KEEP and _list_fields(limit.following, today) <= _list_fields(rest, today):
+            if kind is not LimitKind.KEEP and _list_fields(limit.following, today) <= _list_fields(rest, today):
                 text = rest
             break
     return text, limits
@@ -113,7 +113,7 @@ def _list_fields(words: str, today: str) -> set[str]:
     return {field for entry in entries if not entry.implied for field, _ in entry.values}
 
 
-def _read_bound(limit: StatedLimit, system: Deployment, today: str) -> Releases:
+def _read_bound(limit: StatedLimit, system: Deployment, today: str) -> LevelValues:
     """Return the release with which the words of a limit go on. The system's own names say what a bare number belongs to."""
     names = ", ".join(entry.typed for entry in system.parsed_phrases if entry.values and not entry.implied)
     beginning = f"{names}, {limit.words.removesuffix(limit.following)} version "
@@ -132,7 +132,7 @@ class ReadLimit(NamedTuple):
 
 def read_limit(limit: StatedLimit, system: Deployment, today: str) -> ReadLimit:
     """Return what a limit asks of the plan for a system."""
-    if limit.kind is Kind.UNTIL:
+    if limit.kind is LimitKind.UNTIL:
         year = _YEAR.search(limit.following)
         day = f"{year[0]}-12-31" if year else "DATE"
         is_certain = bool(_YEAR.fullmatch(limit.following)) and day > today
@@ -142,7 +142,7 @@ def read_limit(limit: StatedLimit, system: Deployment, today: str) -> ReadLimit:
         if product.casefold() in limit.words.casefold() and read_program(program) and find_named_programs(product, system):
             return _as_limit_on_program(product, read_limit(limit, make_main(system, program), today))
     node = node_views(system)[0]
-    if limit.kind is not Kind.KEEP and (bound := _read_bound(limit, system, today)):
+    if limit.kind is not LimitKind.KEEP and (bound := _read_bound(limit, system, today)):
         return _read_highest_release(limit, bound, node)
     field = _find_kept_field(limit.words, system)
     is_certain = field in node and _names_only_product(limit.words, field, node)
@@ -158,11 +158,11 @@ def _as_limit_on_program(product: str, limit: ReadLimit) -> ReadLimit:
     return ReadLimit(quoted._replace(field=product), Limits(allow={product: names}) if names else Limits(keep=(product,)))
 
 
-def _read_highest_release(limit: StatedLimit, bound: Releases, node: KnownValues) -> ReadLimit:
+def _read_highest_release(limit: StatedLimit, bound: LevelValues, node: KnownValues) -> ReadLimit:
     """Allow the releases between today's and a bound. If there are none, keep today's."""
     field = next((field for field, value in bound.items() if node.get(field) != value), next(iter(bound)))
     allowed = releases_between(field, node, bound[field])
-    if limit.kind is Kind.UP_TO and node.get(field) != bound[field]:
+    if limit.kind is LimitKind.UP_TO and node.get(field) != bound[field]:
         allowed.append(bound[field])
     if allowed:
         quoted = UnreadLimit(limit.words, "--allow", field=field, value=",".join(map(str, allowed)))
@@ -172,13 +172,13 @@ def _read_highest_release(limit: StatedLimit, bound: Releases, node: KnownValues
     if RELEASE_FIELD_OF.keys().isdisjoint(bound):
         return ReadLimit(quoted, meaning)
     # An update belongs to its release, and the options cannot state "any before it".
-    return ReadLimit(quoted, Limits(allow={name: (value,) for name, value in bound.items()}) if limit.kind is Kind.UP_TO else None)
+    return ReadLimit(quoted, Limits(allow={name: (value,) for name, value in bound.items()}) if limit.kind is LimitKind.UP_TO else None)
 
 
 def _names_only_product(words: str, field: str, node: KnownValues) -> bool:
     """Return whether it is the release that must stay, unlike in "keep the database online"."""
     name = release_name(field, node) or name_of(field, node[field])
-    others = set(re.sub(Kind.KEEP.value, "", words.casefold()).split()) - {*name.casefold().split(), *_GENERAL_NAMES}
+    others = set(re.sub(LimitKind.KEEP.value, "", words.casefold()).split()) - {*name.casefold().split(), *_GENERAL_NAMES}
     return others <= _AROUND_NAME
 
 

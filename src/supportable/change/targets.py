@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from supportable.ask.deployments.reading import parse
 from supportable.change.finding_releases import find_releases
-from supportable.change.named_releases import LEVELS, NamedRelease, Releases
+from supportable.change.named_releases import LEVELS_BY_PART, LevelValues, NamedRelease
 from supportable.change.wording import FROM, WISH, is_aimed_at, is_asked_for, is_former, may_be_wanted, words_before
 from supportable.errors import UsageError
 from supportable.facts.builds import VERSION
@@ -39,7 +39,7 @@ _CHANGES_RELEASE = re.compile(r"(?i)grad(?:e|ing)\b|\b(?:back|from)\b")
 _CHANGES_PRODUCT = re.compile(r"(?i)\b(?:replac|new\b|want)")
 
 
-class Candidates(NamedTuple):
+class TargetCandidates(NamedTuple):
     """For one part of a system: the releases that a text may ask for (`wanted`), the likeliest of them (`chosen`), and today's."""
 
     chosen: NamedRelease
@@ -47,19 +47,19 @@ class Candidates(NamedTuple):
     present: Sequence[NamedRelease]
 
 
-class Move(NamedTuple):
+class RequestedMove(NamedTuple):
     """The targets of a request, and the `rest` of its text, which has a `GAP` for each."""
 
     rest: str
-    target: Releases
-    candidates: tuple[Candidates, ...] = ()
+    target: LevelValues
+    candidates: tuple[TargetCandidates, ...] = ()
 
 
 _Edit = tuple[NamedRelease, str]
 """A release in a text, and the words that take its place."""
 
 
-def split_targets(text: str, today: str, *, needs_wish: bool = True) -> Move:
+def split_targets(text: str, today: str, *, needs_wish: bool = True) -> RequestedMove:
     """Take the targets out of a text. Raise `UsageError` if it names one without today's release.
 
     Without `needs_wish`, a later release counts even if the text has no word of wishing.
@@ -67,7 +67,7 @@ def split_targets(text: str, today: str, *, needs_wish: bool = True) -> Move:
     named_releases = find_releases(text, today)
     former = [release for release in named_releases if is_former(release, named_releases, text)]
     not_former = [release for release in named_releases if release not in former]
-    target: Releases = {}
+    target: LevelValues = {}
     candidates = []
     edits = [(release, GAP) for release in former]
     for part, releases in _group_releases(not_former, text):
@@ -75,7 +75,7 @@ def split_targets(text: str, today: str, *, needs_wish: bool = True) -> Move:
         present = [release for release in releases if release not in wanted]
         if wanted and present:
             chosen = _choose_target(wanted, text)
-            candidates.append(Candidates(chosen, wanted, present))
+            candidates.append(TargetCandidates(chosen, wanted, present))
             target |= list_new_values(chosen, present)
             edits += [(release, GAP) for release in wanted]
             edits += _spell_out_start(present, text)
@@ -83,12 +83,12 @@ def split_targets(text: str, today: str, *, needs_wish: bool = True) -> Move:
             _require_start(releases, text)
     if not target:
         return _split_other_version(text, today)
-    return Move(_apply_edits(text, edits), target, tuple(candidates))
+    return RequestedMove(_apply_edits(text, edits), target, tuple(candidates))
 
 
 def _group_releases(named_releases: Sequence[NamedRelease], text: str) -> Iterator[tuple[str, list[NamedRelease]]]:
     """Yield the releases of each part. If several applications run today, each has its own."""
-    for part in LEVELS:
+    for part in LEVELS_BY_PART:
         releases = [release for release in named_releases if release.part == part]
         products = dict.fromkeys(release.product for release in releases)
         running = {release.product for release in releases if not is_aimed_at(release, text) and not is_asked_for(release, text)}
@@ -153,7 +153,7 @@ def _find_most_exact(releases: Iterable[NamedRelease]) -> NamedRelease:
     return max(releases, key=lambda release: len(release.values))
 
 
-def aim_target(target: NamedRelease, present: Sequence[NamedRelease], system: Deployment) -> Releases:
+def aim_target(target: NamedRelease, present: Sequence[NamedRelease], system: Deployment) -> LevelValues:
     """Return a target in the form that `--want` takes. For a program, that is the release's name under its product."""
     if target.part == WORKLOAD_RELEASE and find_named_programs(target.product, system):
         return {name_product(target.product): target.name}
@@ -165,9 +165,9 @@ def _lacks_version(release: NamedRelease) -> bool:
     return release.values.keys() == {HYPERVISOR}
 
 
-def list_new_values(target: NamedRelease, present: Sequence[NamedRelease]) -> Releases:
+def list_new_values(target: NamedRelease, present: Sequence[NamedRelease]) -> LevelValues:
     """Return the levels of a target, from the largest one that changes: only the service pack, from SLES 15 SP4 to SLES 15 SP7."""
-    values: Releases = {}
+    values: LevelValues = {}
     for field, value in target.values.items():
         if isinstance(value, Absence):
             continue
@@ -214,13 +214,13 @@ def _require_start(releases: Sequence[NamedRelease], text: str) -> None:
         raise UsageError(f"the text names the target `{first.name}`, but not today's release", hint=hint)
 
 
-def _split_other_version(text: str, today: str) -> Move:
+def _split_other_version(text: str, today: str) -> RequestedMove:
     """Take out the target of any further version that a pack lists, as in "Proxmox VE 8 cluster with Ceph 17 to 18".
 
     The text is read once with each number of a pair. A version that is later in the second reading is the target.
     """
     if is_move_finished(text):
-        return Move(text, {})
+        return RequestedMove(text, {})
     for pair in list(_PAIR.finditer(text))[:PAIRS_MAX]:
         before, after = text[: pair.start()], text[pair.end() :]
         old_words, new_words = pair.groups()
@@ -230,5 +230,5 @@ def _split_other_version(text: str, today: str) -> Move:
             if FIELDS[field].kind != "version" or field not in old:
                 continue
             if releases_for(field, old) and is_later(field, old[field], value):
-                return Move(f"{before}{old_words} {GAP}{after}", {field: str(value)})
-    return Move(text, {})
+                return RequestedMove(f"{before}{old_words} {GAP}{after}", {field: str(value)})
+    return RequestedMove(text, {})

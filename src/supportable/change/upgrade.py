@@ -34,7 +34,7 @@ from supportable.upgrades.releases import is_later, release_name
 from supportable.upgrades.way import find_upgrade_path
 
 
-class Part(NamedTuple):
+class SystemPart(NamedTuple):
     """A part of a system that is upgraded as one: the field of its `product`, then its release and updates from large to small.
 
     `upgraded_from_topics` has the topics in which rules expect the old values. `rolling_layer` is its value of `cluster.rolling_upgrade`.
@@ -42,18 +42,18 @@ class Part(NamedTuple):
 
     product: str
     levels: tuple[str, ...]
-    previous: dict[str, str]
-    rolling: str = ""
+    upgraded_from_topics: dict[str, str]
+    rolling_layer: str = ""
 
 
 PARTS = (
-    Part(
+    SystemPart(
         OS_RELEASE,
         (OS_RELEASE, "nodes.os.service_pack", OS_MINOR_RELEASE),
         {OS_RELEASE: "uses.os-upgrade-from", "nodes.os.service_pack": "uses.os-upgrade-from-service-pack"},
         OS_LAYER,
     ),
-    Part(
+    SystemPart(
         "workload.product",
         (WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update"),
         {
@@ -63,9 +63,9 @@ PARTS = (
         },
         WORKLOAD_LAYER,
     ),
-    Part("workload.product", (EDITION,), {EDITION: "uses.upgrade-from-edition"}),
-    Part(SERVICE, ("cluster.version",), previous={}),
-    Part(HYPERVISOR, (HYPERVISOR_VERSION,), previous={}),
+    SystemPart("workload.product", (EDITION,), {EDITION: "uses.upgrade-from-edition"}),
+    SystemPart(SERVICE, ("cluster.version",), upgraded_from_topics={}),
+    SystemPart(HYPERVISOR, (HYPERVISOR_VERSION,), upgraded_from_topics={}),
 )
 
 
@@ -75,7 +75,7 @@ class Upgrade(NamedTuple):
     `nodes` are the values of these nodes, and `new` those of one afterwards. `before` and `after` are the whole system.
     """
 
-    part: Part
+    part: SystemPart
     field: str
     nodes: list[Values]
     new: Values
@@ -169,7 +169,7 @@ def upgrades_of(before: Deployment, after: Deployment, change: Change) -> list[U
     # Each further version for which a pack has an upgrade path is a part too.
     listed = {field for part in PARTS for field in part.levels}
     versions = dict.fromkeys(path.field for path in upgrade_paths() if FIELDS[path.field].kind == "version")
-    other_parts = [Part(product="", levels=(version,), previous={}) for version in versions if version not in listed]
+    other_parts = [SystemPart(product="", levels=(version,), upgraded_from_topics={}) for version in versions if version not in listed]
     for old in node_views(before):
         differing = differing_fields(change.facts, old)
         if CLOUD in differing and HYPERVISOR in change.facts:

@@ -13,7 +13,7 @@ from supportable.answer.output.headline import as_sentence
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import RowStatus
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
-from supportable.change.parts import Comparison, Effect, Permission, Reason, Replacement, Ruling, Shift, cited
+from supportable.change.parts import Comparison, Effect, Permission, Reason, Replacement, Ruling, Shift, cite_as_reason
 from supportable.evidence.names.keys import label
 from supportable.pages.words import counted, day_in_words, joined
 
@@ -179,7 +179,7 @@ def instruction_sections(comparison: Comparison) -> Iterator[tuple[str, list[Rea
                 yield title + suffix, instructions
     sources = dict.fromkeys(source for _, outline in comparison.outlines for source in outline.sources)
     if sources:
-        yield "Sources of these instructions", [cited("", source) for source in sources]
+        yield "Sources of these instructions", [cite_as_reason("", source) for source in sources]
 
 
 def _list_rulings(comparison: Comparison) -> Iterator[tuple[str, Ruling]]:

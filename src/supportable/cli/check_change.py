@@ -13,7 +13,7 @@ from pathlib import Path
 from supportable import checking
 from supportable.answer.gate import answer_meets
 from supportable.change.asked import AskedChange, cluster_asked
-from supportable.change.make import FORMATS, CheckedChange, compare
+from supportable.change.make import FORMATS, CheckedChange, compare_change
 from supportable.change.parts import Effect
 from supportable.cli.terminal import MET, NOT_MET, UNDECIDED, colour, exit_code, print_report, width
 from supportable.errors import UsageError
@@ -70,7 +70,7 @@ def _compare(reading: Reading, changes: Sequence[str], options: argparse.Namespa
     def packs_for(query: PolicyQuery, deployment: Deployment) -> list[Compiled]:
         return compiled_packs(query, None if needs_all else deployment, cache)
 
-    return compare(reading, changes, question, packs_for, issuers=options.issuer)
+    return compare_change(reading, changes, question, packs_for, issuers=options.issuer)
 
 
 def _report(comparison: CheckedChange, form: str, columns: int = 80, *, coloured: bool = False, full: bool) -> str:

@@ -11,8 +11,8 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from supportable.change.checker import Checker, PacksFor
-from supportable.change.make import compare
+from supportable.change.checker import PacksFor, StateChecker
+from supportable.change.make import compare_change
 from supportable.change.parts import Effect
 from supportable.change.purchases import NotOffered
 from supportable.change.sequence import make_changes
@@ -94,7 +94,7 @@ def _check_system(deployment: Deployment, changes: Sequence[str], question: Poli
     current, reading = deployment, Reading(deployment, read=(), unread=())
     for change_text in changes:
         try:
-            after, _, upgrades, _ = make_changes(current, [change_text], Checker(reading, question, packs_for))
+            after, _, upgrades, _ = make_changes(current, [change_text], StateChecker(reading, question, packs_for))
         except NotOffered:
             continue
         if any(upgrade.field == upgrade.part.product and upgrade.has_unknown_start for upgrade in upgrades):
@@ -105,5 +105,5 @@ def _check_system(deployment: Deployment, changes: Sequence[str], question: Poli
             applicable.append(change_text)
     if not applicable:
         return Outcome(effect=None)
-    change_check = compare(reading, applicable, question, packs_for, with_plan=False)
+    change_check = compare_change(reading, applicable, question, packs_for, with_plan=False)
     return Outcome(change_check.effect, change_check.headline, objections(change_check.comparison))

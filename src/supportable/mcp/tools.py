@@ -18,7 +18,7 @@ from supportable.case.advice.advice_words import CitedRule
 from supportable.case.advice.support_process import support_process
 from supportable.case.advice.table import DemandTable
 from supportable.case.duties.new_facts import component_given
-from supportable.change.make import compare
+from supportable.change.make import compare_change
 from supportable.errors import ErrorDetail, SupportableError, UsageError
 from supportable.evidence.names import issuer_called, issuer_name
 from supportable.evidence.read import Reading
@@ -151,7 +151,7 @@ class Tools:
         question = self._advisor.question(as_of)
         changes = [change] if isinstance(change, str) else change
         with_plan = len(reading.deployment.nodes) <= NODES_PLANNED
-        checked_change = compare(reading, changes, question, lambda query, _: self._advisor.packs(query), with_plan=with_plan)
+        checked_change = compare_change(reading, changes, question, lambda query, _: self._advisor.packs(query), with_plan=with_plan)
         return change_reply(checked_change, full=full) | {"unread": _unread_files(reading)}
 
     def lookup_versions(self, product: str, release: str = "", with_: str = "", as_of: str | None = None, full: bool = False) -> Reply:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from supportable.advisor import Advisor
 from supportable.answer.output.stack_words import describe_stack
 from supportable.change import words
-from supportable.change.make import compare
+from supportable.change.make import compare_change
 from supportable.change.parts import Effect
 from supportable.evidence.read import Reading
 from supportable.policy.question import PolicyQuery
@@ -54,7 +54,7 @@ def comparison_values(advisor: Advisor, question: PolicyQuery, reading: Reading,
     if not changes:
         return {"planned": PLANNED, "comparison": None}
     # Plans run only in worker processes, which can be stopped.
-    comparison = compare(reading, changes, question, lambda query, _: advisor.packs(query), with_plan=False).comparison
+    comparison = compare_change(reading, changes, question, lambda query, _: advisor.packs(query), with_plan=False).comparison
     return {
         "planned": PLANNED,
         "comparison": comparison,
