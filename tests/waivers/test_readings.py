@@ -19,7 +19,7 @@ from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.judge import judge
 from supportable.verdict.pack_runs import judge_by_reference
 from supportable.waivers.edits import cost_of
-from supportable.waivers.readings import PARTS, edited, other_readings
+from supportable.waivers.readings import CLAUSE_PARTS, apply_rule_changes, find_blockers
 
 pytestmark = pytest.mark.quick
 
@@ -53,13 +53,13 @@ def waived(pack: Pack, names: set[str]) -> Pack:
 @given(yielding_packs(), deployments(), LEVELS)
 def test_the_edited_pack_gives_the_deployment_the_target_level(pack, deployment, level):
     """Each reading reaches it if the other clauses are waived, and so does the cheapest combination alone; the unedited pack does not."""
-    for point in other_readings(deployment, [compile_pack(pack)], level):
+    for point in find_blockers(deployment, [compile_pack(pack)], level):
         names = {blocker.finding.clause.id for blocker in point.blocking}
         assert bool(names) is any(finding.clause.id in names for finding in point.verdict.failed)
         assert reaches([pack], deployment, level) is not bool(names) or not point.verdict.surely_applies
         for blocker in point.blocking:
-            for reading in blocker.readings:
-                (made,) = edited([pack], [reading])
+            for reading in blocker.changes:
+                (made,) = apply_rule_changes([pack], [reading])
                 assert reaches([waived(made, names - {blocker.finding.clause.id})], deployment, level)
                 assert reaches([waived(made, names - {blocker.finding.clause.id, *reading.also})], deployment, level)
                 if not reading.waives:
@@ -67,17 +67,17 @@ def test_the_edited_pack_gives_the_deployment_the_target_level(pack, deployment,
                     assert reading.part == "caps" or found[blocker.finding.clause.id] != 0
                     assert all(isinstance(read.fact, Unknown) for read in reading.missing)
         if names:
-            assert reaches(edited([pack], point.together), deployment, level)
+            assert reaches(apply_rule_changes([pack], point.smallest_change_set), deployment, level)
 
 
 @settings(max_examples=30)
 @given(yielding_packs(), deployments(), LEVELS)
 def test_readings_are_listed_cheapest_first_and_the_waiver_last(pack, deployment, level):
     """Readings are sorted by number of edits, then by clause part and cost; only the last one waives the whole clause."""
-    for point in other_readings(deployment, [compile_pack(pack)], level):
+    for point in find_blockers(deployment, [compile_pack(pack)], level):
         for blocker in point.blocking:
-            *milder, last = blocker.readings
-            keys = [(len(reading.edits), PARTS.index(reading.part), cost_of(reading.edits)) for reading in milder]
+            *milder, last = blocker.changes
+            keys = [(len(reading.edits), CLAUSE_PARTS.index(reading.part), cost_of(reading.edits)) for reading in milder]
             assert keys == sorted(keys)
             assert last.waives and not any(reading.waives for reading in milder)
 
@@ -104,7 +104,7 @@ def variants(condition: Condition) -> Iterator[Condition]:
 @given(packs(), deployments())
 def test_readings_are_minimal(pack, deployment):
     """If changing one value or bound in a requirement is enough, the cheapest reading has one edit."""
-    for point in other_readings(deployment, [compile_pack(pack)], Level.FULL):
+    for point in find_blockers(deployment, [compile_pack(pack)], Level.FULL):
         names = {blocker.finding.clause.id for blocker in point.blocking}
         for blocker in point.blocking:
             name = blocker.finding.clause.id
@@ -112,14 +112,14 @@ def test_readings_are_minimal(pack, deployment):
             for other in variants(blocker.finding.clause.requires):
                 changed = tuple(c._replace(requires=other) if c.id == name else c for c in others.clauses)
                 if reaches([others._replace(clauses=changed)], deployment, Level.FULL):
-                    assert not blocker.readings[0].waives and len(blocker.readings[0].edits) == 1
+                    assert not blocker.changes[0].waives and len(blocker.changes[0].edits) == 1
                     break
 
 
 def judged(*clauses, facts, matrices=()):
-    """Return the single `other_readings` result for a pack with these clauses and a deployment with these facts."""
+    """Return the single `find_blockers` result for a pack with these clauses and a deployment with these facts."""
     pack = select(Pack("p", "issuer", "s", "1", TIERS, (DOCUMENT,), clauses, matrices))
-    (point,) = other_readings(deployment_of("d", facts, {}), [compile_pack(pack)], Level.FULL)
+    (point,) = find_blockers(deployment_of("d", facts, {}), [compile_pack(pack)], Level.FULL)
     return point
 
 
@@ -201,8 +201,8 @@ def test_raising_the_cap_is_a_reading_unless_it_equals_a_waiver():
 
     parts = {}
     for level in (Level.LIMITED, Level.FULL):
-        (point,) = other_readings(deployment, [compile_pack(pack)], level)
-        parts[level] = [(reading.part, reading.clause.caps) for reading in point.blocking[0].readings]
+        (point,) = find_blockers(deployment, [compile_pack(pack)], level)
+        parts[level] = [(reading.part, reading.clause.caps) for reading in point.blocking[0].changes]
 
     assert parts[Level.LIMITED] == [("requires", "worst"), ("caps", "other"), ("waived", "best")]
     assert parts[Level.FULL] == [("requires", "worst"), ("waived", "best")]

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.facts.conditions import All, Any, Condition, Is, Matrix, Not
 from supportable.facts.fact import Absence, Value
 
-KINDS = ("value", "bound", "cell", "ending", "exception", "test", "row", "cap", "waived")
+EDIT_KINDS = ("value", "bound", "cell", "ending", "exception", "test", "row", "cap", "waived")
 """The kinds of edit, mildest first.
 
 They change a value of a test, a bound, a table cell, or a row's end date; exclude one value from a test that accepts any; remove a test;
@@ -19,7 +19,7 @@ add or remove a row; change the cap; or waive the whole clause.
 """
 
 
-class Edit(NamedTuple):
+class RuleEdit(NamedTuple):
     """One edit: its kind, its distance (`steps`), and the test before and after (`None` if absent).
 
     For a table, `table` and `row` locate it. An added row has its cells in `after`, and the closest existing row, if any, in `row`.
@@ -33,15 +33,15 @@ class Edit(NamedTuple):
     row: str = ""
 
 
-class Step(NamedTuple):
+class RewordingStep(NamedTuple):
     """One move of the search in `rewording.py`: the condition after some edits, and the edited table if they are to one."""
 
     condition: Condition
-    edits: tuple[Edit, ...]
+    edits: tuple[RuleEdit, ...]
     table: Matrix | None = None
 
 
-class Cost(NamedTuple):
+class EditCost(NamedTuple):
     """The cost of edits: their number, total severity and total distance."""
 
     edits: int = 0
@@ -49,12 +49,12 @@ class Cost(NamedTuple):
     steps: int = 0
 
 
-def cost_of(edits: Sequence[Edit]) -> Cost:
+def cost_of(edits: Sequence[RuleEdit]) -> EditCost:
     """Return the total cost of edits."""
-    return Cost(len(edits), sum(KINDS.index(edit.kind) for edit in edits), sum(edit.steps for edit in edits))
+    return EditCost(len(edits), sum(EDIT_KINDS.index(edit.kind) for edit in edits), sum(edit.steps for edit in edits))
 
 
-def changed_value(edit: Edit) -> tuple[str, Value | Absence] | None:
+def changed_value(edit: RuleEdit) -> tuple[str, Value | Absence] | None:
     """Return the field and value whose result an edit changes, if it is a single value."""
     before, after = edit.before, edit.after
     if isinstance(before, Not) and isinstance(after, Not):

@@ -21,10 +21,10 @@ from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding, Verdict, judge
 from supportable.verdict.pack_runs import evaluate_clause, judge_by_reference
 from supportable.verdict.waivers import WaiverStatus, waive
-from supportable.waivers.edits import Edit, changed_value, cost_of
-from supportable.waivers.rewording import FOUND_MAX, Rewording, rewordings
+from supportable.waivers.edits import RuleEdit, changed_value, cost_of
+from supportable.waivers.rewording import REWORDINGS_MAX, Rewording, find_rewordings
 
-PARTS = ("requires", "applies", "caps", "waived")
+CLAUSE_PARTS = ("requires", "applies", "caps", "waived")
 """The parts of a clause, in the order in which changes with equally many edits are listed.
 
 Changing the requirement is the smallest concession for a vendor, followed by its scope and its cap.
@@ -39,7 +39,7 @@ class RuleChange(NamedTuple):
     """
 
     part: str
-    edits: tuple[Edit, ...]
+    edits: tuple[RuleEdit, ...]
     clause: Clause
     tables: tuple[Matrix, ...] = ()
     also: tuple[str, ...] = ()
@@ -56,7 +56,7 @@ class BlockingRule(NamedTuple):
 
     finding: Finding
     tier: Tier
-    readings: tuple[RuleChange, ...]
+    changes: tuple[RuleChange, ...]
 
 
 class VendorBlockers(NamedTuple):
@@ -69,17 +69,17 @@ class VendorBlockers(NamedTuple):
     verdict: Verdict
     level: Level
     blocking: tuple[BlockingRule, ...]
-    together: tuple[RuleChange, ...]
+    smallest_change_set: tuple[RuleChange, ...]
     to_check: tuple[Finding, ...]
     others: tuple[str, ...] = ()
 
     def number_of(self, change: RuleChange) -> int:
         """Return the number under which a report lists a change among those of its clause."""
-        changes = next(blocker.readings for blocker in self.blocking if blocker.finding.clause.id == change.clause.id)
+        changes = next(blocker.changes for blocker in self.blocking if blocker.finding.clause.id == change.clause.id)
         return changes.index(change) + 1
 
 
-def other_readings(
+def find_blockers(
     deployment: Deployment, packs: Sequence[Compiled], level: Level, waivers: Sequence[WaiverStatus] = (), clause: str | None = None
 ) -> tuple[VendorBlockers, ...]:
     """Return the applicable vendors that may be below the level, in pack order. With `clause`, find changes for that one only."""
@@ -100,7 +100,7 @@ def list_verdicts_at_level(verdicts: Iterable[Verdict], vendors: Sequence[Vendor
     return [verdict for verdict in applicable if verdict.issuer not in below]
 
 
-def edited(packs: Iterable[Pack], changes: Iterable[RuleChange]) -> list[Pack]:
+def apply_rule_changes(packs: Iterable[Pack], changes: Iterable[RuleChange]) -> list[Pack]:
     """Apply changes to packs and recompute precedence."""
     edited_packs = list(packs)
     for change in changes:
@@ -151,19 +151,19 @@ class _VendorSearch:
         clause = selected_clause._replace(applies=_own_scope(selected_clause, {other.id for other in pack.clauses}))
         candidates = []
         if clause.requires is not None:
-            for rewording in rewordings(clause.requires, desired=True, tables=tables, deployment=self.deployment):
+            for rewording in find_rewordings(clause.requires, desired=True, tables=tables, deployment=self.deployment):
                 candidates.append(_make_change("requires", clause, rewording))
-        for rewording in rewordings(clause.applies, desired=False, tables=tables, deployment=self.deployment):
+        for rewording in find_rewordings(clause.applies, desired=False, tables=tables, deployment=self.deployment):
             candidates.append(_make_change("applies", clause, rewording))
         candidates += _raise_cap(clause, pack, self.level)
-        candidates.sort(key=lambda change: (len(change.edits), PARTS.index(change.part), cost_of(change.edits)))
+        candidates.sort(key=lambda change: (len(change.edits), CLAUSE_PARTS.index(change.part), cost_of(change.edits)))
 
         distinct: dict[object, RuleChange] = {}
         for candidate in candidates:
             if change := self._verify(candidate):
                 distinct.setdefault(_equivalence_key(change), change)
-        waiver = RuleChange("waived", (Edit("waived", steps=1),), clause._replace(caps=pack.tiers[0].id))
-        return (*list(distinct.values())[:FOUND_MAX], waiver)
+        waiver = RuleChange("waived", (RuleEdit("waived", steps=1),), clause._replace(caps=pack.tiers[0].id))
+        return (*list(distinct.values())[:REWORDINGS_MAX], waiver)
 
     def _verify(self, change: RuleChange) -> RuleChange | None:
         """Try a change with the other blocking clauses waived. Return it with `also` and `missing`, or `None` if it fails."""
@@ -182,7 +182,7 @@ class _VendorSearch:
     def _judge(self, changes: Sequence[RuleChange], waived: Sequence[str]) -> list[tuple[Pack, Outcomes]]:
         """Evaluate the packs with changes applied and clauses waived. Results for unmodified packs are cached."""
         results = []
-        for number, pack in enumerate(edited(self.packs, changes)):
+        for number, pack in enumerate(apply_rule_changes(self.packs, changes)):
             if pack is self.packs[number]:
                 if number not in self._unedited_outcomes:
                     self._unedited_outcomes[number], _ = judge_by_reference(pack, self.deployment)
@@ -201,7 +201,7 @@ class _VendorSearch:
             if any(blocker.finding.clause.id in change.also for change in chosen):
                 continue
             later = [other.finding.clause.id for other in blocking[number + 1 :]]
-            for change in blocker.readings:
+            for change in blocker.changes:
                 if _is_level_reached(self._judge([*chosen, change], waived=[*later, *others]), self.level):
                     chosen.append(change)
                     break
@@ -247,7 +247,7 @@ def _raise_cap(clause: Clause, pack: Pack, level: Level) -> list[RuleChange]:
     for steps in range(1, rank):
         tier = pack.tiers[rank - steps]
         if level <= tier.level < pack.tiers[0].level:
-            return [RuleChange("caps", (Edit("cap", steps),), clause._replace(caps=tier.id))]
+            return [RuleChange("caps", (RuleEdit("cap", steps),), clause._replace(caps=tier.id))]
     return []
 
 

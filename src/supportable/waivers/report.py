@@ -24,7 +24,7 @@ from supportable.policy.engine.evaluate import FactUsed
 from supportable.report.content import fact_lines, gaps
 from supportable.verdict.words import cite_clause, describe_strict_level
 from supportable.waivers.readings import BlockingRule, VendorBlockers, list_verdicts_at_level
-from supportable.waivers.words import reading_words
+from supportable.waivers.words import describe_rule_change
 
 _CHECKS_MAX = 6
 _ITEMS_MAX = _SOURCES_MAX = 3
@@ -118,8 +118,8 @@ def _count_blocking(number: int) -> str:
 
 
 def _smallest_set_lines(vendor: VendorBlockers, width: int) -> Iterator[str]:
-    if len(vendor.together) > 1 or len(vendor.blocking) > len(vendor.together):
-        names = "; ".join(f"{change.clause.id} (option {vendor.number_of(change)})" for change in vendor.together)
+    if len(vendor.smallest_change_set) > 1 or len(vendor.blocking) > len(vendor.smallest_change_set):
+        names = "; ".join(f"{change.clause.id} (option {vendor.number_of(change)})" for change in vendor.smallest_change_set)
         yield from wrap_lines(f"smallest set of changes: {names}", width, 2, 4)
 
 
@@ -151,8 +151,8 @@ def _change_lines(blocker: BlockingRule, width: int) -> Iterator[str]:
         if len(sources) > _SOURCES_MAX:
             yield f"      and {len(sources) - _SOURCES_MAX} more sources"
     yield from wrap_lines("the rule would no longer block this level", width, 4, 4)
-    for number, change in enumerate(blocker.readings, 1):
-        yield from wrap_lines(f"{number}. {reading_words(change, finding.pack)}", width, 4, 7)
+    for number, change in enumerate(blocker.changes, 1):
+        yield from wrap_lines(f"{number}. {describe_rule_change(change, finding.pack)}", width, 4, 7)
         if change.missing:
             missing_facts = ", ".join(f"{gap.name}{_of_items(gap.items)}" for gap in gaps(change.missing))
             yield from wrap_lines(f"to confirm this, check {missing_facts}", width, 7, 9)

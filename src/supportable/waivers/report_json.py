@@ -18,7 +18,7 @@ from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding
 from supportable.verdict.words import answer_for_programs, cite_clause
 from supportable.waivers.readings import BlockingRule, RuleChange, VendorBlockers, list_verdicts_at_level
-from supportable.waivers.words import edit_words, reading_words
+from supportable.waivers.words import describe_edit, describe_rule_change
 
 SCHEMA = "supportable/other-readings/1"
 
@@ -45,7 +45,7 @@ def _vendor_json(vendor: VendorBlockers) -> dict[str, Any]:
     verdict = vendor.verdict
     worst = verdict.worst.word if verdict.worst is not None else None
     best = verdict.best.word if verdict.best is not None else None
-    together = [{"clause": change.clause.id, "reading": vendor.number_of(change)} for change in vendor.together]
+    together = [{"clause": change.clause.id, "reading": vendor.number_of(change)} for change in vendor.smallest_change_set]
     return {
         "issuer": verdict.issuer,
         "answer": answer_for_programs(verdict),
@@ -63,7 +63,7 @@ def _blocker_json(blocker: BlockingRule) -> dict[str, Any]:
         **_clause_json(blocker.finding),
         "leaves": {"tier": blocker.tier.id, "label": printable(blocker.tier.label), "level": blocker.tier.level.word},
         "facts": [_fact_json(read) for read in blocker.finding.facts],
-        "readings": [_change_json(change, blocker.finding) for change in blocker.readings],
+        "readings": [_change_json(change, blocker.finding) for change in blocker.changes],
     }
 
 
@@ -80,11 +80,11 @@ def _change_json(change: RuleChange, finding: Finding) -> dict[str, Any]:
     changes_wording = change.part in ("requires", "applies")
     edits = []
     for edit in change.edits:
-        words = edit_words(edit, change.part, finding.pack) if changes_wording else None
+        words = describe_edit(edit, change.part, finding.pack) if changes_wording else None
         edits.append({"kind": edit.kind, "steps": edit.steps, "table": edit.table or None, "row": edit.row or None, "words": words})
     return {
         "part": change.part,
-        "words": reading_words(change, finding.pack),
+        "words": describe_rule_change(change, finding.pack),
         "edits": edits,
         "also": list(change.also),
         "then_look_at": [_fact_json(read) for read in change.missing],

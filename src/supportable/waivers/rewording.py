@@ -19,11 +19,11 @@ from supportable.facts.conditions import All, Always, Any, Condition, Count, Eve
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.policy.engine.evaluate import evaluate
-from supportable.waivers.edits import Cost, Edit, Step, cost_of
+from supportable.waivers.edits import EditCost, RewordingStep, RuleEdit, cost_of
 from supportable.waivers.table_edits import TableEditor
 from supportable.waivers.value_edits import list_variants, operator_for, value_of
 
-FOUND_MAX = 4
+REWORDINGS_MAX = 4
 """The maximum number of rewordings per condition."""
 _TRIED_MAX = 200
 
@@ -33,21 +33,21 @@ class Rewording(NamedTuple):
 
     condition: Condition
     tables: Mapping[str, Matrix]
-    edits: tuple[Edit, ...]
+    edits: tuple[RuleEdit, ...]
     truth: Truth
 
 
-def rewordings(condition: Condition, desired: bool, tables: Mapping[str, Matrix], deployment: Deployment) -> tuple[Rewording, ...]:
+def find_rewordings(condition: Condition, desired: bool, tables: Mapping[str, Matrix], deployment: Deployment) -> tuple[Rewording, ...]:
     """Return the rewordings with the fewest edits under which a condition no longer contradicts `desired`, cheapest first."""
     desired_truth, unwanted_truth = (TRUE, FALSE) if desired else (FALSE, TRUE)
     solutions: list[Rewording] = []
     unedited = Rewording(condition=condition, tables={}, edits=(), truth=evaluate(condition, deployment, tables).truth)
     # The cheapest comes first. At equal cost a decided rewording precedes an unknown one, and then the order of arrival counts.
     arrivals = count()
-    queue: list[tuple[Cost, bool, int, Rewording]] = [(Cost(), False, next(arrivals), unedited)]
-    seen: set[frozenset[tuple[Edit, int]]] = set()
+    queue: list[tuple[EditCost, bool, int, Rewording]] = [(EditCost(), False, next(arrivals), unedited)]
+    seen: set[frozenset[tuple[RuleEdit, int]]] = set()
     for _ in range(_TRIED_MAX):
-        if not queue or len(solutions) == FOUND_MAX:
+        if not queue or len(solutions) == REWORDINGS_MAX:
             break
         *_, current = heapq.heappop(queue)
         if solutions and len(current.edits) > len(solutions[0].edits):
@@ -71,7 +71,7 @@ def rewordings(condition: Condition, desired: bool, tables: Mapping[str, Matrix]
     return tuple(solutions)
 
 
-def _add_edits(edits: tuple[Edit, ...], more: tuple[Edit, ...]) -> tuple[Edit, ...]:
+def _add_edits(edits: tuple[RuleEdit, ...], more: tuple[RuleEdit, ...]) -> tuple[RuleEdit, ...]:
     """Combine edits. Moving the same bound again, for another machine, extends the earlier edit."""
     combined = list(edits)
     for edit in more:
@@ -84,7 +84,7 @@ def _add_edits(edits: tuple[Edit, ...], more: tuple[Edit, ...]) -> tuple[Edit, .
     return tuple(combined)
 
 
-def _moves_bound_again(edit: Edit, earlier: Edit) -> bool:
+def _moves_bound_again(edit: RuleEdit, earlier: RuleEdit) -> bool:
     moves_bound = edit.kind == "bound" or (edit.kind == "cell" and isinstance(edit.after, Order))
     is_same_place = (earlier.kind, earlier.table, earlier.row) == (edit.kind, edit.table, edit.row)
     return moves_bound and is_same_place and earlier.after == edit.before
@@ -101,7 +101,7 @@ class _ConditionEditor:
         self.tables = tables
         self.deployment = deployment
 
-    def steps(self, condition: Condition, desired: bool, item: Item | None, negated: bool) -> Iterator[Step]:
+    def steps(self, condition: Condition, desired: bool, item: Item | None, negated: bool) -> Iterator[RewordingStep]:
         """Yield the edits that move a condition towards `desired`, or none if it does not contradict it."""
         if not self._contradicts(condition, desired, item):
             return
@@ -135,7 +135,7 @@ class _ConditionEditor:
     def _contradicts(self, condition: Condition, desired: bool, item: Item | None) -> bool:
         return evaluate(condition, self.deployment, self.tables, item).truth is (FALSE if desired else TRUE)
 
-    def _steps_in_parts(self, condition: All | Any, desired: bool, item: Item | None, negated: bool) -> Iterator[Step]:
+    def _steps_in_parts(self, condition: All | Any, desired: bool, item: Item | None, negated: bool) -> Iterator[RewordingStep]:
         parts = condition.parts
         to_edit = [number for number, part in enumerate(parts) if self._contradicts(part, desired, item)]
         if isinstance(condition, All) is desired:
@@ -145,7 +145,7 @@ class _ConditionEditor:
             for step in self.steps(parts[number], desired, item, negated):
                 yield step._replace(condition=_replace_part(condition, number, step.condition))
 
-    def _steps_in_items(self, condition: Every | Some, desired: bool, negated: bool) -> Iterator[Step]:
+    def _steps_in_items(self, condition: Every | Some, desired: bool, negated: bool) -> Iterator[RewordingStep]:
         items = self.deployment.listing(condition.listing).items
         to_edit = [item for item in items if self._contradicts(condition.part, desired, item)]
         if isinstance(condition, Every) is desired:
@@ -156,10 +156,10 @@ class _ConditionEditor:
                 yield step._replace(condition=_replace_item_test(condition, step.condition))
 
 
-def _make_step(kind: str, distance: int, before: Condition, after: Condition, negated: bool) -> Step:
+def _make_step(kind: str, distance: int, before: Condition, after: Condition, negated: bool) -> RewordingStep:
     """Return the step that replaces one test."""
-    edit = Edit(kind, distance, Not(before), Not(after)) if negated else Edit(kind, distance, before, after)
-    return Step(after, (edit,))
+    edit = RuleEdit(kind, distance, Not(before), Not(after)) if negated else RuleEdit(kind, distance, before, after)
+    return RewordingStep(after, (edit,))
 
 
 def _negate(part: Condition) -> Condition:

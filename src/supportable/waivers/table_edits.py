@@ -14,7 +14,7 @@ from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, Truth
 from supportable.policy.engine.evaluate import evaluate
-from supportable.waivers.edits import Edit, Step, cost_of
+from supportable.waivers.edits import RewordingStep, RuleEdit, cost_of
 from supportable.waivers.value_edits import list_variants, similarity, value_of
 
 _ROWS_MAX = 3
@@ -29,7 +29,7 @@ class _WidenedRow(NamedTuple):
 
     number: int
     row: Row
-    edits: tuple[Edit, ...]
+    edits: tuple[RuleEdit, ...]
 
 
 class TableEditor:
@@ -41,7 +41,7 @@ class TableEditor:
         self.deployment = deployment
         self.item = item
 
-    def steps(self, desired: bool) -> Iterator[Step]:
+    def steps(self, desired: bool) -> Iterator[RewordingStep]:
         """Yield edits to the first row that contradicts `desired`, or to the rows that come closest to matching."""
         for number, row in enumerate(self.table.rows):
             if row.listed is not desired and self._matches(row):
@@ -66,7 +66,7 @@ class TableEditor:
     def _matches(self, row: Row) -> bool:
         return all(self._truth(cell) is TRUE for cell in _filled_cells(row))
 
-    def _edit_matching_row(self, number: int) -> Iterator[Step]:
+    def _edit_matching_row(self, number: int) -> Iterator[RewordingStep]:
         """Yield edits that stop a row from matching, or that remove its end date."""
         row = self.table.rows[number]
         if row.has_expired:
@@ -139,15 +139,17 @@ class TableEditor:
             cells.append(Is(field, (value,)))
         return Row("", tuple(cells))
 
-    def _edit(self, kind: str, row_id: str, distance: int = 1, *, before: Condition | None = None, after: Condition | None = None) -> Edit:
-        return Edit(kind, distance, before, after, table=self.table.id, row=row_id)
+    def _edit(
+        self, kind: str, row_id: str, distance: int = 1, *, before: Condition | None = None, after: Condition | None = None
+    ) -> RuleEdit:
+        return RuleEdit(kind, distance, before, after, table=self.table.id, row=row_id)
 
-    def _append_row(self, row: Row, edit: Edit) -> Step:
-        return Step(InMatrix(self.table.id), (edit,), self.table._replace(rows=(*self.table.rows, row)))
+    def _append_row(self, row: Row, edit: RuleEdit) -> RewordingStep:
+        return RewordingStep(InMatrix(self.table.id), (edit,), self.table._replace(rows=(*self.table.rows, row)))
 
-    def _replace_row(self, number: int, new_rows: tuple[Row, ...], *edits: Edit) -> Step:
+    def _replace_row(self, number: int, new_rows: tuple[Row, ...], *edits: RuleEdit) -> RewordingStep:
         rows = (*self.table.rows[:number], *new_rows, *self.table.rows[number + 1 :])
-        return Step(InMatrix(self.table.id), edits, self.table._replace(rows=rows))
+        return RewordingStep(InMatrix(self.table.id), edits, self.table._replace(rows=rows))
 
 
 def _revive(row: Row) -> Row:

@@ -20,7 +20,7 @@ from supportable.policy.vocabularies import load_vocabularies
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.waivers import WaiverStatus
 from supportable.waivers import report
-from supportable.waivers.readings import VendorBlockers, other_readings
+from supportable.waivers.readings import VendorBlockers, find_blockers
 from supportable.waivers.report import problems_below
 from supportable.waivers.report_json import render_json
 
@@ -32,7 +32,7 @@ class WhyNotResult(NamedTuple):
 
     judgement: Judgement
     level: Level
-    standpoints: tuple[VendorBlockers, ...]
+    vendors: tuple[VendorBlockers, ...]
 
     @property
     def is_covered(self) -> bool:
@@ -45,13 +45,13 @@ def why_not(paths: Sequence[Path | str], level: Level, question: PolicyQuery) ->
     load_vocabularies(question.packs)
     reading = read_evidence(paths)
     judgement = check_reading(reading, question, packs=compiled_packs(question), suggest_rule=False)
-    return WhyNotResult(judgement, level, other_readings(judgement.in_effect, judgement.packs, level, judgement.waivers))
+    return WhyNotResult(judgement, level, find_blockers(judgement.in_effect, judgement.packs, level, judgement.waivers))
 
 
 def render(result: WhyNotResult, form: str, width: int = 80, arguments: str = "PATH") -> str:
     """Render the result in one of `FORMATS`."""
     if form == "text":
-        return report.render(result.judgement, result.level, result.standpoints, width, arguments)
+        return report.render(result.judgement, result.level, result.vendors, width, arguments)
     return render_json(*result)
 
 
@@ -80,7 +80,7 @@ def request(clause: str, paths: Sequence[Path | str] | Reading, level: Level, qu
     if judgement.answer:
         others = [problem.clause for problem in problems if problem.issuer == verdict.issuer and problem.clause != clause]
     else:
-        vendors = other_readings(judgement.in_effect, judgement.packs, level, judgement.waivers, clause)
+        vendors = find_blockers(judgement.in_effect, judgement.packs, level, judgement.waivers, clause)
         others = [other for vendor in vendors if vendor.blocking for other in vendor.others]
     text = letter.render(finding, reported, judgement.in_effect, level, question)
     return Letter(text, tuple(dict.fromkeys(others)))

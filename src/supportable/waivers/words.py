@@ -9,13 +9,13 @@ from supportable.facts.fact import ABSENT, Absence, Value, spell_value
 from supportable.pages.words import joined, printable
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.condition_words import comparison_words, condition_lines
-from supportable.waivers.edits import Edit, changed_value
+from supportable.waivers.edits import RuleEdit, changed_value
 from supportable.waivers.readings import RuleChange
 
 _VALUES_MAX = 6
 
 
-def reading_words(change: RuleChange, pack: Pack) -> str:
+def describe_rule_change(change: RuleChange, pack: Pack) -> str:
     """Describe a rule change as an "if" phrase. `pack` is the pack of its clause."""
     if change.waives:
         return "if the whole rule were waived for this deployment"
@@ -24,11 +24,11 @@ def reading_words(change: RuleChange, pack: Pack) -> str:
         tiers = [pack.tier(tier_id or "") for tier_id in (change.clause.caps, current_clause.caps)]
         after, before = (f"`{tier.label}` ({tier.level.word})" for tier in tiers)
         return f"if not meeting it resulted in {after} instead of {before}"
-    edits = [edit_words(edit, change.part, pack) for edit in change.edits]
+    edits = [describe_edit(edit, change.part, pack) for edit in change.edits]
     return "if " + ", and ".join(edits)
 
 
-def edit_words(edit: Edit, part: str, pack: Pack) -> str:
+def describe_edit(edit: RuleEdit, part: str, pack: Pack) -> str:
     """Describe one edit to a clause's requirement or scope."""
     if edit.table:
         return _describe_table_edit(edit, pack)
@@ -45,7 +45,7 @@ def edit_words(edit: Edit, part: str, pack: Pack) -> str:
     return f"{lead_in} {in_words(after)} (instead of {_describe_bound(before)})"
 
 
-def _describe_table_edit(edit: Edit, pack: Pack) -> str:
+def _describe_table_edit(edit: RuleEdit, pack: Pack) -> str:
     row = f"row {edit.row} of table {edit.table}"
     if edit.kind == "ending":
         matrix = next(matrix for matrix in pack.matrices if matrix.id == edit.table)
