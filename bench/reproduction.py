@@ -13,7 +13,7 @@ import sys
 from itertools import islice
 from random import Random
 
-from supportable.trials.decision import Decision, Plan, decide, plan
+from supportable.trials.decision import TrialDecision, TrialPlan, decide, plan_trials
 from supportable.trials.goal import TrialThresholds
 
 GOALS = (
@@ -35,13 +35,13 @@ def main() -> None:
     heads += ["sequential, mean", "of fixed", "reproduced"]
     print(f"| {' | '.join(heads)} | not reproduced |\n|{'---:|' * (len(heads) + 1)}")
     for goal in GOALS:
-        planned = plan(goal)
+        planned = plan_trials(goal)
         middle = (goal.background + goal.rate) / 2
         for true, where in ((goal.background, "background"), (middle, "between"), (goal.rate, "rate"), (min(0.9, 3 * goal.rate), "above")):
             print(row(planned, true, where, cases))
 
 
-def row(planned: Plan, true: float, where: str, cases: int) -> str:
+def row(planned: TrialPlan, true: float, where: str, cases: int) -> str:
     """Return one line of the table."""
     goal = planned.goal
     random = Random(f"{goal} {true}")
@@ -60,7 +60,7 @@ def row(planned: Plan, true: float, where: str, cases: int) -> str:
     )
 
 
-def until_decided(random: Random, true: float, goal: TrialThresholds) -> tuple[list[bool], Decision]:
+def until_decided(random: Random, true: float, goal: TrialThresholds) -> tuple[list[bool], TrialDecision]:
     """Return simulated trials, at least as many as the decision takes, and the decision."""
     trials: list[bool] = []
     block = 32
@@ -72,7 +72,7 @@ def until_decided(random: Random, true: float, goal: TrialThresholds) -> tuple[l
         block = len(trials)
 
 
-def cut_short(trials: list[bool], planned: Plan) -> int:
+def cut_short(trials: list[bool], planned: TrialPlan) -> int:
     """Return after how many trials the answer of the fixed-size test is certain."""
     appeared = 0
     for made, shows in enumerate(islice(trials, planned.fixed_trials), start=1):

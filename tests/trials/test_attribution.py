@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable.errors import UsageError
-from supportable.trials.attribution import Difference, attribute, differences, level
+from supportable.trials.attribution import Difference, attribute, differences, goal_for_configuration
 from supportable.trials.decision import decide
 from supportable.trials.goal import TrialThresholds
 
@@ -197,7 +197,7 @@ def test_noisy_trials_lead_to_a_wrong_answer_no_more_often_than_stated(goal, cau
 
 def test_the_levels_of_all_configurations_add_up_to_the_goal():
     """The error rates of the first thousand configurations sum to just under alpha and beta."""
-    levels = [level(GOAL, number) for number in range(1, 1001)]
+    levels = [goal_for_configuration(GOAL, number) for number in range(1, 1001)]
 
     assert 0.99 * GOAL.alpha < sum(level.alpha for level in levels) < GOAL.alpha
     assert 0.99 * GOAL.beta < sum(level.beta for level in levels) < GOAL.beta
@@ -208,7 +208,9 @@ def test_each_configuration_is_decided_at_its_own_level():
     step = run(NAMES, lambda configuration: {"os", "agent"} <= configuration)
 
     for number, (_, decision) in enumerate(step.tried, start=1):
-        assert decision == decide([("not-appeared", "appeared")[decision.outcome == "reproduced"]] * 100, level(GOAL, number))
+        assert decision == decide(
+            [("not-appeared", "appeared")[decision.outcome == "reproduced"]] * 100, goal_for_configuration(GOAL, number)
+        )
 
 
 @pytest.mark.parametrize(
@@ -236,7 +238,7 @@ def test_a_step_gives_the_next_configuration_and_its_minimum_number_of_trials():
     """`next` is the last, undecided entry of `tried`, and the step has that entry's `more_at_least`."""
     step = attribute(stack(NAMES), [(frozenset(NAMES), "not-appeared")], GOAL)
 
-    assert step.tried == ((frozenset(NAMES), decide(["not-appeared"], level(GOAL, 1))),)
+    assert step.tried == ((frozenset(NAMES), decide(["not-appeared"], goal_for_configuration(GOAL, 1))),)
     assert (step.next, step.more_at_least) == (frozenset(NAMES), step.tried[0][1].more_at_least)
     assert step.causes is None and step.contradiction is None
 

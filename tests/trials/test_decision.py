@@ -12,7 +12,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable.errors import UsageError
-from supportable.trials.decision import OUTCOMES, Count, compare, decide, plan
+from supportable.trials.decision import OUTCOMES, OutcomeCounts, decide, describe_both_results, plan_trials
 from supportable.trials.goal import TrialThresholds, check_goal
 
 CASES = 2000
@@ -51,7 +51,7 @@ def max_wrong_answers(risk: float, cases: int) -> float:
 @pytest.mark.parametrize("goal", GOALS)
 def test_both_error_rates_hold_when_checked_after_every_trial(goal):
     """At or below the background, P("reproduced") is at most beta; at or above the rate, P("not reproduced") is at most alpha."""
-    trials = 5 * plan(goal).fixed_trials
+    trials = 5 * plan_trials(goal).fixed_trials
     wrong_shown = {
         true: sum(decision.outcome == "reproduced" for decision in simulated(goal, true, CASES // 2, trials, 1))
         for true in {goal.background, goal.background / 2}
@@ -70,7 +70,7 @@ def test_both_error_rates_hold_when_checked_after_every_trial(goal):
 @pytest.mark.parametrize("goal", GOALS)
 def test_the_sequential_test_needs_fewer_trials_than_the_fixed_size_test(goal):
     """At the background and at the rate, the mean number of trials matches the plan and does not exceed the fixed size."""
-    planned = plan(goal)
+    planned = plan_trials(goal)
 
     for true, expected in zip((goal.background, goal.rate), planned.expected, strict=True):
         after = [decision.decided_after for decision in simulated(goal, true, 1000, 12 * planned.fixed_trials, 3)]
@@ -187,7 +187,7 @@ def test_the_minimum_number_of_further_trials_is_exact(trials, goal):
 @given(SOME_GOALS)
 def test_the_plan_agrees_with_the_decision(goal):
     """One trial fewer than `when_none_appear` without an appearance leaves it undecided, that many decide; expected trials agree."""
-    planned = plan(goal)
+    planned = plan_trials(goal)
     nothing = decide([], goal)
 
     assert decide(["not-appeared"] * (planned.when_none_appear - 1), goal).outcome == "undecided"
@@ -217,7 +217,7 @@ def below(trials: int, critical: int, rate: float) -> Fraction:
 )
 def test_the_fixed_size_is_the_smallest_that_meets_both_error_rates(goal):
     """In exact fractions, the planned size meets alpha and beta, and no smaller size does with any critical value."""
-    planned = plan(goal)
+    planned = plan_trials(goal)
 
     def keeps(trials, critical):
         return below(trials, critical, goal.rate) <= goal.alpha and 1 - below(trials, critical, goal.background) <= goal.beta
@@ -232,7 +232,7 @@ def test_the_fixed_size_is_the_smallest_that_meets_both_error_rates(goal):
 )
 def test_expected_trials_are_the_mean_over_all_sequences(goal):
     """Summing the probabilities of all undecided trial sequences gives the planned mean."""
-    for true, expected in zip((goal.background, goal.rate), plan(goal).expected, strict=True):
+    for true, expected in zip((goal.background, goal.rate), plan_trials(goal).expected, strict=True):
         courses, mean = {(): 1.0}, 0.0
         while courses:
             mean += sum(courses.values())
@@ -259,7 +259,7 @@ def test_walds_approximation_of_expected_trials_is_accurate():
                     grown[more] = grown.get(more, 0.0) + mass / 2
         states = grown
 
-    assert plan(goal).expected[1] == pytest.approx(mean, rel=0.02)
+    assert plan_trials(goal).expected[1] == pytest.approx(mean, rel=0.02)
 
 
 @pytest.mark.sampled(one_in=5)
@@ -346,7 +346,7 @@ def test_a_series_that_supports_both_results_is_contested():
     found = decide(["not-appeared"] * 29 + ["appeared"], TrialThresholds(rate=0.1))
 
     assert (found.outcome, found.decided_after, found.contested) == ("not-reproduced", 29, True)
-    assert found.count == Count(1, 29)
+    assert found.count == OutcomeCounts(1, 29)
     assert not decide(["not-appeared"] * 29, TrialThresholds(rate=0.1)).contested
     ever_since = decide(["not-appeared"] * 29 + ["appeared"] * 200, TrialThresholds(rate=0.1))
     assert ever_since.lower <= ever_since.upper <= 0.1
@@ -404,7 +404,7 @@ def test_each_pair_of_decisions_has_its_own_comparison_text():
         "not-reproduced": decide(["not-appeared"] * 29, TrialThresholds()),
         "undecided": decide([], TrialThresholds()),
     }
-    said = {(first, two): compare(found[first], found[two]) for first, two in product(found, repeat=2)}
+    said = {(first, two): describe_both_results(found[first], found[two]) for first, two in product(found, repeat=2)}
 
     assert len(set(said.values())) == 9
     assert all(("undecided" in words) == ("undecided" in pair) for pair, words in said.items())

@@ -21,7 +21,7 @@ from supportable.case.log.command_types import EntryDetails, Record, Try
 from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
-from supportable.trials.decision import UNDECIDED, Decision, decide
+from supportable.trials.decision import UNDECIDED, TrialDecision, decide
 from supportable.trials.goal import TrialThresholds, check_goal
 from supportable.trials.lab_file import Lab, read_lab
 from supportable.trials.perform import Progress, perform
@@ -34,7 +34,7 @@ class Run(NamedTuple):
     """The results of a lab run. `recorded` is the number of trials newly added to the case."""
 
     lab: Lab
-    environments: tuple[tuple[Environment, Decision], ...]
+    environments: tuple[tuple[Environment, TrialDecision], ...]
     recorded: int
 
 

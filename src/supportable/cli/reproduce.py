@@ -31,7 +31,7 @@ from supportable.cli.case_shared import (
 from supportable.cli.terminal import MET, UNDECIDED, Command, print_note, print_report, progress, require_choice, today
 from supportable.policy.engine.clauses import PARTIES
 from supportable.trials.decision import UNDECIDED as NOT_DECIDED
-from supportable.trials.decision import plan
+from supportable.trials.decision import plan_trials
 from supportable.trials.goal import TrialThresholds
 from supportable.trials.perform import Progress
 
@@ -61,7 +61,7 @@ def _plan_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _plan(options: argparse.Namespace) -> int:
-    planned = plan(TrialThresholds(rate=options.rate, alpha=options.alpha, beta=options.beta, background=options.background))
+    planned = plan_trials(TrialThresholds(rate=options.rate, alpha=options.alpha, beta=options.beta, background=options.background))
     print_report(report_in(options).plan(planned))
     return MET
 

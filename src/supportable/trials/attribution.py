@@ -20,7 +20,7 @@ from typing import NamedTuple
 from supportable.errors import UsageError, nearest
 from supportable.facts.fact import equal_by_type
 from supportable.pages.words import joined
-from supportable.trials.decision import REPRODUCED, UNDECIDED, Decision, decide
+from supportable.trials.decision import REPRODUCED, UNDECIDED, TrialDecision, decide
 from supportable.trials.goal import TrialThresholds
 
 Configuration = frozenset[str]
@@ -56,7 +56,7 @@ class SearchStep(NamedTuple):
     more_at_least: int
     """Fewest further trials that could decide `next`."""
     why: str
-    tried: tuple[tuple[Configuration, Decision], ...]
+    tried: tuple[tuple[Configuration, TrialDecision], ...]
     contradiction: str | None
     skipped: tuple[tuple[Configuration, str], ...] = ()
 
@@ -76,7 +76,7 @@ def differences(subject: Mapping[str, str], reference: Mapping[str, str]) -> tup
     )
 
 
-def level(goal: TrialThresholds, number: int) -> TrialThresholds:
+def goal_for_configuration(goal: TrialThresholds, number: int) -> TrialThresholds:
     """Return the goal at which the configuration tried as `number` (from 1) is decided.
 
     Its risks are alpha / (i (i + 1)) and beta / (i (i + 1)), which sum to alpha and beta over all i however many there
@@ -159,7 +159,7 @@ class _Search:
         self, names: tuple[str, ...], outcomes: Mapping[Configuration, Sequence[str]], goal: TrialThresholds, impossible: Impossible
     ) -> None:
         self.names, self.outcomes, self.goal, self.impossible = names, outcomes, goal, impossible
-        self.tried: dict[Configuration, Decision] = {}
+        self.tried: dict[Configuration, TrialDecision] = {}
         self.skipped: dict[Configuration, str] = {}
 
     def run(self) -> SearchStep:
@@ -258,7 +258,7 @@ class _Search:
     def test(self, configuration: Configuration, why: str) -> bool:
         """Return whether the issue is reproduced. Raise `_Undecided`, ending the replay, if more trials are needed."""
         if configuration not in self.tried:
-            goal = level(self.goal, len(self.tried) + 1)
+            goal = goal_for_configuration(self.goal, len(self.tried) + 1)
             self.tried[configuration] = decide(self.outcomes.get(configuration, ()), goal)
         outcome = self.tried[configuration].outcome
         if outcome == UNDECIDED:

@@ -27,7 +27,7 @@ REPRODUCED, NOT_REPRODUCED, UNDECIDED = "reproduced", "not-reproduced", "undecid
 
 
 @equal_by_type
-class Count(NamedTuple):
+class OutcomeCounts(NamedTuple):
     """The number of trials with each outcome."""
 
     appeared: int
@@ -36,7 +36,7 @@ class Count(NamedTuple):
 
 
 @equal_by_type
-class Decision(NamedTuple):
+class TrialDecision(NamedTuple):
     """The result of the trials in one environment.
 
     `count` includes trials made after the decision. `more_expected` is the mean number of further trials at the true rates
@@ -46,7 +46,7 @@ class Decision(NamedTuple):
     """
 
     outcome: str
-    count: Count  # type: ignore[assignment]  # hides the method of tuples, which nobody calls here
+    count: OutcomeCounts  # type: ignore[assignment]  # hides the method of tuples, which nobody calls here
     goal: TrialThresholds
     more_at_least: int
     """Fewest further trials that could decide; 0 when decided."""
@@ -66,7 +66,7 @@ class Decision(NamedTuple):
 
 
 @equal_by_type
-class Plan(NamedTuple):
+class TrialPlan(NamedTuple):
     """The number of trials that a goal needs.
 
     The fixed-size test runs `fixed_trials` trials and concludes "reproduced" if at least `critical` show the issue. The sequential test
@@ -83,14 +83,14 @@ class Plan(NamedTuple):
 class _WalkResult(NamedTuple):
     """Where the trials took the walk. The first boundary that it reached is the `outcome`; later trials may reach the other one too."""
 
-    counts: Count
+    counts: OutcomeCounts
     outcome: str
     decided_after: int | None
     reached_top: bool
     reached_bottom: bool
 
 
-def decide(outcomes: Iterable[str], goal: TrialThresholds) -> Decision:
+def decide(outcomes: Iterable[str], goal: TrialThresholds) -> TrialDecision:
     """Evaluate the trials so far. This may be called after every trial, and a conclusive result is final.
 
     Let L be the likelihood ratio of `rate` against `background`. At every true rate of at most `background` each trial multiplies
@@ -121,7 +121,7 @@ def decide(outcomes: Iterable[str], goal: TrialThresholds) -> Decision:
         more_without = walk.absences_to_bottom(appeared, not_appeared)
         more_expected = _expected_at_both_rates(goal, appeared, not_appeared)
     lower, upper = rate_bounds(goal, appeared, not_appeared, reached_top=result.reached_top, reached_bottom=result.reached_bottom)
-    return Decision(
+    return TrialDecision(
         outcome=result.outcome,
         count=result.counts,
         goal=goal,
@@ -158,7 +158,7 @@ def _follow_walk(trials: Iterable[str], walk: Walk) -> _WalkResult:
         if decided_after is None and (reached_top or reached_bottom):
             outcome = REPRODUCED if reached_top else NOT_REPRODUCED
             decided_after = appeared + not_appeared + no_outcome
-    return _WalkResult(Count(appeared, not_appeared, no_outcome), outcome, decided_after, reached_top, reached_bottom)
+    return _WalkResult(OutcomeCounts(appeared, not_appeared, no_outcome), outcome, decided_after, reached_top, reached_bottom)
 
 
 def _is_robust_to_missing(trials: tuple[str, ...], walk: Walk, result: _WalkResult) -> bool:
@@ -176,12 +176,12 @@ def _expected_at_both_rates(goal: TrialThresholds, appeared: int, not_appeared: 
     return expected_trials(goal, appeared, not_appeared, goal.background), expected_trials(goal, appeared, not_appeared, goal.rate)
 
 
-def plan(goal: TrialThresholds) -> Plan:
+def plan_trials(goal: TrialThresholds) -> TrialPlan:
     """Return the number of trials that a goal needs, for the smallest fixed-size test and for the sequential test.
 
-    >>> plan(TrialThresholds(rate=0.1)).fixed_trials, plan(TrialThresholds(rate=0.1)).when_none_appear
+    >>> plan_trials(TrialThresholds(rate=0.1)).fixed_trials, plan_trials(TrialThresholds(rate=0.1)).when_none_appear
     (29, 29)
-    >>> with_background = plan(TrialThresholds(rate=0.1, background=0.01))
+    >>> with_background = plan_trials(TrialThresholds(rate=0.1, background=0.01))
     >>> with_background.fixed_trials, with_background.critical, with_background.when_none_appear
     (61, 3, 32)
     >>> [round(trials, 1) for trials in with_background.expected]
@@ -189,7 +189,7 @@ def plan(goal: TrialThresholds) -> Plan:
     """
     check_goal(goal)
     fixed_trials, critical = smallest_fixed_test(goal)
-    return Plan(
+    return TrialPlan(
         goal=goal,
         fixed_trials=fixed_trials,
         critical=critical,
@@ -206,12 +206,12 @@ _IN_BOTH = {
 }
 
 
-def compare(subject: Decision, reference: Decision) -> str:
+def describe_both_results(subject: TrialDecision, reference: TrialDecision) -> str:
     """Describe what two results mean together: that of the environment with the issue (the subject), and that of the one to compare with.
 
-    >>> compare(decide(["appeared"], TrialThresholds()), decide(["not-appeared"] * 29, TrialThresholds()))
+    >>> describe_both_results(decide(["appeared"], TrialThresholds()), decide(["not-appeared"] * 29, TrialThresholds()))
     'reproduced only in the subject environment: a difference between the two environments causes the issue'
-    >>> compare(decide(["appeared"], TrialThresholds()), decide([], TrialThresholds()))
+    >>> describe_both_results(decide(["appeared"], TrialThresholds()), decide([], TrialThresholds()))
     'reproduced in the subject environment, undecided in the reference environment: at least 1 more trial needed there'
     """
     both = _IN_BOTH.get((subject.outcome, reference.outcome))

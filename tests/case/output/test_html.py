@@ -24,7 +24,7 @@ from supportable.case.rehearsal import rehearsal_setup
 from supportable.case.words import event_words, party_name
 from supportable.pages.words import printable
 from supportable.policy.question import PolicyQuery
-from supportable.trials.decision import plan
+from supportable.trials.decision import plan_trials
 from supportable.trials.goal import TrialThresholds
 
 AT, DAY = "2026-11-25T15:46:00Z", "2026-11-25"
@@ -98,7 +98,7 @@ def reports(stored_case):
             "nothing held": report.recorded(case, ()),
             "rehearsal": report.rehearsal(rehearsal_setup.rehearse_case(case)),
             "reproduction": report.reproduction(case, reproduction_of(case.ledger)),
-            "plan": report.plan(plan(TrialThresholds(0.2))),
+            "plan": report.plan(plan_trials(TrialThresholds(0.2))),
             "mail": report.rehearsal(rehearsal_setup.rehearse_evidence([MAIL], PolicyQuery(documents=("KB810986",), as_of=DAY, known=DAY))),
         }
     return {name: (page, made["json"][name]) for name, page in made["html"].items()}

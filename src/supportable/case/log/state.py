@@ -20,7 +20,7 @@ from supportable.case.log.events import Event
 from supportable.case.log.ledger import Attempt, CaseDetails, Deadline, Environment, Ledger, Request, VendorReply
 from supportable.case.log.timeline import DatedEvent, effective_events, entries_of
 from supportable.facts.component import CLUSTER_SERVICE, Component
-from supportable.trials.decision import Decision, decide
+from supportable.trials.decision import TrialDecision, decide
 from supportable.trials.goal import TrialThresholds
 
 _BOOKKEEPING_RECORDS = ("note", "issue", "owner", "priority", "ticket")
@@ -47,7 +47,7 @@ def open_requests(log: Sequence[Event]) -> dict[int, str]:
     return dict(sorted(texts.items()))
 
 
-def reproduction_of(ledger: Ledger) -> tuple[tuple[Environment, Decision], ...]:
+def reproduction_of(ledger: Ledger) -> tuple[tuple[Environment, TrialDecision], ...]:
     """Return the trial result for each environment, in the order of their first trials."""
     results = []
     for name, environment in ledger.environments.items():
@@ -62,7 +62,7 @@ class _TrialSeries:
 
     def __init__(self) -> None:
         self.outcomes: list[str] = []
-        self._decision: Decision | None = None
+        self._decision: TrialDecision | None = None
         self._trials_in_decision = 0
 
     def conclude(self, goal: TrialThresholds | None) -> str:

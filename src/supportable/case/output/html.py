@@ -59,7 +59,7 @@ from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.report.content import tone_of
 from supportable.report.html import scale
-from supportable.trials.decision import Decision, Plan
+from supportable.trials.decision import TrialDecision, TrialPlan
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import CitationText, cite_clause, describe_revision, describe_strict_level
 
@@ -85,7 +85,7 @@ class Interval(NamedTuple):
     rate: int
 
 
-def interval(decision: Decision) -> Interval:
+def interval(decision: TrialDecision) -> Interval:
     """Return the positions for drawing the bounds of a trial result."""
     return Interval(*(20 + round(480 * rate) for rate in (decision.lower, decision.upper, decision.goal.rate)))
 
@@ -248,10 +248,10 @@ class Report:
             gap_titles=GAP_TITLES,
         )
 
-    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, Decision]], _statistics: bool = True) -> str:
+    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, TrialDecision]], _statistics: bool = True) -> str:
         return self._case_page("case/pages/reproduction.html.jinja", "Trial results", case, found=results, interval=interval)
 
-    def plan(self, plan: Plan) -> str:
+    def plan(self, plan: TrialPlan) -> str:
         return self._page("case/pages/plan.html.jinja", {}, title="Reproduction plan", plan=plan)
 
 

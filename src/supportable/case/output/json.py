@@ -27,7 +27,7 @@ from supportable.case.rehearsal.stage_edges import picture
 from supportable.case.stores.store import CaseRow
 from supportable.policy.engine.clauses import Clause
 from supportable.trials.attribution import Difference, SearchStep
-from supportable.trials.decision import Decision, Plan
+from supportable.trials.decision import TrialDecision, TrialPlan
 from supportable.verdict.judge import Verdict
 
 SCHEMA = "supportable/case/1"
@@ -207,7 +207,7 @@ def _worst_outcome_of(worst: WorstOutcome | None) -> dict[str, Any] | None:
     return {"end": worst.end, "course": course_of(worst.course), "left_undone": [clause_of(clause) for clause in worst.neglected]}
 
 
-def decision_of(environment: Environment, decision: Decision) -> dict[str, Any]:
+def decision_of(environment: Environment, decision: TrialDecision) -> dict[str, Any]:
     """Return the trial result for one environment."""
     return {
         "environment": environment.to_json(),
@@ -312,10 +312,10 @@ class Report:
             ],
         )
 
-    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, Decision]], _statistics: bool = True) -> str:
+    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, TrialDecision]], _statistics: bool = True) -> str:
         return _to_json_text(case=case_of(case), goal=case.ledger.goal.to_json(), environments=[decision_of(*result) for result in results])
 
-    def plan(self, plan: Plan) -> str:
+    def plan(self, plan: TrialPlan) -> str:
         return _to_json_text(
             plan={
                 "goal": plan.goal.to_json(),
@@ -344,7 +344,7 @@ class Report:
             removed=removed,
         )
 
-    def run(self, lab: str, results: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
+    def run(self, lab: str, results: Sequence[tuple[Environment, TrialDecision]], folder: str, case: str, recorded: int) -> str:
         return _to_json_text(
             lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_of(*result) for result in results]
         )

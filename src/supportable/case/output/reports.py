@@ -14,7 +14,7 @@ from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.stores.store import CaseRow
 from supportable.errors import unknown_word
 from supportable.trials.attribution import Difference, SearchStep
-from supportable.trials.decision import Decision, Plan
+from supportable.trials.decision import TrialDecision, TrialPlan
 
 
 class CaseReport(Protocol):
@@ -44,13 +44,13 @@ class CaseReport(Protocol):
     def rehearsal(self, report: RehearsalReport) -> str:
         """The possible outcomes of a case."""
 
-    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, Decision]], statistics: bool = True, /) -> str:
+    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, TrialDecision]], statistics: bool = True, /) -> str:
         """The trial results. Without `statistics`, text has them only where they decide."""
 
-    def plan(self, plan: Plan) -> str:
+    def plan(self, plan: TrialPlan) -> str:
         """How many trials a goal needs."""
 
-    def run(self, lab: str, results: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
+    def run(self, lab: str, results: Sequence[tuple[Environment, TrialDecision]], folder: str, case: str, recorded: int) -> str:
         """The results of a lab run."""
 
     def attribution(self, case: CaseFile, differences: Sequence[Difference], step: SearchStep) -> str:

@@ -51,7 +51,7 @@ from supportable.case.words import (
 from supportable.pages.words import counted, printable, wrap_lines
 from supportable.policy.engine.clauses import VENDORS
 from supportable.trials.attribution import Difference, SearchStep
-from supportable.trials.decision import Decision, Plan
+from supportable.trials.decision import TrialDecision, TrialPlan
 
 
 def _status_lines(case: CaseFile, width: int) -> Iterator[str]:
@@ -289,10 +289,10 @@ class Report:
     def rehearsal(self, report: RehearsalReport) -> str:
         return text_rehearsal.render_rehearsal(report, self.width)
 
-    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, Decision]], statistics: bool = True) -> str:
+    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, TrialDecision]], statistics: bool = True) -> str:
         return text_trials.render_results(case, results, statistics, self.local, self.width)
 
-    def plan(self, plan: Plan) -> str:
+    def plan(self, plan: TrialPlan) -> str:
         return text_trials.render_plan(plan, self.width)
 
     def verified(self, verification: Verified, by_receipt: bool) -> str:
@@ -312,7 +312,7 @@ class Report:
         lines += ["receipt:", f"  {verification.number}:{verification.digest}"]
         return "\n".join(lines) + "\n"
 
-    def run(self, lab: str, results: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
+    def run(self, lab: str, results: Sequence[tuple[Environment, TrialDecision]], folder: str, case: str, recorded: int) -> str:
         return text_trials.render_run(lab, results, folder, case, recorded, self.width)
 
     def attribution(self, case: CaseFile, differences: Sequence[Difference], step: SearchStep) -> str:

@@ -17,11 +17,11 @@ from supportable.case.output.trial_words import compare_environments, describe_f
 from supportable.case.words import TimeFormatter, goal_words
 from supportable.pages.words import counted, printable, wrap_lines
 from supportable.trials.attribution import Difference, SearchStep
-from supportable.trials.decision import Decision, Plan
+from supportable.trials.decision import TrialDecision, TrialPlan
 
 
 def render_results(
-    case: CaseFile, results: Sequence[tuple[Environment, Decision]], statistics: bool, format_time: TimeFormatter, width: int
+    case: CaseFile, results: Sequence[tuple[Environment, TrialDecision]], statistics: bool, format_time: TimeFormatter, width: int
 ) -> str:
     """Render the trial result for each environment."""
     ledger = case.ledger
@@ -41,7 +41,7 @@ def render_results(
     return "\n".join(lines) + "\n"
 
 
-def render_plan(plan: Plan, width: int) -> str:
+def render_plan(plan: TrialPlan, width: int) -> str:
     """Return how many trials a goal needs."""
     absent, present = plan.expected
     lines = [
@@ -54,7 +54,7 @@ def render_plan(plan: Plan, width: int) -> str:
     return "\n".join(line for text in lines for line in wrap_lines(text, width, 0, 2)) + "\n"
 
 
-def render_run(lab: str, results: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int, width: int) -> str:
+def render_run(lab: str, results: Sequence[tuple[Environment, TrialDecision]], folder: str, case: str, recorded: int, width: int) -> str:
     """Render the results of a lab run."""
     lines = wrap_lines(f"{printable(lab)}: trials and their output are saved in {printable(folder)}", width, 0, 2)
     if case:

@@ -10,10 +10,10 @@ from collections.abc import Iterator, Sequence
 
 from supportable.case.log.ledger import Environment, Ledger
 from supportable.pages.words import counted, printable
-from supportable.trials.decision import NOT_REPRODUCED, REPRODUCED, Decision, compare
+from supportable.trials.decision import NOT_REPRODUCED, REPRODUCED, TrialDecision, describe_both_results
 
 
-def describe_finding(environment: Environment, decision: Decision, ledger: Ledger) -> Iterator[str]:
+def describe_finding(environment: Environment, decision: TrialDecision, ledger: Ledger) -> Iterator[str]:
     """Yield what the trials in an environment count as in a case. Statistics decide only under a goal that a user set."""
     count = decision.count
     trials = count.appeared + count.not_appeared
@@ -47,7 +47,7 @@ def remark_on_few_trials(ledger: Ledger) -> str:
     )
 
 
-def describe_trial_result(environment: Environment, decision: Decision) -> Iterator[str]:
+def describe_trial_result(environment: Environment, decision: TrialDecision) -> Iterator[str]:
     """Yield sentences that describe the trial result for an environment, starting with the conclusion."""
     goal, count = decision.goal, decision.count
     yield {
@@ -101,7 +101,7 @@ def describe_reference(environment: Environment) -> Iterator[str]:
         yield f"assumptions: {'; '.join(details)}"
 
 
-def compare_environments(results: Sequence[tuple[Environment, Decision]]) -> str:
+def compare_environments(results: Sequence[tuple[Environment, TrialDecision]]) -> str:
     """Compare the results of the subject and the reference. Return "" unless both exist."""
     by_role = {environment.role: decision for environment, decision in results}
-    return compare(by_role["subject"], by_role["reference"]) if {"subject", "reference"} <= by_role.keys() else ""
+    return describe_both_results(by_role["subject"], by_role["reference"]) if {"subject", "reference"} <= by_role.keys() else ""

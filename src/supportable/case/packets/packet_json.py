@@ -22,7 +22,7 @@ from supportable.case.words import event_words
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known, Unknown
 from supportable.policy.engine.evaluate import FactUsed
-from supportable.trials.decision import Decision
+from supportable.trials.decision import TrialDecision
 
 SCHEMA = "supportable/packet/1"
 
@@ -121,7 +121,7 @@ def _body_of(event: Event) -> dict[str, Any]:
     return body
 
 
-def _trial_of(environment: Environment, decision: Decision, packet: Packet) -> dict[str, Any]:
+def _trial_of(environment: Environment, decision: TrialDecision, packet: Packet) -> dict[str, Any]:
     trial = decision_of(environment, decision)
     trial["environment"] = {name: value for name, value in trial["environment"].items() if name not in _INTERNAL_ENVIRONMENT_FIELDS}
     attempts = [attempt for attempt in packet.case.ledger.attempts if attempt.environment == environment.name]
