@@ -19,7 +19,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.index import ways_to_write
 from supportable.evidence.names.release_names import locate_releases, write_release_filter
 from supportable.evidence.opening.unopened import describe_unopened
-from supportable.evidence.readers.reader import Unopened
+from supportable.evidence.readers.reader import UnopenedFile
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.formats.opening import open_inventory
@@ -439,7 +439,7 @@ def test_a_large_archive_inside_an_archive_is_named(tmp_path, name, is_named):
     beginning = (tmp_path / "inner.zip").read_bytes()
     assert archive_kind(beginning) == "zip"
 
-    assert bool(describe_unopened(Unopened(f"case.zip/{name}", "it is too large", beginning), text_of_beginning(beginning))) is is_named
+    assert bool(describe_unopened(UnopenedFile(f"case.zip/{name}", "it is too large", beginning), text_of_beginning(beginning))) is is_named
 
 
 def test_the_filter_lets_each_name_of_a_release_pass_and_no_text_breaks_the_search():

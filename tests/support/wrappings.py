@@ -14,7 +14,7 @@ from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers import open_reader
-from supportable.evidence.readers.reader import DevicesFound, FencingShown, Interface, LinkAddresses, NodeEntry
+from supportable.evidence.readers.reader import FencingEvidence, LinkAddresses, NetworkInterface, NodeIdentity, UsableFenceDevices
 from supportable.facts.fact import NameList, Observation, UnclearInput
 
 # What people write is reported with its mistakes; a manifest names files, not facts.
@@ -92,12 +92,12 @@ def facts(name: str, data: bytes, without_line: int = 0) -> set[tuple[object, ..
         for observation in found
         if isinstance(observation, Observation) and observation.field != "nodes"
     }
-    reported |= {("an address", entry.address) for entry in found if isinstance(entry, Interface)}
-    reported |= {("devices", entry.target, entry.devices) for entry in found if isinstance(entry, DevicesFound)}
+    reported |= {("an address", entry.address) for entry in found if isinstance(entry, NetworkInterface)}
+    reported |= {("devices", entry.target, entry.devices) for entry in found if isinstance(entry, UsableFenceDevices)}
     found = [
         entry
         for entry in found
-        if not isinstance(entry, DevicesFound | Interface | LinkAddresses | NodeEntry | FencingShown | UnclearInput)
+        if not isinstance(entry, UsableFenceDevices | NetworkInterface | LinkAddresses | NodeIdentity | FencingEvidence | UnclearInput)
     ]
     nodes = {
         name

@@ -21,7 +21,7 @@ from supportable.evidence.file_text import as_evidence
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.opening.walking import name_paths
 from supportable.evidence.readers import open_reader
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 
 if TYPE_CHECKING:
     from supportable.answer.judgement import Judgement
@@ -68,7 +68,7 @@ def systems_in(path: str) -> dict[str, list[str]]:
     its systems by the agents' ids. Any other evidence has no such id, so a folder with some stays one system. In a folder that is split, a
     file that could not be read gets its own entry, so that it is reported.
     """
-    reader_outputs: list[Found] = []
+    reader_outputs: list[ReaderOutput] = []
     unread: list[str] = []
     try:
         for file in sorted(Path(path).iterdir()):

@@ -35,7 +35,7 @@ from supportable.evidence.reader_calls import (
     run_reader,
 )
 from supportable.evidence.readers import open_reader
-from supportable.evidence.readers.reader import CUT, Evidence, Found, Reader
+from supportable.evidence.readers.reader import CUT_CHARACTER, Evidence, Reader, ReaderOutput
 from supportable.facts.fact import NameList
 
 if TYPE_CHECKING:
@@ -65,7 +65,7 @@ _SIGNS_OF_JOINED_LINES = ("\\n", " Current DC: ", " Quorum provider: ", " Operat
 def read_file(evidence: Evidence) -> FileResult:
     """Pass a file, or each of its parts, to the reader that recognises it. The caller has cleaned it with `unwrap_text`."""
     result = _read_with_retries(evidence)
-    if result.reason is None and evidence.text.endswith(CUT):
+    if result.reason is None and evidence.text.endswith(CUT_CHARACTER):
         last_line = evidence.text.count("\n") + 1
         return result._replace(reason=f"line {last_line}: it ends within a character, so the rest is missing")
     return result
@@ -140,7 +140,7 @@ def _read_once(evidence: Evidence) -> FileResult:
 
 def _read_sections(file: str, sections: Sequence[Part]) -> FileResult:
     reader_names: list[str] = []
-    all_records: list[Found] = []
+    all_records: list[ReaderOutput] = []
     reasons: list[str] = []
     for section in sections:
         text = Evidence(section.name, section.text)

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 
 from supportable.evidence.pasted.unwrapping import unwrap_text
-from supportable.evidence.readers.reader import CUT, Evidence
+from supportable.evidence.readers.reader import CUT_CHARACTER, Evidence
 from supportable.files.decoding import decode_with_encoding
 
 # An XML declaration, or without one, the section `all` of EXPRESSCLUSTER's `clp.conf`.
@@ -43,4 +43,4 @@ def text_of(data: bytes) -> str:
 
 def text_of_beginning(data: bytes) -> str:
     """Return the text of a file's beginning, without the half of a character at which it may end."""
-    return text_of(data).removesuffix(CUT)
+    return text_of(data).removesuffix(CUT_CHARACTER)

@@ -15,16 +15,16 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
 from typing import Any, TypeVar, overload
 
-from supportable.evidence.readers.reader import Found, Hint
+from supportable.evidence.readers.reader import ConditionalObservation, ReaderOutput
 from supportable.facts.attribution import attribute_to_nodes
 from supportable.facts.fact import THIS_MACHINE, Absence, NameList, NodeReport, Observation, ParsedPhrase, UnclearInput, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
 
-_Kind = TypeVar("_Kind", bound=Found)
-_Other = TypeVar("_Other", bound=Found)
-_AboutField = TypeVar("_AboutField", Observation, Hint, UnclearInput, ParsedPhrase)
+_Kind = TypeVar("_Kind", bound=ReaderOutput)
+_Other = TypeVar("_Other", bound=ReaderOutput)
+_AboutField = TypeVar("_AboutField", Observation, ConditionalObservation, UnclearInput, ParsedPhrase)
 
 
 class EvidenceRecords:
@@ -36,10 +36,10 @@ class EvidenceRecords:
     ({'web'}, ['n1', 'n2'], {'a'})
     """
 
-    def __init__(self, entries: Iterable[Found] = ()) -> None:
+    def __init__(self, entries: Iterable[ReaderOutput] = ()) -> None:
         self._entries = tuple(entries)
 
-    def __iter__(self) -> Iterator[Found]:
+    def __iter__(self) -> Iterator[ReaderOutput]:
         return iter(self._entries)
 
     def __len__(self) -> int:
@@ -52,14 +52,14 @@ class EvidenceRecords:
     @overload
     def of(self, kind: type[_Kind], other: type[_Other], /) -> Sequence[_Kind | _Other]: ...
     @overload
-    def of(self, *kinds: type[Found]) -> Sequence[Found]: ...
+    def of(self, *kinds: type[ReaderOutput]) -> Sequence[ReaderOutput]: ...
     def of(self, *kinds: type[Any]) -> Sequence[Any]:
         """Return the records of these kinds."""
         if len(kinds) == 1:
             return self._by_kind.get(kinds[0], ())
         return [entry for entry in self._entries if type(entry) in kinds]
 
-    def has(self, *kinds: type[Found]) -> bool:
+    def has(self, *kinds: type[ReaderOutput]) -> bool:
         """Return whether there is a record of any of these kinds."""
         return any(kind in self._by_kind for kind in kinds)
 
@@ -67,9 +67,9 @@ class EvidenceRecords:
         """Return the records of one kind about one field."""
         return [entry for entry in self.of(kind) if entry.field == field]
 
-    def showing(self, *fields: str) -> list[Observation | Hint]:
+    def showing(self, *fields: str) -> list[Observation | ConditionalObservation]:
         """Return the observations and hints that give a value for one of these fields."""
-        return [entry for entry in self.of(Observation, Hint) if entry.field in fields]
+        return [entry for entry in self.of(Observation, ConditionalObservation) if entry.field in fields]
 
     def values_of(self, field: str) -> set[Value | Absence]:
         """Return the values that were observed for a field, on any node."""
@@ -107,7 +107,7 @@ class EvidenceRecords:
         assigned, _ = attribute_to_nodes(list(observations), self.member_lists(), self.of(NodeReport))
         return assigned
 
-    def machine_of(self, entry: Observation | Hint | UnclearInput) -> str:
+    def machine_of(self, entry: Observation | ConditionalObservation | UnclearInput) -> str:
         """Return the machine that a record is about, in lower case and without its domain.
 
         If neither the record nor another file names the machine, return the folder of the record's file.
@@ -129,22 +129,22 @@ class EvidenceRecords:
 
     # Changed copies.
 
-    def plus(self, added: Iterable[Found]) -> EvidenceRecords:
+    def plus(self, added: Iterable[ReaderOutput]) -> EvidenceRecords:
         """Return these records, followed by further ones."""
         added_entries = tuple(added)
         return EvidenceRecords(self._entries + added_entries) if added_entries else self
 
-    def without(self, dropped: Iterable[Found]) -> EvidenceRecords:
+    def without(self, dropped: Iterable[ReaderOutput]) -> EvidenceRecords:
         """Return the other records. They are compared by identity, so an equal copy of a dropped one stays."""
         return self.replace((entry, ()) for entry in dropped)
 
-    def replace(self, replacements: Iterable[tuple[Found, Iterable[Found]]]) -> EvidenceRecords:
+    def replace(self, replacements: Iterable[tuple[ReaderOutput, Iterable[ReaderOutput]]]) -> EvidenceRecords:
         """Return a copy in which, for each pair `(old, new)`, the records `new` stand in the place of the record `old`."""
         # The old record is kept here, because an id is unique only while its object lives.
         by_id = {id(old): (old, tuple(new)) for old, new in replacements}
         if not by_id:
             return self
-        entries: list[Found] = []
+        entries: list[ReaderOutput] = []
         for entry in self._entries:
             if id(entry) in by_id:
                 _, new = by_id[id(entry)]
@@ -153,13 +153,13 @@ class EvidenceRecords:
                 entries.append(entry)
         return EvidenceRecords(entries)
 
-    def where(self, is_kept: Callable[[Found], bool]) -> EvidenceRecords:
+    def where(self, is_kept: Callable[[ReaderOutput], bool]) -> EvidenceRecords:
         kept = tuple(filter(is_kept, self._entries))
         return self if len(kept) == len(self._entries) else EvidenceRecords(kept)
 
     @cached_property
     def _by_kind(self) -> dict[type, tuple[Any, ...]]:
-        by_kind: dict[type, list[Found]] = {}
+        by_kind: dict[type, list[ReaderOutput]] = {}
         for entry in self._entries:
             by_kind.setdefault(type(entry), []).append(entry)
         return {kind: tuple(entries) for kind, entries in by_kind.items()}
@@ -170,5 +170,5 @@ class EvidenceRecords:
             match entry:
                 case Observation():
                     yield entry
-                case Hint() | UnclearInput() if entry.item == THIS_MACHINE:
+                case ConditionalObservation() | UnclearInput() if entry.item == THIS_MACHINE:
                     yield Observation(entry.field, "", entry.source, THIS_MACHINE)

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.errors import EvidenceError, WrittenEvidenceError
 from supportable.evidence.readers import READERS, likely_readers, open_reader
-from supportable.evidence.readers.reader import Evidence, Found, GroupName, Reader
+from supportable.evidence.readers.reader import Evidence, GroupName, Reader, ReaderOutput
 
 WHOLE_FILE_READERS = ("deployment-file", "waiver-file", "collected-manifest")
 """The readers whose format counts only as a whole file, never as a part of pasted text."""
@@ -26,13 +26,13 @@ class FileResult(NamedTuple):
     """The result for one file: the names of the readers that recognised it, their records, and why it was not read completely, if so."""
 
     reader_names: tuple[str, ...]
-    records: list[Found]
+    records: list[ReaderOutput]
     reason: str | None
 
     def split_names(self) -> tuple[FileResult, list[str]]:
         """Return the result without the names of availability groups, and those names."""
         names = [entry.name for entry in self.records if isinstance(entry, GroupName)]
-        other_records: list[Found] = [entry for entry in self.records if not isinstance(entry, GroupName)]
+        other_records: list[ReaderOutput] = [entry for entry in self.records if not isinstance(entry, GroupName)]
         return self._replace(records=other_records), names
 
 
@@ -62,12 +62,12 @@ def reads_whole_output(reader: Reader | None) -> bool:
     return reader is not None and reader.name != OPTION_LINES
 
 
-def run_reader(reader: Reader, evidence: Evidence, lines_before: int = 0) -> tuple[list[Found], str | None]:
+def run_reader(reader: Reader, evidence: Evidence, lines_before: int = 0) -> tuple[list[ReaderOutput], str | None]:
     """Return the reader's records and, if it failed, the reason. Records before the failure are kept.
 
     `lines_before` is added to the line number in the reason only. For those of the records, see `move_source`.
     """
-    records: list[Found] = []
+    records: list[ReaderOutput] = []
     try:
         for entry in reader.read(evidence):
             records.append(entry)
@@ -83,7 +83,7 @@ def run_reader(reader: Reader, evidence: Evidence, lines_before: int = 0) -> tup
     return records, None
 
 
-def move_source(entry: Found, file: str, lines_before: int) -> Found:
+def move_source(entry: ReaderOutput, file: str, lines_before: int) -> ReaderOutput:
     """Return a record from a piece of `file`, citing that file and its line numbers."""
     line = None if entry.source.line is None else entry.source.line + lines_before
     return entry._replace(source=entry.source._replace(file=file, line=line))

@@ -26,7 +26,7 @@ from supportable.evidence.reader_calls import (
     reads_whole_output,
     run_reader,
 )
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Source
 
 _MISSING_FILE = re.compile(r"cat: \S+: No such file or directory")
@@ -40,7 +40,7 @@ _PROGRAM_LENGTH_MAX = 60
 def read_outputs(file: str, outputs: Sequence[CommandOutput]) -> FileResult:
     """Pass each output to its reader. Count the unrecognised lines and report the commands that printed them."""
     reader_names: list[str] = []
-    records: list[Found] = []
+    records: list[ReaderOutput] = []
     reasons: list[str] = []
     unrecognised: list[CommandOutput] = []
     for output, text, reader in _pair_with_readers(outputs):

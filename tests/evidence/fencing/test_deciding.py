@@ -17,7 +17,7 @@ from supportable.evidence.fencing.records import (
     TargetKind,
 )
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.readers.reader import FencingShown
+from supportable.evidence.readers.reader import FencingEvidence
 from supportable.facts.fact import ABSENT, Observation, Source, UnclearInput
 from supportable.facts.field_names import CAN_BE_FENCED, FENCING_OBSTACLE
 
@@ -201,7 +201,7 @@ RUNS, BY_WATCHDOG, COUNT = "cluster.sbd", "cluster.watchdog_fencing", "cluster.f
 
 
 def shown(*devices, detail=FencingDetail.CONFIGURATION):
-    return FencingShown(FencingSetup(devices, MEMBERS, detail=detail), SOURCE, (0,) * len(devices))
+    return FencingEvidence(FencingSetup(devices, MEMBERS, detail=detail), SOURCE, (0,) * len(devices))
 
 
 def seen(field, value):

@@ -27,19 +27,19 @@ from supportable.errors import EvidenceError, UsageError
 from supportable.evidence.archives import members
 from supportable.evidence.opening import walking
 from supportable.evidence.opening.walking import LoadedFile, open_bundle
-from supportable.evidence.readers.reader import Unopened
+from supportable.evidence.readers.reader import UnopenedFile
 
 MIB = 1024 * 1024
 FILES = {"b/two.xml": b"<two/>", "a.txt": b"one", "b.yaml": b"three: 3", "c/d/four": b""}
 IN_ORDER = ["a.txt", "b/two.xml", "b.yaml", "c/d/four"]
 
 
-def opened(path: Path) -> list[LoadedFile | Unopened]:
+def opened(path: Path) -> list[LoadedFile | UnopenedFile]:
     return list(open_bundle(path))
 
 
 def reasons(path: Path) -> dict[str, str]:
-    return {member.name: member.reason for member in open_bundle(path) if isinstance(member, Unopened)}
+    return {member.name: member.reason for member in open_bundle(path) if isinstance(member, UnopenedFile)}
 
 
 def names(path: Path) -> list[str]:
@@ -129,7 +129,7 @@ def test_links_inside_a_directory_are_not_followed(tmp_path: Path) -> None:
     for name, target in {"file": "../secret", "directory": "..", "loop": ".", "self": "self", "gone": "nowhere"}.items():
         (bundle / name).symlink_to(target)
     assert opened(bundle) == [
-        Unopened(f"bundle/{name}", "a symbolic link, which is not followed", has_content=False)
+        UnopenedFile(f"bundle/{name}", "a symbolic link, which is not followed", has_content=False)
         for name in ("directory", "file", "gone", "loop", "self")
     ]
 
@@ -196,7 +196,11 @@ def test_unreadable_entries_do_not_stop_a_directory_walk(tmp_path: Path, monkeyp
     denied(monkeypatch, "open", bundle / "secret")
     denied(monkeypatch, "scandir", bundle / "closed")
     reason = "cannot be read: permission denied"
-    assert opened(bundle) == [Unopened("bundle/closed", reason), Unopened("bundle/secret", reason), LoadedFile("bundle/zebra", b"1")]
+    assert opened(bundle) == [
+        UnopenedFile("bundle/closed", reason),
+        UnopenedFile("bundle/secret", reason),
+        LoadedFile("bundle/zebra", b"1"),
+    ]
 
 
 def test_a_file_without_read_permission_is_skipped(tmp_path: Path) -> None:
@@ -233,7 +237,7 @@ def test_a_file_replaced_after_stat_is_not_read(becomes: str, tmp_path: Path, mo
 
     monkeypatch.setattr(os, "open", swap)
     expected = "a symbolic link, which is not followed" if becomes == "link" else "the file was replaced while it was being opened"
-    assert opened(bundle) == [Unopened("bundle/file", expected)]
+    assert opened(bundle) == [UnopenedFile("bundle/file", expected)]
 
 
 def test_a_name_is_safe_to_print(tmp_path: Path) -> None:
@@ -250,7 +254,7 @@ def test_a_huge_file_is_skipped_without_being_read(tmp_path: Path, peak_mib: Cal
     with (tmp_path / "huge").open("wb") as file:
         file.truncate(1024 * MIB)
     reason = "it is 1.0 GiB; files over 64 MiB are not read"
-    assert opened(tmp_path / "huge") == [Unopened("huge", reason, has_content=False)]
+    assert opened(tmp_path / "huge") == [UnopenedFile("huge", reason, has_content=False)]
     assert reasons(tmp_path) == {f"{tmp_path.name}/huge": reason}
     assert peak_mib() < 1
 
@@ -282,7 +286,7 @@ def test_depth_is_limited(tmp_path: Path) -> None:
     file_of(tmp_path.joinpath(*["d"] * 63) / "above", b"")
     (above, deep) = opened(tmp_path / "d")
     assert above == LoadedFile("/".join(["d"] * 63) + "/above", b"")
-    assert deep == Unopened("/".join(["d"] * 65), "a directory more than 64 levels deep, which was not searched")
+    assert deep == UnopenedFile("/".join(["d"] * 65), "a directory more than 64 levels deep, which was not searched")
 
 
 # Limits of a whole bundle
@@ -296,7 +300,7 @@ def test_the_number_of_files_is_limited(tmp_path: Path, monkeypatch: pytest.Monk
         file_of(tmp_path / "x" / name, b"")
     *read, rest = opened(tmp_path / "x")
     assert [member.name for member in read] == ["x/a/1", "x/a/2", "x/b/3"]
-    assert rest == Unopened("x", "the limit of 3 files was reached, and 2 more were left unread")
+    assert rest == UnopenedFile("x", "the limit of 3 files was reached, and 2 more were left unread")
 
 
 @pytest.mark.parametrize("form", ["folder", "zip"])
@@ -329,7 +333,7 @@ def test_twenty_thousand_members_of_an_archive_are_read_and_the_rest_counted(tmp
     """The default limit applies inside an archive, and the remaining members are counted exactly."""
     *read, rest = opened(zip_of(tmp_path / "a.zip", {f"{number:05}": b"" for number in range(20_003)}))
     assert len(read) == 20_000
-    assert rest == Unopened("a.zip", "the limit of 20,000 files was reached, and 3 more were left unread")
+    assert rest == UnopenedFile("a.zip", "the limit of 20,000 files was reached, and 3 more were left unread")
 
 
 @pytest.mark.parametrize("kind", ["directory", "zip", "tar", "tar.gz"])
@@ -399,7 +403,7 @@ def test_long_and_non_ascii_names_in_a_tar_are_read(form: int, mode: str, tmp_pa
 def test_a_compressed_file_that_is_not_a_tar_is_skipped(pack: Callable[[bytes], bytes], tmp_path: Path) -> None:
     """A single compressed file is reported, with advice to decompress it."""
     path = file_of(tmp_path / "pe-input.bz2", pack(b"<cib/>"))
-    assert opened(path) == [Unopened("pe-input.bz2", "a compressed file, not an archive: decompress it first")]
+    assert opened(path) == [UnopenedFile("pe-input.bz2", "a compressed file, not an archive: decompress it first")]
 
 
 @pytest.mark.parametrize(
@@ -409,7 +413,7 @@ def test_a_compressed_file_that_is_not_a_tar_is_skipped(pack: Callable[[bytes], 
 def test_an_unsupported_archive_format_is_named(head: bytes, kind: str, tmp_path: Path) -> None:
     """An unsupported archive format is reported by name and not passed to the readers."""
     path = file_of(tmp_path / "x", head + bytes(600))
-    assert opened(path) == [Unopened("x", f"{kind} archives are not supported: extract it and specify the directory")]
+    assert opened(path) == [UnopenedFile("x", f"{kind} archives are not supported: extract it and specify the directory")]
 
 
 def test_an_archive_in_a_directory_is_opened_and_one_in_an_archive_is_not(tmp_path: Path) -> None:
@@ -421,10 +425,10 @@ def test_an_archive_in_a_directory_is_opened_and_one_in_an_archive_is_not(tmp_pa
     zip_of(tmp_path / "b.zip", {"n.tar": tar, "ok": b"3"})
     root = tmp_path.name
     assert opened(tmp_path) == [
-        Unopened(f"{root}/a.tar/n.gz", "a file compressed with gzip inside an archive, which is not opened"),
-        Unopened(f"{root}/a.tar/n.zip", "a zip archive inside an archive, which is not opened"),
+        UnopenedFile(f"{root}/a.tar/n.gz", "a file compressed with gzip inside an archive, which is not opened"),
+        UnopenedFile(f"{root}/a.tar/n.zip", "a zip archive inside an archive, which is not opened"),
         LoadedFile(f"{root}/a.tar/ok", b"2"),
-        Unopened(f"{root}/b.zip/n.tar", "a tar archive inside an archive, which is not opened"),
+        UnopenedFile(f"{root}/b.zip/n.tar", "a tar archive inside an archive, which is not opened"),
         LoadedFile(f"{root}/b.zip/ok", b"3"),
     ]
 
@@ -465,8 +469,8 @@ def test_only_the_first_of_duplicate_members_is_read(kind: str, tmp_path: Path) 
         file_of(path, tar_bytes(entry("a", b"1"), entry("a", b"2"), entry("./a", b"3"), mode="w:gz" if kind == "tar.gz" else "w"))
     found = opened(path)
     assert [member.name for member in found] == ["x/a"] * 3
-    assert [member for member in found if isinstance(member, Unopened)] == [
-        Unopened("x/a", "its name appears twice in the archive, and only the first entry was read")
+    assert [member for member in found if isinstance(member, UnopenedFile)] == [
+        UnopenedFile("x/a", "its name appears twice in the archive, and only the first entry was read")
     ] * 2
 
 
@@ -481,7 +485,7 @@ def test_control_characters_in_an_archive_are_escaped_and_long_names_refused(kin
         file_of(path, tar_bytes(*(entry(name, data) for name, data in bad.items())))
     first, two = opened(path)
     assert first == LoadedFile("x/a\\x1b]0;x\\x07", b"1")
-    assert two == Unopened("x/" + "b" * 1024 + "...", "its name is longer than 1,024 characters")
+    assert two == UnopenedFile("x/" + "b" * 1024 + "...", "its name is longer than 1,024 characters")
 
 
 @pytest.mark.parametrize("mode", ["w", "w:gz"])
@@ -508,7 +512,10 @@ def test_links_in_a_zip_are_skipped(tmp_path: Path) -> None:
         link.external_attr = (stat.S_IFLNK | 0o777) << 16
         archive.writestr(link, "/etc/passwd")
         archive.writestr("plain", "1")
-    assert opened(path) == [Unopened("x/link", "a symbolic link, which is not followed", has_content=False), LoadedFile("x/plain", b"1")]
+    assert opened(path) == [
+        UnopenedFile("x/link", "a symbolic link, which is not followed", has_content=False),
+        LoadedFile("x/plain", b"1"),
+    ]
 
 
 def test_a_sparse_file_in_a_tar_is_skipped_and_the_next_one_read(tmp_path: Path) -> None:
@@ -520,7 +527,7 @@ def test_a_sparse_file_in_a_tar_is_skipped_and_the_next_one_read(tmp_path: Path)
     header[148:156] = b" " * 8
     header[148:156] = b"%06o\0 " % sum(header)
     path = file_of(tmp_path / "x", bytes(header) + bytes(512) + b"x" * 512 + tar_bytes(entry("z", b"1")))
-    assert opened(path) == [Unopened("x/sparse", "a sparse file, which is not read", has_content=False), LoadedFile("x/z", b"1")]
+    assert opened(path) == [UnopenedFile("x/sparse", "a sparse file, which is not read", has_content=False), LoadedFile("x/z", b"1")]
 
 
 # Bombs and damage
@@ -532,7 +539,7 @@ def test_a_zip_bomb_is_stopped_while_it_unpacks(tmp_path: Path, peak_mib: Callab
     tracemalloc.reset_peak()
     found = opened(path)
     assert found == [
-        Unopened("x.zip/bomb", "it expands to more than 200 times its size, which suggests a zip bomb"),
+        UnopenedFile("x.zip/bomb", "it expands to more than 200 times its size, which suggests a zip bomb"),
         LoadedFile("x.zip/ok", b"1"),
     ]
     assert peak_mib() < 20
@@ -551,7 +558,7 @@ def test_a_zip_bomb_that_lies_about_its_size_is_stopped_too(tmp_path: Path, peak
         struct.pack_into("<II", data, central + 20, packed, unpacked)
         tracemalloc.reset_peak()
         (found,) = opened(file_of(tmp_path / "y.zip", bytes(data)))
-        assert isinstance(found, Unopened)
+        assert isinstance(found, UnopenedFile)
     assert peak_mib() < 20
     assert list(reasons(path).values()) == ["it is 200 MiB; files over 64 MiB are not read"]
 
@@ -573,8 +580,8 @@ def test_a_bomb_in_a_compressed_tar_is_stopped_while_it_unpacks(
     tracemalloc.reset_peak()
     assert opened(path) == [
         LoadedFile("x/a", b"1"),
-        Unopened("x/bomb", "it expands to more than 200 times its size, which suggests a zip bomb"),
-        Unopened("x/huge", "it is 65 MiB; files over 64 MiB are not read", has_content=False),
+        UnopenedFile("x/bomb", "it expands to more than 200 times its size, which suggests a zip bomb"),
+        UnopenedFile("x/huge", "it is 65 MiB; files over 64 MiB are not read", has_content=False),
         LoadedFile("x/z", b"2"),
     ]
     assert peak_mib() < 60
@@ -601,8 +608,8 @@ def test_an_endless_compressed_tar_stops_at_the_size_limit(
     path = file_of(tmp_path / "x", pack(huge.tobuf(tarfile.GNU_FORMAT) + bytes(40 * MIB)))
     tracemalloc.reset_peak()
     assert opened(path) == [
-        Unopened("x/huge", "it is 1.0 TiB; files over 64 MiB are not read", has_content=False),
-        Unopened("x", "it was not read completely: the limit of 20 MiB in total was reached"),
+        UnopenedFile("x/huge", "it is 1.0 TiB; files over 64 MiB are not read", has_content=False),
+        UnopenedFile("x", "it was not read completely: the limit of 20 MiB in total was reached"),
     ]
     assert peak_mib() < 10
 
@@ -628,7 +635,7 @@ def test_a_header_that_claims_any_size_takes_no_memory(
     path = file_of(tmp_path / "x", pack(tar_bytes(entry("a", b"1"))[:1024] + info.tobuf(tarfile.GNU_FORMAT) + bytes(4096)))
     found = opened(path)
     assert found[0] == LoadedFile("x/a", b"1")
-    assert all(isinstance(member, Unopened) for member in found[1:])
+    assert all(isinstance(member, UnopenedFile) for member in found[1:])
     assert found[-1].name == "x"
     assert peak_mib() < 5
 
@@ -655,7 +662,7 @@ def test_damage_in_the_middle_of_a_tar_is_reported(tmp_path: Path) -> None:
     data = bytearray(tar_bytes(entry("a", b"1"), entry("b", b"2"), entry("c", b"3")))
     data[1024 + 10] ^= 0xFF
     found = opened(file_of(tmp_path / "x", bytes(data)))
-    assert found == [LoadedFile("x/a", b"1"), Unopened("x", "the archive is truncated or damaged, and was read only up to that point")]
+    assert found == [LoadedFile("x/a", b"1"), UnopenedFile("x", "the archive is truncated or damaged, and was read only up to that point")]
 
 
 @pytest.mark.parametrize("mode", ["w", "w:gz", "w:bz2", "w:xz"])
@@ -666,7 +673,7 @@ def test_a_truncated_tar_is_reported(mode: str, tmp_path: Path) -> None:
     whole = 4 * 1536 + 512 if mode == "w" else len(data)
     for length in range(600, whole, 97):
         found = opened(file_of(tmp_path / "x", data[:length]))
-        assert isinstance(found[-1], Unopened), length
+        assert isinstance(found[-1], UnopenedFile), length
 
 
 def test_a_missing_tar_end_marker_is_reported(tmp_path: Path) -> None:
@@ -674,7 +681,7 @@ def test_a_missing_tar_end_marker_is_reported(tmp_path: Path) -> None:
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1"), entry("b", b"2"))[:1024])
     assert opened(path) == [
         LoadedFile("x/a", b"1"),
-        Unopened("x", "the tar archive has no end marker: it may be truncated"),
+        UnopenedFile("x", "the tar archive has no end marker: it may be truncated"),
     ]
 
 
@@ -682,7 +689,7 @@ def test_a_missing_tar_end_marker_is_reported(tmp_path: Path) -> None:
 def test_data_after_the_end_of_a_tar_is_reported(mode: str, tmp_path: Path) -> None:
     """If a file contains two tars, the second is not read, and this is reported."""
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1"), mode=mode) + tar_bytes(entry("b", b"2"), mode=mode))
-    assert opened(path) == [LoadedFile("x/a", b"1"), Unopened("x", "data after the end of the archive was not read")]
+    assert opened(path) == [LoadedFile("x/a", b"1"), UnopenedFile("x", "data after the end of the archive was not read")]
 
 
 def test_an_xz_with_an_oversized_dictionary_is_skipped(tmp_path: Path) -> None:
@@ -706,7 +713,10 @@ def test_an_encrypted_member_is_skipped_and_the_others_read(tmp_path: Path) -> N
     data[data.index(b"PK\x01\x02") + 8] |= 1
     data[6] |= 1
     found = opened(file_of(tmp_path / "x", bytes(data)))
-    assert found == [Unopened("x/a", "encrypted: extract the archive with its password and specify the directory"), LoadedFile("x/b", b"2")]
+    assert found == [
+        UnopenedFile("x/a", "encrypted: extract the archive with its password and specify the directory"),
+        LoadedFile("x/b", b"2"),
+    ]
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA, 9, 97])
@@ -716,7 +726,7 @@ def test_an_unsupported_zip_method_is_skipped(method: int, tmp_path: Path) -> No
     data = bytearray(zip_of(tmp_path / "x", {"a": b"1"}, real).read_bytes())
     struct.pack_into("<H", data, data.index(b"PK\x01\x02") + 10, method)
     reason = f"compressed with zip method {method}; only stored and deflated files are read"
-    assert opened(file_of(tmp_path / "x", bytes(data))) == [Unopened("x/a", reason)]
+    assert opened(file_of(tmp_path / "x", bytes(data))) == [UnopenedFile("x/a", reason)]
 
 
 def test_a_zip_member_with_a_wrong_checksum_is_damaged_and_the_next_is_read(tmp_path: Path) -> None:
@@ -725,7 +735,7 @@ def test_a_zip_member_with_a_wrong_checksum_is_damaged_and_the_next_is_read(tmp_
     data[data.index(b"supported")] ^= 1
     found = opened(file_of(tmp_path / "x", bytes(data)))
     assert found == [
-        Unopened("x/a", "damaged: the contents do not match the archive's header", damaged_archive="x"),
+        UnopenedFile("x/a", "damaged: the contents do not match the archive's header", damaged_archive="x"),
         LoadedFile("x/b", b"2"),
     ]
 
@@ -734,7 +744,7 @@ def test_a_truncated_zip_is_reported(tmp_path: Path) -> None:
     """A zip has its table of contents at the end, so a truncated one is reported and not read at all."""
     data = zip_of(tmp_path / "x", FILES).read_bytes()
     for length in range(4, len(data), 13):
-        assert opened(file_of(tmp_path / "x", data[:length])) == [Unopened("x", "a zip archive that is truncated or damaged")]
+        assert opened(file_of(tmp_path / "x", data[:length])) == [UnopenedFile("x", "a zip archive that is truncated or damaged")]
 
 
 def test_a_huge_table_of_contents_is_not_read(tmp_path: Path, peak_mib: Callable[[], float]) -> None:
@@ -746,7 +756,7 @@ def test_a_huge_table_of_contents_is_not_read(tmp_path: Path, peak_mib: Callable
         file.truncate(4 + size)
         file.seek(4 + size)
         file.write(end)
-    assert opened(tmp_path / "x") == [Unopened("x", "its table of contents is over 8.0 MiB")]
+    assert opened(tmp_path / "x") == [UnopenedFile("x", "its table of contents is over 8.0 MiB")]
     assert peak_mib() < 20
 
 
@@ -755,7 +765,7 @@ def test_an_archive_over_the_total_size_limit_is_not_opened(tmp_path: Path) -> N
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1")))
     with path.open("r+b") as file:
         file.truncate(3000 * MIB)
-    assert opened(path) == [Unopened("x", "it is 2.9 GiB; archives over 1.0 GiB are not opened")]
+    assert opened(path) == [UnopenedFile("x", "it is 2.9 GiB; archives over 1.0 GiB are not opened")]
 
 
 # Whatever comes in
@@ -786,9 +796,10 @@ def test_a_corrupted_archive_never_raises(kind: str, tmp_path: Path) -> None:
         path.write_bytes(data)
         found = opened(path)
         assert all(
-            isinstance(member, LoadedFile | Unopened) and member.name.split("/")[0] == "x" and member.name.isprintable() for member in found
+            isinstance(member, LoadedFile | UnopenedFile) and member.name.split("/")[0] == "x" and member.name.isprintable()
+            for member in found
         )
-        assert all(member.reason for member in found if isinstance(member, Unopened))
+        assert all(member.reason for member in found if isinstance(member, UnopenedFile))
         assert found == opened(path)
 
     check()
@@ -811,7 +822,7 @@ def test_a_corrupted_tar_header_with_a_valid_checksum_never_raises(kind: str, tm
             data[start + 148 : start + 156] = b"%06o\0 " % sum(data[start : start + 512])
         path.write_bytes(data if kind == "tar" else gzip.compress(data, 1))
         for member in opened(path):
-            assert isinstance(member, LoadedFile | Unopened)
+            assert isinstance(member, LoadedFile | UnopenedFile)
 
     check()
 
@@ -825,7 +836,7 @@ def test_any_small_file_is_read_unchanged_or_skipped(tmp_path: Path) -> None:
     def check(data: bytes) -> None:
         path.write_bytes(data)
         (found,) = opened(path)
-        assert found == LoadedFile("x", data) or isinstance(found, Unopened)
+        assert found == LoadedFile("x", data) or isinstance(found, UnopenedFile)
 
     check()
 

@@ -15,7 +15,7 @@ from collections.abc import Callable
 from io import BytesIO
 from typing import BinaryIO, NamedTuple
 
-from supportable.evidence.readers.reader import Unopened
+from supportable.evidence.readers.reader import UnopenedFile
 
 MIB = 1024 * 1024
 FILE_BYTES_MAX = 64 * MIB
@@ -148,14 +148,14 @@ class Quota:
         self._skipped += count
         self._is_count_exact = False
 
-    def describe_skipped(self, name: str) -> Unopened | None:
+    def describe_skipped(self, name: str) -> UnopenedFile | None:
         """Return a report of the skipped files, or `None` if there are none."""
         if not self._skipped:
             return None
         at_least = "" if self._is_count_exact else "at least "
         verb = "was" if self._skipped == 1 else "were"
         more = f"{at_least}{self._skipped:,} more {verb}"
-        return Unopened(name, f"the limit of {self._limit_reached} was reached, and {more} left unread")
+        return UnopenedFile(name, f"the limit of {self._limit_reached} was reached, and {more} left unread")
 
 
 def entries_max() -> int:
@@ -178,12 +178,12 @@ def size_text(count: int) -> str:
     return f"{size:.0f} {unit}" if size >= 10 else f"{size:.1f} {unit}"
 
 
-def describe_oversized(name: str, size: int, beginning: bytes) -> Unopened:
-    """Return the `Unopened` entry for an oversized file."""
+def describe_oversized(name: str, size: int, beginning: bytes) -> UnopenedFile:
+    """Return the `UnopenedFile` entry for an oversized file."""
     reason = f"it is {size_text(size)}; files over {size_text(FILE_BYTES_MAX)} are not read"
     if not beginning.strip(b"\0"):
-        return Unopened(name, reason, has_content=False)
-    return Unopened(name, reason, beginning[:BEGINNING_BYTES])
+        return UnopenedFile(name, reason, has_content=False)
+    return UnopenedFile(name, reason, beginning[:BEGINNING_BYTES])
 
 
 def printable_name(name: str) -> str:

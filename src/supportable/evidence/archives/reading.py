@@ -28,7 +28,7 @@ from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.reader_calls import FileResult
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
-from supportable.evidence.readers.reader import Evidence, Found, Hint
+from supportable.evidence.readers.reader import ConditionalObservation, Evidence, ReaderOutput
 from supportable.facts.fact import (
     ABSENT,
     THIS_MACHINE,
@@ -59,7 +59,7 @@ class ArchiveReading:
     """
 
     def __init__(self, archive: SupportArchive, *, is_fragment: bool = False) -> None:
-        self.found: list[Found] = []
+        self.found: list[ReaderOutput] = []
         self.items: list[ReportItem] = []
         self.names: dict[str, list[OwnName]] = {}
         self.own_files: list[Evidence] = []
@@ -93,7 +93,7 @@ class ArchiveReading:
     def _read_machine(self, contents: MachineFiles, items: list[LayoutItem], folder: str) -> None:
         """Read the items of one machine, and add its `NodeReport` record."""
         host = machine_name(contents.node)
-        records: list[Found] = []
+        records: list[ReaderOutput] = []
         gaps: list[FileGap] = []
         items_without_result: list[LayoutItem] = []
         if fault := self._archive.fault:
@@ -209,18 +209,18 @@ def _read_kept_file(file: KeptFile, role: ItemRole) -> FileResult:
     return result._replace(reason=None) if role is ItemRole.MIXED else result
 
 
-def _find_host_name(records: list[Found]) -> str:
+def _find_host_name(records: list[ReaderOutput]) -> str:
     for entry in records:
         if type(entry) is Observation and entry.field == "nodes":
             return str(entry.value)
     return THIS_MACHINE
 
 
-def _with_host_name(records: list[Found], host: str) -> list[Found]:
+def _with_host_name(records: list[ReaderOutput], host: str) -> list[ReaderOutput]:
     """Return records with one name for the machine. Its files can disagree on that, such as after it was renamed."""
-    renamed: list[Found] = []
+    renamed: list[ReaderOutput] = []
     for entry in records:
-        if not isinstance(entry, Observation | Hint | UnclearInput) or not entry.field.startswith("nodes"):
+        if not isinstance(entry, Observation | ConditionalObservation | UnclearInput) or not entry.field.startswith("nodes"):
             renamed.append(entry)
         elif entry.field == "nodes":
             renamed.append(Observation("nodes", host, entry.source, host))
@@ -229,7 +229,7 @@ def _with_host_name(records: list[Found], host: str) -> list[Found]:
     return renamed
 
 
-def _list_expected_roles(records: Sequence[Found]) -> set[ItemRole]:
+def _list_expected_roles(records: Sequence[ReaderOutput]) -> set[ItemRole]:
     """Return the roles of the items that an archive should have, given what the readers found in it.
 
     Most archives lack some items. A missing `cib.xml` matters only if the other files show that the machine may have Pacemaker.

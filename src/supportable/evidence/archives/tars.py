@@ -1,6 +1,6 @@
 """Reads all files of a tar archive: an uncompressed one in name order, a compressed one in archive order.
 
-Each file becomes a `LoadedFile` with its bytes, named such as `a.tar/etc/os-release`, or an `Unopened` with the reason why it was not read.
+Each file becomes a `LoadedFile` with its bytes, named such as `a.tar/etc/os-release`, or an `UnopenedFile` with the reason why it was not read.
 The `Quota` limits the files and bytes of the whole path that the user gave.
 
 `_UncompressedTar` and `_CompressedTar` have the same methods. They differ in what counts against the quota: for the first, only the
@@ -38,7 +38,7 @@ from supportable.evidence.archives.members import (
     refuse_nested_archive,
 )
 from supportable.evidence.archives.tar_headers import BLOCK, CUT, Header, read_headers
-from supportable.evidence.readers.reader import Unopened
+from supportable.evidence.readers.reader import UnopenedFile
 
 if TYPE_CHECKING:
     from _typeshed import WriteableBuffer
@@ -153,21 +153,21 @@ class _Xz(io.RawIOBase):
                 return len(unpacked)
 
 
-def plain_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
+def plain_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | UnopenedFile]:
     """Yield the members of a tar archive in name order. Malformed content never raises an exception."""
     return _members(_UncompressedTar(file, quota), name, quota)
 
 
-def packed_members(file: BinaryIO, kind: str, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
+def packed_members(file: BinaryIO, kind: str, name: str, quota: Quota) -> Iterator[LoadedFile | UnopenedFile]:
     """Yield the members of a compressed tar archive in archive order. Other compressed files are reported as not read."""
     try:
         with decompressed(file, kind) as unpacked:
             holds_tar = is_tar(unpacked.read(BLOCK))
     except FAULTS:
-        yield Unopened(name, f"the {kind} file is {CUT}")
+        yield UnopenedFile(name, f"the {kind} file is {CUT}")
         return
     if not holds_tar:
-        yield Unopened(name, "a compressed file, not an archive: decompress it first")
+        yield UnopenedFile(name, "a compressed file, not an archive: decompress it first")
         return
     file.seek(0)
     with decompressed(file, kind) as unpacked:
@@ -181,7 +181,7 @@ def decompressed(file: BinaryIO, kind: str) -> BinaryIO:
     return BZ2File(file) if kind == "bzip2" else io.BufferedReader(_Xz(file))  # type: ignore[return-value]
 
 
-def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
+def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota) -> Iterator[LoadedFile | UnopenedFile]:
     """Yield the members, and last the damage that ended the archive, if any. The members before the damage are still read."""
     to_read_later: list[Header] = []
     seen_names: set[str] = set()
@@ -208,12 +208,12 @@ def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota)
             yield _read_member(stream, header, name, seen_names)
         except (FileRefused, *FAULTS) as error:
             member_name, _ = name_member(name, header.name, backslash_separates=False)
-            yield Unopened(member_name, str(error) if isinstance(error, FileRefused) else CUT)
+            yield UnopenedFile(member_name, str(error) if isinstance(error, FileRefused) else CUT)
     if fault:
-        yield Unopened(name, fault)
+        yield UnopenedFile(name, fault)
 
 
-def _read_member(stream: _UncompressedTar | _CompressedTar, header: Header, name: str, seen_names: set[str]) -> LoadedFile | Unopened:
+def _read_member(stream: _UncompressedTar | _CompressedTar, header: Header, name: str, seen_names: set[str]) -> LoadedFile | UnopenedFile:
     """Read the entry at the stream's position in the archive `name`, and add its name to `seen_names`."""
     member_name, reason = name_member(name, header.name, backslash_separates=False)
     if not reason and member_name in seen_names:
@@ -225,15 +225,15 @@ def _read_member(stream: _UncompressedTar | _CompressedTar, header: Header, name
         stream.spend(BEGINNING_BYTES)
         return describe_oversized(member_name, header.size, stream.read(BEGINNING_BYTES))
     if reason:
-        return Unopened(member_name, reason, has_content=header.kind == tar_headers.FILE)
+        return UnopenedFile(member_name, reason, has_content=header.kind == tar_headers.FILE)
     try:
         data = _read_data(stream, header)
     except ArchiveStopped:
         raise
     except FileRefused as refusal:
-        return Unopened(member_name, str(refusal))
+        return UnopenedFile(member_name, str(refusal))
     reason = refuse_nested_archive(data)
-    return Unopened(member_name, reason) if reason else LoadedFile(member_name, data)
+    return UnopenedFile(member_name, reason) if reason else LoadedFile(member_name, data)
 
 
 def _read_data(stream: _UncompressedTar | _CompressedTar, header: Header) -> bytes:

@@ -1,6 +1,6 @@
 """Reads all files of a zip archive in name order.
 
-Each file becomes a `LoadedFile` with its bytes, named such as `a.zip/etc/os-release`, or an `Unopened` with the reason why it was not read.
+Each file becomes a `LoadedFile` with its bytes, named such as `a.zip/etc/os-release`, or an `UnopenedFile` with the reason why it was not read.
 The `Quota` limits the files and bytes of the whole path that the user gave.
 
 Only stored and deflated members are read, because the standard library decompresses other methods without a memory limit. Backslashes in
@@ -33,7 +33,7 @@ from supportable.evidence.archives.members import (
     refuse_nested_archive,
     size_text,
 )
-from supportable.evidence.readers.reader import Unopened
+from supportable.evidence.readers.reader import UnopenedFile
 
 CONTENTS_BYTES_MAX = 8 * MIB
 _ENCRYPTED = 0x1
@@ -60,16 +60,16 @@ class CountingFile:
         return data
 
 
-def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
+def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | UnopenedFile]:
     """Yield the members of a zip archive. Malformed content never raises an exception."""
     counting_file = CountingFile(file)
     try:
         archive = ZipFile(counting_file)
     except FileRefused as refusal:
-        yield Unopened(name, str(refusal))
+        yield UnopenedFile(name, str(refusal))
         return
     except FAULTS:
-        yield Unopened(name, "a zip archive that is truncated or damaged")
+        yield UnopenedFile(name, "a zip archive that is truncated or damaged")
         return
     seen_names: set[str] = set()
     with archive:
@@ -84,7 +84,7 @@ def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile 
 
 def _read_member(
     archive: ZipFile, info: ZipInfo, name: str, counting_file: CountingFile, quota: Quota, seen_names: set[str]
-) -> LoadedFile | Unopened:
+) -> LoadedFile | UnopenedFile:
     """Read one member of the archive `name`, and add its name to `seen_names`."""
     member_name, reason = name_member(name, info.orig_filename, backslash_separates=True)
     if not reason and member_name in seen_names:
@@ -92,7 +92,7 @@ def _read_member(
     reason = reason or _find_refusal(info)
     seen_names.add(member_name)
     if reason:
-        return Unopened(member_name, reason, has_content=stat.S_IFMT(info.external_attr >> 16) in (0, stat.S_IFREG))
+        return UnopenedFile(member_name, reason, has_content=stat.S_IFMT(info.external_attr >> 16) in (0, stat.S_IFREG))
     try:
         if info.file_size > FILE_BYTES_MAX:
             quota.spend(BEGINNING_BYTES)
@@ -100,11 +100,11 @@ def _read_member(
                 return describe_oversized(member_name, info.file_size, member.read(BEGINNING_BYTES))
         data = _read_data(archive, info, counting_file, quota)
     except FileRefused as refusal:
-        return Unopened(member_name, str(refusal))
+        return UnopenedFile(member_name, str(refusal))
     except FAULTS:
-        return Unopened(member_name, "damaged: the contents do not match the archive's header", damaged_archive=name)
+        return UnopenedFile(member_name, "damaged: the contents do not match the archive's header", damaged_archive=name)
     reason = refuse_nested_archive(data)
-    return Unopened(member_name, reason) if reason else LoadedFile(member_name, data)
+    return UnopenedFile(member_name, reason) if reason else LoadedFile(member_name, data)
 
 
 def _find_refusal(info: ZipInfo) -> str | None:

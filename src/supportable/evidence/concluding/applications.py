@@ -13,7 +13,7 @@ from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.applications import DESIGN_FIELDS, PROGRAM_FIELDS, find_product, name_application, order_application
 from supportable.evidence.names.written import Facts
-from supportable.evidence.readers.reader import RUNS, Hint
+from supportable.evidence.readers.reader import RUNS, ConditionalObservation
 from supportable.facts.fact import Absence, Observation, SourceKind, Value
 from supportable.facts.field_names import CLUSTER_FIELD_OF, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Program
@@ -87,7 +87,7 @@ def _choose_main(servers: Sequence[_Server], records: EvidenceRecords, written_f
     stated_products = {
         find_product(entry.value) for entry in records.showing(WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if entry.source.file in written_files
     }
-    resources = [hint for hint in records.about(WORKLOAD_PRODUCT, Hint) if hint.rank == RUNS]
+    resources = [hint for hint in records.about(WORKLOAD_PRODUCT, ConditionalObservation) if hint.rank == RUNS]
     running_products = {product for hint in resources for product in hint.applications}
     design = {entry.field: entry.value for entry in records.of(Observation) if entry.field in DESIGN_FIELDS}
 

@@ -1,7 +1,7 @@
 """Concludes facts about a cluster's network from the interfaces that carry its links.
 
 One output gives each node's addresses on the cluster's links (`LinkAddresses`), and another the addresses of a machine's interfaces
-(`Interface`). If a link's address is on an interface with a DHCP lease, `nodes.address_by_dhcp` is true, except in a cloud. A bond or a
+(`NetworkInterface`). If a link's address is on an interface with a DHCP lease, `nodes.address_by_dhcp` is true, except in a cloud. A bond or a
 lease on any other interface says nothing about the cluster.
 """
 
@@ -10,7 +10,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.readers.reader import INSTALLED, Found, Hint, Interface, LinkAddresses, NodeEntry
+from supportable.evidence.readers.reader import (
+    INSTALLED,
+    ConditionalObservation,
+    LinkAddresses,
+    NetworkInterface,
+    NodeIdentity,
+    ReaderOutput,
+)
 from supportable.facts.fact import ABSENT, Observation
 
 # Below the adapter of a virtual machine or a partition, the host may have several paths.
@@ -19,25 +26,25 @@ _PHYSICAL = (("nodes.virtual", (False,)), ("nodes.os.architecture", ("x64",)))
 
 def with_link_facts(records: EvidenceRecords) -> EvidenceRecords:
     """Replace the addresses of links and interfaces with the facts that they show together."""
-    if not records.has(Interface, LinkAddresses, NodeEntry):
+    if not records.has(NetworkInterface, LinkAddresses, NodeIdentity):
         return records
     links_by_node = _list_links(records)
     in_a_cloud = bool(records.values_of("nodes.cloud") - {ABSENT})
-    facts: list[Found] = []
+    facts: list[ReaderOutput] = []
     for links in links_by_node:
         facts += _observe_addresses(links, in_a_cloud=in_a_cloud)
     facts += _observe_redundancy([link for links in links_by_node for link in links])
-    return records.without(records.of(Interface, LinkAddresses, NodeEntry)).plus(facts)
+    return records.without(records.of(NetworkInterface, LinkAddresses, NodeIdentity)).plus(facts)
 
 
-def _list_links(records: EvidenceRecords) -> list[list[Interface]]:
+def _list_links(records: EvidenceRecords) -> list[list[NetworkInterface]]:
     """Return the interfaces that carry the links of each node that shows all of them."""
-    interfaces = {interface.address: interface for interface in records.of(Interface)}
+    interfaces = {interface.address: interface for interface in records.of(NetworkInterface)}
     complete_nodes = [node for node in records.of(LinkAddresses) if interfaces.keys() >= set(node.addresses)]
     return [[interfaces[address] for address in node.addresses] for node in complete_nodes]
 
 
-def _observe_addresses(links: Sequence[Interface], *, in_a_cloud: bool) -> Iterator[Observation]:
+def _observe_addresses(links: Sequence[NetworkInterface], *, in_a_cloud: bool) -> Iterator[Observation]:
     """Yield what the addresses of one node show. A cloud hands out fixed addresses by DHCP too, so a lease there shows nothing."""
     first = links[0]
     leased = next((link for link in links if link.by_dhcp), None)
@@ -50,12 +57,12 @@ def _observe_addresses(links: Sequence[Interface], *, in_a_cloud: bool) -> Itera
         yield Observation("cluster.links_on_different_networks", len(networks) == len(links), first.source)
 
 
-def _observe_redundancy(links: Sequence[Interface]) -> Iterator[Found]:
+def _observe_redundancy(links: Sequence[NetworkInterface]) -> Iterator[ReaderOutput]:
     """Yield how the links of all nodes are protected against the failure of an adapter."""
     unprotected = next((link for link in links if link.redundancy is ABSENT), None)
     if unprotected:
         # A hint of this rank gives way to what the user states, and counts only on a machine with the facts that it `needs`.
-        yield Hint("cluster.link_redundancy", ABSENT, unprotected.source, rank=INSTALLED, needs=_PHYSICAL)
+        yield ConditionalObservation("cluster.link_redundancy", ABSENT, unprotected.source, rank=INSTALLED, needs=_PHYSICAL)
     are_alike = len({link.redundancy for link in links}) == 1
     for link in links:
         if are_alike and isinstance(link.redundancy, str):

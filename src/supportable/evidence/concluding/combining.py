@@ -20,7 +20,7 @@ from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.own_names import OwnName
 from supportable.evidence.opening.file_findings import FileRecords
 from supportable.evidence.reader_calls import WHOLE_FILE_READERS
-from supportable.evidence.readers.reader import INSTALLED_PROGRAM, Found, Hint, OptionFile
+from supportable.evidence.readers.reader import INSTALLED_PROGRAM, ConditionalObservation, OptionFile, ReaderOutput
 from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_EXTRAS, EvidenceExtras, Remark
 from supportable.facts.assembly import assemble
@@ -136,7 +136,9 @@ def _conclude_from_outputs(
     records = with_one_application(records, written_files)
     records = choose_server_versions(records, written_files)
     records = records.plus(compare_servers(records, outsiders))
-    resolved, remarks = _resolve_hints_and_lines(records.without(records.about(INSTALLED_PROGRAM, Hint)), list(asides.remarks))
+    resolved, remarks = _resolve_hints_and_lines(
+        records.without(records.about(INSTALLED_PROGRAM, ConditionalObservation)), list(asides.remarks)
+    )
     resolved = resolved.plus(list_installed_programs(records, resolved, written_files))
     return resolved, asides._replace(remarks=tuple(remarks), non_member_servers=(*outsiders, *unclustered, *unlisted))
 
@@ -190,7 +192,7 @@ def _list_machines(records: EvidenceRecords) -> list[OwnName]:
     about_nodes = records.about_named_nodes()
     names = {name for name, _ in about_nodes}
     others = records.without(entry for _, entry in about_nodes)
-    names.update(entry.seen_on for entry in others.of(Observation, Hint))
+    names.update(entry.seen_on for entry in others.of(Observation, ConditionalObservation))
     for report in records.of(NodeReport):
         names.update((report.machine, report.host))
     return [("node", name) for name in sorted(filter(None, names)) if not is_placeholder_name(name)]
@@ -213,7 +215,7 @@ def _resolve_hints_and_lines(records: EvidenceRecords, remarks: list[Remark]) ->
     return resolve_hints(records.plus(line_observations)), [remark for remark in remarks if remark.source not in used_sources]
 
 
-def _note_labelled_lines(unread: Sequence[UnreadFile], observations: Sequence[Found]) -> tuple[UnreadFile, ...]:
+def _note_labelled_lines(unread: Sequence[UnreadFile], observations: Sequence[ReaderOutput]) -> tuple[UnreadFile, ...]:
     """Return the unread files. Where labelled lines of one gave facts, its reason says so."""
     files = {entry.source.file for entry in observations if entry.source.kind is SourceKind.LABELLED_LINE}
     noted = []

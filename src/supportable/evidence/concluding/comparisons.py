@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
@@ -18,7 +18,7 @@ from supportable.facts.fields import FIELDS
 _BUILD, _UPDATE = "nodes.workload_build", "workload.cumulative_update"
 
 
-def compare_servers(records: EvidenceRecords, outsiders: Sequence[Observation]) -> Iterator[Found]:
+def compare_servers(records: EvidenceRecords, outsiders: Sequence[Observation]) -> Iterator[ReaderOutput]:
     """Yield what the signs conclude. `outsiders` are the observations about servers that are no members, with the server as `item`."""
     if build := _find_differing_build(records):
         yield from _apply_signs("members", build.source, builds="different")
@@ -27,11 +27,11 @@ def compare_servers(records: EvidenceRecords, outsiders: Sequence[Observation]) 
         yield from _apply_signs("older-server", oldest[0].source, release=str(oldest[0].value), update=update)
 
 
-def _apply_signs(name: str, source: Source, **settings: str) -> Iterable[Found]:
+def _apply_signs(name: str, source: Source, **settings: str) -> Iterable[ReaderOutput]:
     # Imported lazily for fast startup: most evidence has nothing to compare.
-    from supportable.evidence.readers.naming.signs import Named, shown_by
+    from supportable.evidence.readers.naming.signs import NamedResource, shown_by
 
-    return shown_by("settings", [Named(name, source, settings)])
+    return shown_by("settings", [NamedResource(name, source, settings)])
 
 
 def _find_differing_build(records: EvidenceRecords) -> Observation | None:

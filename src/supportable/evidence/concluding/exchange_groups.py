@@ -1,6 +1,6 @@
 """Chooses among Exchange's database availability groups (DAGs), which its commands list for a whole organisation.
 
-A reader cannot know which group the user asks about, so it wraps each of its records in an `InGroup` with the group's name and members.
+A reader cannot know which group the user asks about, so it wraps each of its records in an `ExchangeGroupRecord` with the group's name and members.
 If DAG1 has EX01 and EX02, and other evidence is from EX01, then DAG1's records are unwrapped and those of other groups are dropped.
 Servers are compared by *key*: the name in lower case, without its domain.
 """
@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
-from supportable.evidence.readers.reader import InGroup
+from supportable.evidence.readers.reader import ExchangeGroupRecord
 from supportable.facts.fact import NameList, Observation
 
 _NAME = "cluster.name"
@@ -24,7 +24,7 @@ class ExchangeGroup(NamedTuple):
 
     name: str
     members: frozenset[str]
-    findings: tuple[InGroup, ...]
+    findings: tuple[ExchangeGroupRecord, ...]
 
     def unwrap(self) -> EvidenceRecords:
         """Return its records as plain ones."""
@@ -44,8 +44,8 @@ def list_nodes(records: EvidenceRecords) -> set[str]:
 
 def list_groups(records: EvidenceRecords) -> list[ExchangeGroup]:
     """Return the groups by name. A server is in one group at most, so outputs that share a member show the same one."""
-    by_output: dict[tuple[str, tuple[str, ...]], list[InGroup]] = {}
-    for entry in records.of(InGroup):
+    by_output: dict[tuple[str, tuple[str, ...]], list[ExchangeGroupRecord]] = {}
+    for entry in records.of(ExchangeGroupRecord):
         by_output.setdefault((entry.name, entry.members), []).append(entry)
     groups: list[ExchangeGroup] = []
     for (name, members), wrapped_records in by_output.items():
@@ -70,7 +70,7 @@ def choose_groups(groups: Sequence[ExchangeGroup], records: EvidenceRecords) -> 
 
 def keep_groups(records: EvidenceRecords, chosen: Iterable[ExchangeGroup]) -> EvidenceRecords:
     """Return the records with those of the chosen groups as plain ones, and without those of any other."""
-    kept = records.without(records.of(InGroup))
+    kept = records.without(records.of(ExchangeGroupRecord))
     for group in chosen:
         kept = kept.plus(_join_counts(group.unwrap()))
     return kept

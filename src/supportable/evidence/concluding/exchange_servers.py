@@ -6,7 +6,7 @@ Exchange's commands list a whole organisation, with all its servers and database
 - *asked for* if a command named it alone;
 - *meant* if the answer is to be about it.
 
-An observation such as a release does not name its server. The reader adds a *mark* for that: a `Hint` with the same source, whose value is
+An observation such as a release does not name its server. The reader adds a *mark* for that: a `ConditionalObservation` with the same source, whose value is
 the server's name.
 """
 
@@ -19,7 +19,7 @@ from supportable.evidence.concluding.exchange_groups import ExchangeGroup, choos
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.marks import OF_ONLY_SERVER, OF_SERVER
-from supportable.evidence.readers.reader import Hint
+from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_RELEASE
 
@@ -41,19 +41,19 @@ def list_servers(records: EvidenceRecords) -> Servers:
 
 
 def _read_marks(records: EvidenceRecords, field: str) -> dict[Source, str]:
-    names = {hint.source: str(hint.value) for hint in records.about(field, Hint)}
+    names = {hint.source: str(hint.value) for hint in records.about(field, ConditionalObservation)}
     # A name that a table has shortened may be a member's.
     return {source: name for source, name in names.items() if not name.endswith("...")}
 
 
-def mark_as_meant(server: str, source: Source) -> Hint:
+def mark_as_meant(server: str, source: Source) -> ConditionalObservation:
     """Return the hint that the answer is to be about this server."""
-    return Hint(_MEANT, server, source._replace(place=server))
+    return ConditionalObservation(_MEANT, server, source._replace(place=server))
 
 
 def without_marks(records: EvidenceRecords) -> EvidenceRecords:
     """Drop the hints that only name servers."""
-    return records.without(hint for hint in records.of(Hint) if hint.field in (OF_SERVER, OF_ONLY_SERVER, _MEANT))
+    return records.without(hint for hint in records.of(ConditionalObservation) if hint.field in (OF_SERVER, OF_ONLY_SERVER, _MEANT))
 
 
 def find_meant_servers(records: EvidenceRecords, servers: Mapping[Source, str]) -> list[str]:

@@ -1,6 +1,6 @@
 """Concludes for each member of a Pacemaker cluster whether it can be fenced, which means cut off by force when it fails.
 
-Readers only record the fence devices in an output (`FencingShown`) and the replies of `stonith_admin --list` (`DevicesFound`).
+Readers only record the fence devices in an output (`FencingEvidence`) and the replies of `stonith_admin --list` (`UsableFenceDevices`).
 Whether a device works may depend on SBD, which fences by a shared disk or a watchdog and is set up in other files. So the decision is made
 here, after all files are read, with `evidence/fencing/decide.py`. `CAN_BE_FENCED` has a member's result, and `FENCING_OBSTACLE` says why not.
 """
@@ -13,7 +13,7 @@ from supportable.evidence.fencing.decide import WATCHDOG, decide_fencing, is_usa
 from supportable.evidence.fencing.records import FencingDetail, FencingObstacle, FencingResult, Sbd
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
-from supportable.evidence.readers.reader import DevicesFound, FencingShown, Found
+from supportable.evidence.readers.reader import FencingEvidence, ReaderOutput, UsableFenceDevices
 from supportable.facts.fact import ABSENT, Observation, Source, UnclearInput
 from supportable.facts.field_names import CAN_BE_FENCED, FENCING_OBSTACLE, NODES
 
@@ -25,8 +25,8 @@ def with_fenced_members(records: EvidenceRecords) -> EvidenceRecords:
     """Replace the records of fencing with facts. The most detailed outputs decide; if they differ, the fact is disputed."""
     records = _mark_excerpts(records)
     sbd = _describe_sbd(records)
-    most_detail = max((output.setup.detail for output in records.of(FencingShown)), default=None)
-    outputs = [output for output in records.of(FencingShown) if output.setup.detail is most_detail]
+    most_detail = max((output.setup.detail for output in records.of(FencingEvidence)), default=None)
+    outputs = [output for output in records.of(FencingEvidence) if output.setup.detail is most_detail]
     members = _list_members(records)
     facts = EvidenceRecords(fact for output in outputs for fact in _observe_members(output, sbd, members))
     from_replies = _observe_queries(records, facts, sbd)
@@ -34,7 +34,9 @@ def with_fenced_members(records: EvidenceRecords) -> EvidenceRecords:
     if facts.about(_BY_WATCHDOG, Observation):
         # The options say that the watchdog fences, but the outputs show a node that it leaves out.
         records = records.without(records.about(_BY_WATCHDOG, Observation))
-    return records.without(records.of(FencingShown, DevicesFound)).plus([*facts, *from_replies, *_report_hidden_devices(outputs, sbd)])
+    return records.without(records.of(FencingEvidence, UsableFenceDevices)).plus(
+        [*facts, *from_replies, *_report_hidden_devices(outputs, sbd)]
+    )
 
 
 def _observe_queries(records: EvidenceRecords, facts: EvidenceRecords, sbd: Sbd) -> Iterator[Observation | UnclearInput]:
@@ -46,11 +48,11 @@ def _observe_queries(records: EvidenceRecords, facts: EvidenceRecords, sbd: Sbd)
     """
     if sbd.fences_by_watchdog:
         return  # A watchdog needs no device.
-    devices = [device for output in records.of(FencingShown) for device in output.setup.devices]
+    devices = [device for output in records.of(FencingEvidence) for device in output.setup.devices]
     unusable = {device.name for device in devices if not is_usable(device, sbd)}
     unfenced = {fact.item for fact in facts.about(FENCING_OBSTACLE, Observation) if fact.value is not ABSENT}
     members = _list_members(records) if records.member_lists() else ()
-    replies = records.of(DevicesFound)
+    replies = records.of(UsableFenceDevices)
     for member in members or dict.fromkeys(reply.target for reply in replies):
         if member in unfenced:
             continue
@@ -74,7 +76,7 @@ def _observe_queries(records: EvidenceRecords, facts: EvidenceRecords, sbd: Sbd)
 
 def _mark_excerpts(records: EvidenceRecords) -> EvidenceRecords:
     """Take a list of devices for an excerpt if another output has more. It has no end marker, and people quote single devices."""
-    outputs = records.of(FencingShown)
+    outputs = records.of(FencingEvidence)
     devices = [device for output in outputs for device in output.setup.devices]
     all_names = {device.name for device in devices if device.agent}
     # The count of an excerpt's devices goes too. It cites the same file and line as its output.
@@ -89,7 +91,7 @@ def _mark_excerpts(records: EvidenceRecords) -> EvidenceRecords:
     return records.without(counts).replace((output, [output._replace(setup=output.setup.as_excerpt())]) for output in excerpts)
 
 
-def _get_start(entry: Found) -> tuple[str, int | None]:
+def _get_start(entry: ReaderOutput) -> tuple[str, int | None]:
     return entry.source.file, entry.source.line
 
 
@@ -112,7 +114,7 @@ def _list_members(records: EvidenceRecords) -> Sequence[str]:
     return tuple(dict.fromkeys(entry.item for entry in records.about(NODES, Observation) if entry.item))
 
 
-def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> Iterator[Observation]:
+def _observe_members(output: FencingEvidence, sbd: Sbd, members: Sequence[str]) -> Iterator[Observation]:
     """Yield what one output shows of each member. A result's `can` is whether the member can be fenced, or `None` if that is not shown."""
     shows_whole_configuration = output.setup.detail is FencingDetail.CONFIGURATION
     results = decide_fencing(output.setup, sbd, members)
@@ -138,7 +140,7 @@ def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> 
             yield Observation(FENCING_OBSTACLE, ABSENT, source, member)
 
 
-def _cite(output: FencingShown, result: FencingResult) -> Source:
+def _cite(output: FencingEvidence, result: FencingResult) -> Source:
     """Return the line of the device that decided a member's result, or else the start of the output."""
     for device, offset in zip(output.setup.devices, output.offsets, strict=True):
         if device.name == result.device and output.source.line:
@@ -146,7 +148,7 @@ def _cite(output: FencingShown, result: FencingResult) -> Source:
     return output.source
 
 
-def _report_hidden_devices(outputs: Sequence[FencingShown], sbd: Sbd) -> Iterator[UnclearInput]:
+def _report_hidden_devices(outputs: Sequence[FencingEvidence], sbd: Sbd) -> Iterator[UnclearInput]:
     """Yield that fencing may not be assumed, if no usable device is visible and the outputs may hide one or the watchdog."""
     if not outputs or sbd.fences_by_watchdog:
         return

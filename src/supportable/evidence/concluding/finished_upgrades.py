@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.facts.fact import ABSENT, NodeReport, Observation
 
 _LEVEL, _OS_RELEASE, _BUILD = "cluster.functional_level", "nodes.os.release", "nodes.workload_build"
@@ -28,7 +28,7 @@ def with_finished_upgrade(records: EvidenceRecords) -> EvidenceRecords:
     if not (has_one_build and has_release_of_level):
         return records
     source = levels[0].source._replace(place="all nodes have one build, and the release of the functional level")
-    return records.plus([Hint("cluster.rolling_upgrade", ABSENT, source, rank=INSTALLED)])
+    return records.plus([ConditionalObservation("cluster.rolling_upgrade", ABSENT, source, rank=INSTALLED)])
 
 
 def _do_all_nodes_agree(observations: Sequence[Observation], nodes: set[str]) -> bool:

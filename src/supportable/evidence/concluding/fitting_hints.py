@@ -5,8 +5,8 @@ An *observation* says that a field has a value. A *hint* says so only for certai
 application (`SECONDARY`), or it is only `INSTALLED`. What runs wins:
 
 >>> from supportable.facts.fact import Source
->>> resource = Hint(WORKLOAD_PRODUCT, "postgresql", Source("cib.xml"), rank=RUNS, applications=("postgresql",))
->>> package = Hint(WORKLOAD_PRODUCT, "mariadb", Source("rpm.txt"), rank=INSTALLED, applications=("mariadb",))
+>>> resource = ConditionalObservation(WORKLOAD_PRODUCT, "postgresql", Source("cib.xml"), rank=RUNS, applications=("postgresql",))
+>>> package = ConditionalObservation(WORKLOAD_PRODUCT, "mariadb", Source("rpm.txt"), rank=INSTALLED, applications=("mariadb",))
 >>> with_fitting_hints(EvidenceRecords([resource, package])).values_of(WORKLOAD_PRODUCT)
 {'postgresql'}
 """
@@ -17,7 +17,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, Hint
+from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, ConditionalObservation
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 
@@ -31,9 +31,9 @@ _WITHOUT_RULES: _Application = frozenset({NO_RULES})
 
 def with_fitting_hints(records: EvidenceRecords) -> EvidenceRecords:
     """Replace each hint with its observations, or with none."""
-    if not records.has(Hint):
+    if not records.has(ConditionalObservation):
         return records
-    signs = records.about(WORKLOAD_PRODUCT, Hint)
+    signs = records.about(WORKLOAD_PRODUCT, ConditionalObservation)
     observed_products = frozenset(records.values_of(WORKLOAD_PRODUCT))
     applications = _choose_applications(signs, observed_products)
     possible_products = observed_products.union(*applications)
@@ -49,7 +49,7 @@ def with_fitting_hints(records: EvidenceRecords) -> EvidenceRecords:
 # Which application the cluster runs.
 
 
-def _choose_applications(signs: Sequence[Hint], observed_products: _Application) -> set[_Application]:
+def _choose_applications(signs: Sequence[ConditionalObservation], observed_products: _Application) -> set[_Application]:
     """Return the cluster's applications. `observed_products` are those that are more than a hint, as in a deployment file."""
     running, secondary, installed = (_list_applications(signs, rank) for rank in (RUNS, SECONDARY, INSTALLED))
     # A stated product selects among those that run. If it is none of them, the applications are still those that run.
@@ -75,7 +75,7 @@ def _choose_applications(signs: Sequence[Hint], observed_products: _Application)
     return chosen
 
 
-def _list_applications(signs: Sequence[Hint], rank: int) -> set[_Application]:
+def _list_applications(signs: Sequence[ConditionalObservation], rank: int) -> set[_Application]:
     return {frozenset(sign.applications) for sign in signs if sign.rank == rank}
 
 
@@ -83,7 +83,9 @@ def _narrow(application: _Application, others: Iterable[_Application]) -> _Appli
     return application & frozenset().union(*others)
 
 
-def _observe_signs(signs: Sequence[Hint], products: frozenset[object]) -> Iterator[tuple[Hint, list[Observation]]]:
+def _observe_signs(
+    signs: Sequence[ConditionalObservation], products: frozenset[object]
+) -> Iterator[tuple[ConditionalObservation, list[Observation]]]:
     """Yield each sign with an observation for each of the `products` that it shows."""
     # If the resource agent `SAPHana` is there, a weaker sign such as a clone with that name is not cited beside it.
     without_resource = products.difference(*_list_applications(signs, RUNS))
@@ -101,7 +103,7 @@ class _Cluster(NamedTuple):
     products: frozenset[object]
     values: Mapping[str, set[object]]
 
-    def fits(self, hint: Hint) -> bool:
+    def fits(self, hint: ConditionalObservation) -> bool:
         """Return whether the cluster has the facts and the application that a hint needs."""
         for field, allowed in hint.needs:
             if field not in self.values or not self.values[field] <= set(allowed):
@@ -110,15 +112,17 @@ class _Cluster(NamedTuple):
         return not hint.applications or (bool(self.products) and self.products <= set(hint.applications))
 
 
-def _observe_other_hints(records: EvidenceRecords, products: frozenset[object]) -> Iterator[tuple[Hint, list[Observation]]]:
+def _observe_other_hints(
+    records: EvidenceRecords, products: frozenset[object]
+) -> Iterator[tuple[ConditionalObservation, list[Observation]]]:
     """Yield each hint that is no sign, with its observation if it counts."""
-    strong_hints = [hint for hint in records.of(Hint) if hint.rank != INSTALLED]
+    strong_hints = [hint for hint in records.of(ConditionalObservation) if hint.rank != INSTALLED]
     cluster = _describe_cluster(records, products, strong_hints)
     fields_with_better_source = {observation.field for observation in records.of(Observation)}
     fields_with_better_source.update(hint.field for hint in strong_hints if cluster.fits(hint))
     unused_service_sources = _find_unused_services(records)
 
-    for hint in records.of(Hint):
+    for hint in records.of(ConditionalObservation):
         if hint.field == WORKLOAD_PRODUCT:
             continue
         # A package's release gives way to that of the running server. For hints about one node, see `machine_conflicts.py`.
@@ -130,7 +134,7 @@ def _observe_other_hints(records: EvidenceRecords, products: frozenset[object]) 
             yield hint, []
 
 
-def _describe_cluster(records: EvidenceRecords, products: frozenset[object], strong_hints: Sequence[Hint]) -> _Cluster:
+def _describe_cluster(records: EvidenceRecords, products: frozenset[object], strong_hints: Sequence[ConditionalObservation]) -> _Cluster:
     """Return the cluster with the observed values and, for the other fields, those of the `strong_hints` that fit the observed ones.
 
     One hint may need what another shows: the number of SBD disks is a hint that needs SBD to be in use, and some hints need that number
@@ -155,8 +159,8 @@ def _find_unused_services(records: EvidenceRecords) -> set[Source]:
     in_use = records.values_of(SERVICE)
     if not in_use:
         return set()
-    return {hint.source for hint in records.about(SERVICE, Hint) if in_use != {hint.value}}
+    return {hint.source for hint in records.about(SERVICE, ConditionalObservation) if in_use != {hint.value}}
 
 
-def _as_observation(hint: Hint) -> Observation:
+def _as_observation(hint: ConditionalObservation) -> Observation:
     return Observation(hint.field, hint.value, hint.source, hint.item, hint.written, hint.named_by)

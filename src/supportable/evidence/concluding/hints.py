@@ -18,7 +18,7 @@ from supportable.evidence.concluding.terminal_hosts import match_by_count, match
 from supportable.evidence.concluding.trento_agents import join_by_agent
 from supportable.evidence.concluding.validations import with_last_validation
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.readers.reader import DevicesFound, FencingShown, OptionFile
+from supportable.evidence.readers.reader import FencingEvidence, OptionFile, UsableFenceDevices
 from supportable.facts.fact import INFERRED
 
 
@@ -56,7 +56,7 @@ def resolve_hints(records: EvidenceRecords) -> EvidenceRecords:
     records = with_fitting_hints(records)
 
     # Fencing comes after the hints, because they show whether SBD is in use.
-    if records.has(FencingShown, DevicesFound):
+    if records.has(FencingEvidence, UsableFenceDevices):
         # Imported lazily for fast startup: only Pacemaker's outputs need it.
         from supportable.evidence.concluding.fencing_facts import with_fenced_members
 

@@ -11,7 +11,7 @@ from collections.abc import Collection
 from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names import name_of
-from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, Hint
+from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, ConditionalObservation
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 
@@ -19,16 +19,19 @@ from supportable.facts.programs import Presence, Program
 def list_installed_programs(records: EvidenceRecords, resolved: EvidenceRecords, written_files: Collection[str]) -> list[Program]:
     """Return them with their machine, if that is known.
 
-    In `records`, each package is still a `Hint`: a value that may not count. `resolved` has what did count.
+    In `records`, each package is still a `ConditionalObservation`: a value that may not count. `resolved` has what did count.
     `written_files` are the deployment files.
     """
     products, judged_releases = resolved.values_of(WORKLOAD_PRODUCT), resolved.values_of(WORKLOAD_RELEASE)
-    database_hints = [*records.about(WORKLOAD_RELEASE, Hint), *records.about(DISTRIBUTION_PACKAGE, Hint)]
+    database_hints = [
+        *records.about(WORKLOAD_RELEASE, ConditionalObservation),
+        *records.about(DISTRIBUTION_PACKAGE, ConditionalObservation),
+    ]
     packages = [hint for hint in database_hints if hint.rank == INSTALLED and hint.applications]
     # An upgrade often leaves the application's own old packages behind.
     application_sources = {hint.source for hint in packages if products == set(hint.applications) or hint.value in judged_releases}
 
-    program_hints = records.about(INSTALLED_PROGRAM, Hint)
+    program_hints = records.about(INSTALLED_PROGRAM, ConditionalObservation)
     program_sources = {hint.source for hint in program_hints}
     # Only a pack knows some packages, such as `mssql-server`. They get the name of their release.
     for hint in packages:

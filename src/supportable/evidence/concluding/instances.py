@@ -14,7 +14,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from supportable.evidence.concluding.topologies import is_of_application, list_setups
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.readers.reader import RUNS, Found, Hint
+from supportable.evidence.readers.reader import RUNS, ConditionalObservation, ReaderOutput
 from supportable.facts.builds import VERSION, BuildNumbers, build_numbers
 from supportable.facts.fact import CollectedBy, NodeReport, Observation
 from supportable.facts.field_names import EDITION, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -36,7 +36,7 @@ def without_unclustered(records: EvidenceRecords) -> tuple[EvidenceRecords, list
     """
     marked = _list_marked(records)
     unclustered = [entry for entry in marked if entry.instance.startswith(UNCLUSTERED)]
-    resources = [hint for hint in records.about(WORKLOAD_PRODUCT, Hint) if hint.rank == RUNS]
+    resources = [hint for hint in records.about(WORKLOAD_PRODUCT, ConditionalObservation) if hint.rank == RUNS]
     running = {name for hint in resources for name in hint.applications}
     runs_another_application = bool(running) and "sql-server" not in running
     if len(unclustered) == len(marked) and not runs_another_application:
@@ -154,9 +154,9 @@ def _find_owners(records: EvidenceRecords, values: Mapping[str, _Values]) -> dic
     return owners
 
 
-def _belongs(entry: Found, names: Sequence[str], instance_values: _Values, owners: Mapping[str, set[str]]) -> bool:
+def _belongs(entry: ReaderOutput, names: Sequence[str], instance_values: _Values, owners: Mapping[str, set[str]]) -> bool:
     """Return whether a record holds for the instances `names`. What is not about SQL Server holds for all instances."""
-    if not isinstance(entry, Observation | Hint) or not is_of_application(entry):
+    if not isinstance(entry, Observation | ConditionalObservation) or not is_of_application(entry):
         return True
     if isinstance(entry, Observation) and entry.instance:
         return entry.instance in names

@@ -7,7 +7,7 @@ system unknown.
 from __future__ import annotations
 
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.readers.reader import INSTALLED, Found, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, ReaderOutput
 from supportable.facts.fact import Observation, SourceKind, UnclearInput
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE
 from supportable.facts.fields import THIRD_PARTY
@@ -21,7 +21,7 @@ def without_conflicts(records: EvidenceRecords) -> EvidenceRecords:
     return records.without([*_find_below_hypervisors(records), *_find_borrowed_from_rhel(records)])
 
 
-def _find_below_hypervisors(records: EvidenceRecords) -> list[Found]:
+def _find_below_hypervisors(records: EvidenceRecords) -> list[ReaderOutput]:
     """A hypervisor host is built on Debian and runs on some platform, but neither is the product that its vendor supports."""
     sources_of_hosts = {entry.source for entry in records.about(_IS_HOST, Observation) if entry.value is True}
     platforms = records.about(HYPERVISOR, Observation)
@@ -50,7 +50,7 @@ def _list_os_records(records: EvidenceRecords, family: str) -> list[Observation]
 
 def without_only_installed(records: EvidenceRecords) -> EvidenceRecords:
     """Drop what a package suggests about a machine, such as its kernel, where the same machine reports what it runs."""
-    from_packages = [hint for hint in records.of(Hint) if hint.rank == INSTALLED]
+    from_packages = [hint for hint in records.of(ConditionalObservation) if hint.rank == INSTALLED]
     suggested = [hint for hint in from_packages if hint.field.startswith("nodes.")]
     fields = {hint.field for hint in suggested}
     reported = {(entry.field, records.machine_of(entry)) for entry in records.of(Observation) if entry.field in fields}
@@ -60,4 +60,4 @@ def without_only_installed(records: EvidenceRecords) -> EvidenceRecords:
 def without_overruled(records: EvidenceRecords) -> EvidenceRecords:
     """Drop the hint that a product is only installed (`LOADED` is false), if another file shows that it is loaded, or names it."""
     component_names = {str(entry.item).casefold() for entry in records.about(THIRD_PARTY, Observation)}
-    return records.without(hint for hint in records.about(LOADED, Hint) if str(hint.item).casefold() in component_names)
+    return records.without(hint for hint in records.about(LOADED, ConditionalObservation) if str(hint.item).casefold() in component_names)

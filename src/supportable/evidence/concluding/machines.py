@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable
 
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
-from supportable.evidence.readers.reader import Hint
+from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.facts.fact import THIS_MACHINE, CollectedBy, NodeReport, Observation, Source, SourceKind
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODES
 from supportable.facts.item_names import UNNAMED_MACHINE
@@ -35,13 +35,13 @@ class MachineLookup:
             if entry.item and entry.source.file in written_files:
                 self._nodes_by_written_file.setdefault(entry.source.file, set()).add(node_key(entry.item))
 
-        self._by_prompt = {entry.source: entry.seen_on for entry in records.of(Observation, Hint) if entry.seen_on}
+        self._by_prompt = {entry.source: entry.seen_on for entry in records.of(Observation, ConditionalObservation) if entry.seen_on}
         # An output that names its server may have been queried from another machine.
         node_versions = [entry for entry in records.of(Observation) if entry.field in CLUSTER_FIELD_OF]
         self._by_output = {entry.source: entry.item for entry in node_versions if entry.item}
         self._by_file = _find_machines(records.files(), without_logs)
 
-    def name(self, entry: Observation | Hint) -> str:
+    def name(self, entry: Observation | ConditionalObservation) -> str:
         """Return the name of the machine that a record is about or from; nothing if that is not known.
 
         The first of these counts: the node or server that the output names, the host in its prompt, and the machine of its file.
@@ -52,7 +52,7 @@ class MachineLookup:
         name = named_in_output or self._by_prompt.get(entry.source) or self._by_file.get(entry.source.file)
         return self._name_node(name or "")
 
-    def key_of(self, entry: Observation | Hint) -> str:
+    def key_of(self, entry: Observation | ConditionalObservation) -> str:
         return node_key(self.name(entry))
 
     def list_described(self, file: str) -> set[str]:

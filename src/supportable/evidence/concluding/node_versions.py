@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.facts.assembly import merge_observations
 from supportable.facts.build_levels import list_contradicting_packs
 from supportable.facts.builds import DIRECTORY_BUILD
@@ -29,7 +29,7 @@ from supportable.facts.instances import EXPRESS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.truth import TRUE
 
-_Release = Observation | Hint
+_Release = Observation | ConditionalObservation
 
 
 def choose_server_versions(records: EvidenceRecords, written_files: Collection[str]) -> EvidenceRecords:
@@ -44,7 +44,7 @@ def choose_server_versions(records: EvidenceRecords, written_files: Collection[s
     by_machine = _group_by_machine(server_releases, MachineLookup(records, written_files))
     package_sources = {package.source for package in _list_packages_that_count(by_machine)}
 
-    version_hints = [hint for hint in records.of(Hint) if hint.field in NODE_VERSION_FIELDS]
+    version_hints = [hint for hint in records.of(ConditionalObservation) if hint.field in NODE_VERSION_FIELDS]
     packages = [hint for hint in version_hints if hint.source in package_sources]
     clients = [entry for entry in records.about(WORKLOAD_RELEASE, Observation) if entry.source.kind is SourceKind.CLIENT_PROGRAM]
     return records.without(clients).replace((hint, [hint._replace(overrules=True)]) for hint in packages)
@@ -67,7 +67,7 @@ def _group_by_machine(releases: Sequence[_Release], machines: MachineLookup) -> 
     for release in releases:
         if machine := machines.key_of(release):
             machine_releases = by_machine.setdefault(machine, _MachineReleases([], []))
-            is_package = isinstance(release, Hint) and release.rank == INSTALLED
+            is_package = isinstance(release, ConditionalObservation) and release.rank == INSTALLED
             if is_package:
                 machine_releases.packages.append(release)
             else:

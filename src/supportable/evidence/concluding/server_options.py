@@ -12,7 +12,7 @@ from enum import IntEnum
 
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.naming.signs import shown_by_settings
-from supportable.evidence.readers.reader import Found, OptionFile, ServerOption
+from supportable.evidence.readers.reader import OptionFile, ReaderOutput, ServerOption
 from supportable.facts.fact import Source
 
 
@@ -48,7 +48,7 @@ def _group_by_server(files: Sequence[OptionFile]) -> Iterator[list[OptionFile]]:
         yield from servers or [[file] for file in shared]
 
 
-def _conclude(files: Sequence[OptionFile]) -> Iterator[Found]:
+def _conclude(files: Sequence[OptionFile]) -> Iterator[ReaderOutput]:
     options = [(file, option) for file in files for option in file.options]
     settings, sources = {}, {}
     for file, option in sorted(options, key=lambda pair: _reading_order(*pair)):

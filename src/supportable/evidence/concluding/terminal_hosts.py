@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_by_suffix, node_key, rename_nodes
-from supportable.evidence.readers.reader import DevicesFound
+from supportable.evidence.readers.reader import UsableFenceDevices
 from supportable.facts.fact import Observation
 from supportable.facts.field_names import NODES, WORKLOAD_RELEASE
 from supportable.facts.item_names import is_only_counted
@@ -59,7 +59,7 @@ def name_counted_nodes(records: EvidenceRecords) -> EvidenceRecords:
 
 def _list_named_machines(records: EvidenceRecords) -> list[str]:
     names = [name for name, _ in records.about_named_nodes()]
-    names += [reply.target for reply in records.of(DevicesFound)]
+    names += [reply.target for reply in records.of(UsableFenceDevices)]
     return list({node_key(name): name for name in names if name}.values())
 
 

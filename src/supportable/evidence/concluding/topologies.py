@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Container
 
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.facts.fact import Observation
 from supportable.facts.field_names import NODES, TOPOLOGY
 
@@ -17,7 +17,7 @@ INSTANCE, GROUP = "failover-cluster-instance", "availability-group"
 _APPLICATION_PREFIXES = ("workload.", "nodes.workload_")
 
 
-def is_of_application(entry: Observation | Hint) -> bool:
+def is_of_application(entry: Observation | ConditionalObservation) -> bool:
     """Return whether a record is about the application, and not about the cluster that it runs on."""
     return entry.field.startswith(_APPLICATION_PREFIXES)
 
@@ -31,7 +31,7 @@ def has_both_topologies(current: EvidenceRecords, written_files: Container[str])
 def list_setups(records: EvidenceRecords) -> dict[str, set[str]]:
     """Return the topologies that the registry of each node is set up for, by file."""
     setups: dict[str, set[str]] = {}
-    for hint in records.about(TOPOLOGY, Hint):
+    for hint in records.about(TOPOLOGY, ConditionalObservation):
         if hint.rank == INSTALLED:
             setups.setdefault(hint.source.file, set()).add(str(hint.value))
     return setups
@@ -72,7 +72,7 @@ def _find_stand_alone_replicas(records: EvidenceRecords) -> list[Observation]:
     return [entry for entry in other_node_records if is_of_application(entry)]
 
 
-def _list_signs(records: EvidenceRecords, topology: str) -> list[Observation | Hint]:
+def _list_signs(records: EvidenceRecords, topology: str) -> list[Observation | ConditionalObservation]:
     return [entry for entry in records.showing(TOPOLOGY) if entry.value == topology]
 
 

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_member, find_unlisted
 from supportable.evidence.readers.marks import OF_AGENT
-from supportable.evidence.readers.reader import Found, Hint
+from supportable.evidence.readers.reader import ConditionalObservation, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, CollectedBy, NameList, NodeReport, Observation, ReportUse, Source, SourceKind
 
 
@@ -37,7 +37,7 @@ def join_by_agent(records: EvidenceRecords) -> EvidenceRecords:
     hosts_in_clusters = [agent.host for agent in agents if agent.members]
     unlisted = find_unlisted([agent.host for agent in agents], [*records.members(), *hosts_in_clusters])
     has_named_host = any(agent.host for agent in agents)
-    joined: list[Found] = []
+    joined: list[ReaderOutput] = []
     for agent in agents:
         # Nothing shows that an agent without a host name and without a cluster belongs to the cluster of the others.
         is_unplaced = bool(hosts_in_clusters) and not agent.host and not agent.members
@@ -74,13 +74,13 @@ def _list_files(agents: Iterable[_Agent]) -> list[str]:
 
 def _split_by_agent(records: EvidenceRecords) -> tuple[list[_Agent], EvidenceRecords]:
     """Return the agents, and the records of other readers. Before each record of an agent stands a mark: a hint with the agent's id."""
-    if not records.about(OF_AGENT, Hint):
+    if not records.about(OF_AGENT, ConditionalObservation):
         return [], records
-    by_id: dict[object, list[Found]] = {}
-    others: list[Found] = []
-    mark: Hint | None = None
+    by_id: dict[object, list[ReaderOutput]] = {}
+    others: list[ReaderOutput] = []
+    mark: ConditionalObservation | None = None
     for entry in records:
-        if isinstance(entry, Hint) and entry.field == OF_AGENT:
+        if isinstance(entry, ConditionalObservation) and entry.field == OF_AGENT:
             mark = entry
         elif mark is not None and mark.value and mark.source == entry.source:
             by_id.setdefault(mark.value, []).append(entry)
@@ -89,7 +89,7 @@ def _split_by_agent(records: EvidenceRecords) -> tuple[list[_Agent], EvidenceRec
     return [_Agent(EvidenceRecords(entries)) for entries in by_id.values()], EvidenceRecords(others)
 
 
-def _assign_to_host(agent: _Agent, *, has_named_host: bool) -> Iterator[Found]:
+def _assign_to_host(agent: _Agent, *, has_named_host: bool) -> Iterator[ReaderOutput]:
     """Yield an agent's records, with the name of its host in those about the machine."""
     host = agent.host
     # saptune sees only the technology, such as KVM for Nutanix.
@@ -97,7 +97,7 @@ def _assign_to_host(agent: _Agent, *, has_named_host: bool) -> Iterator[Found]:
     for entry in agent.records:
         if knows_provider and entry.source.kind is SourceKind.TRENTO_SAPTUNE:
             continue
-        if not isinstance(entry, (Observation, Hint)) or entry.item != THIS_MACHINE:
+        if not isinstance(entry, (Observation, ConditionalObservation)) or entry.item != THIS_MACHINE:
             yield entry
         elif host or not has_named_host:
             # Beside a named host, the facts of an unnamed one would be taken for its facts.

@@ -13,7 +13,7 @@ from collections.abc import Collection
 from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.facts.asides import NO_MEMBER
 from supportable.facts.fact import NodeReport, Observation, UnclearInput
 from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -40,7 +40,7 @@ def without_unlisted_machines(records: EvidenceRecords, written_files: Collectio
     return _set_aside(unlisted, records, machines)
 
 
-def _list_reporting(records: EvidenceRecords, machines: MachineLookup) -> dict[str, Observation | Hint]:
+def _list_reporting(records: EvidenceRecords, machines: MachineLookup) -> dict[str, Observation | ConditionalObservation]:
     """Return the named machines that showed their operating system or the application's release, each with such a record."""
     reporting = {}
     for entry in records.showing(OS_RELEASE, WORKLOAD_RELEASE):
@@ -68,10 +68,10 @@ def _list_possible_servers(records: EvidenceRecords, machines: MachineLookup, me
 
 
 def _set_aside(
-    unlisted: dict[str, Observation | Hint], records: EvidenceRecords, machines: MachineLookup
+    unlisted: dict[str, Observation | ConditionalObservation], records: EvidenceRecords, machines: MachineLookup
 ) -> tuple[EvidenceRecords, list[Observation]]:
     """Return the records without those about the unlisted machines, and these by the machine's name."""
-    machine_records = filter(_is_of_a_machine, records.of(Observation, Hint))
+    machine_records = filter(_is_of_a_machine, records.of(Observation, ConditionalObservation))
     unlisted_records = [entry for entry in machine_records if machines.key_of(entry) in unlisted]
     doubts = [doubt for doubt in records.of(UnclearInput) if node_key(doubt.item or "") in unlisted]
     outside = [Observation(NO_MEMBER, True, entry.source, machines.name(entry)) for entry in unlisted.values()]
@@ -79,7 +79,7 @@ def _set_aside(
     return records.without([*unlisted_records, *doubts]), outside
 
 
-def _is_of_a_machine(entry: Observation | Hint) -> bool:
+def _is_of_a_machine(entry: Observation | ConditionalObservation) -> bool:
     """Return whether a record describes the machine that showed it. The cluster's settings can be queried from anywhere."""
-    is_installed = isinstance(entry, Hint) and entry.rank == INSTALLED
+    is_installed = isinstance(entry, ConditionalObservation) and entry.rank == INSTALLED
     return is_installed or entry.field.startswith(NODES) or entry.field in (WORKLOAD_PRODUCT, *OWN_FIELDS)

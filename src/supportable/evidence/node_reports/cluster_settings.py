@@ -17,7 +17,7 @@ from supportable.evidence.node_reports.members import are_different, node_key
 from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.node_reports.replacing import Claim, ReportIndex, make_claim, states_fact
 from supportable.evidence.node_reports.report import Report
-from supportable.evidence.readers.reader import FencingShown, Found, Hint
+from supportable.evidence.readers.reader import ConditionalObservation, FencingEvidence, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, NameList, Observation, ReportUse
 from supportable.facts.field_names import NODES
 
@@ -137,7 +137,7 @@ def _list_settings(report: Report, scope: ItemScope) -> dict[int, Claim]:
     return settings
 
 
-def _is_shared(entry: Found) -> bool:
-    if isinstance(entry, Observation | Hint):
+def _is_shared(entry: ReaderOutput) -> bool:
+    if isinstance(entry, Observation | ConditionalObservation):
         return entry.item != THIS_MACHINE
-    return isinstance(entry, NameList | FencingShown)
+    return isinstance(entry, NameList | FencingEvidence)

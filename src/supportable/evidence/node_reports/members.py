@@ -1,7 +1,7 @@
 """Decides which member of a cluster a machine is, and whether two reports are of one machine.
 
 A *report* is the bundle or archive of one machine at one time, and its *record* (`NodeReport`) has the machine's names and addresses.
-The host `vm17` may be the member `web2`: `identify` finds that from the cluster's configuration, which has an *entry* (`NodeEntry`) with
+The host `vm17` may be the member `web2`: `identify` finds that from the cluster's configuration, which has an *entry* (`NodeIdentity`) with
 the name, id and addresses of each node.
 
 Names are compared by *key* (`node_key`). A *stand-in* is a name such as `host0`, which `sos clean` puts in place of the real one.
@@ -14,7 +14,7 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.readers.reader import Found, Hint, Interface, LinkAddresses, NodeEntry
+from supportable.evidence.readers.reader import ConditionalObservation, LinkAddresses, NetworkInterface, NodeIdentity, ReaderOutput
 from supportable.facts.addresses import is_address
 from supportable.facts.fact import CollectedBy, NameList, NodeReport, Observation, UnclearInput
 from supportable.facts.field_names import NODES
@@ -56,7 +56,7 @@ def identify_node(record: NodeReport, own_evidence: EvidenceRecords, other_evide
     entries = own_entries or _list_entries(other_evidence)
     listed_members = own_evidence.members() or other_evidence.members()
     members = listed_members or [entry.name for entry in entries]
-    local_entries = [entry for entry in own_evidence.of(NodeEntry) if entry.is_local]
+    local_entries = [entry for entry in own_evidence.of(NodeIdentity) if entry.is_local]
     addresses = _list_addresses(own_evidence)
     local_names = [entry.name for entry in local_entries]
     names = [name for name in (record.machine, *local_names, record.host) if name]
@@ -92,7 +92,7 @@ def find_node(record: NodeReport, others: Sequence[NodeReport]) -> str:
     for other in peers:
         if is_same_machine(record, other):
             return other.machine
-    entries = [NodeEntry(*node, other.source) for other in peers for node in other.configured_nodes]
+    entries = [NodeIdentity(*node, other.source) for other in peers for node in other.configured_nodes]
     # Every cluster has a node 1, so an id counts only without a configuration of its own.
     node_id = None if record.configured_nodes else record.node_id
     entry = _find_entry(entries, node_id, sorted(list_names(record)), record.addresses)
@@ -126,7 +126,7 @@ def rename_record(record: NodeReport, names: Mapping[str, str]) -> NodeReport:
     return record._replace(machine=machine, host=machine if is_host_renamed else record.host, configured_nodes=configured)
 
 
-def rename_nodes(entry: Found, names: Mapping[str, str]) -> Found:
+def rename_nodes(entry: ReaderOutput, names: Mapping[str, str]) -> ReaderOutput:
     """Return a finding with new names for its nodes, which are listed by the key of the old ones."""
 
     def translate(name: str) -> str:
@@ -135,26 +135,28 @@ def rename_nodes(entry: Found, names: Mapping[str, str]) -> Found:
     match entry:
         case NameList(listing="nodes"):
             return entry._replace(names=tuple(map(translate, entry.names)))
-        case Observation(field="nodes") | Hint(field="nodes"):
+        case Observation(field="nodes") | ConditionalObservation(field="nodes"):
             return entry._replace(value=translate(str(entry.value)), item=entry.item and translate(entry.item))
-        case Observation() | Hint() | UnclearInput() if entry.item and entry.field.startswith(NODES):
+        case Observation() | ConditionalObservation() | UnclearInput() if entry.item and entry.field.startswith(NODES):
             return entry._replace(item=translate(entry.item))
-        case Observation() | Hint() if entry.seen_on:
+        case Observation() | ConditionalObservation() if entry.seen_on:
             return entry._replace(seen_on=translate(entry.seen_on))
     return entry
 
 
-def _list_entries(evidence: EvidenceRecords) -> list[NodeEntry]:
-    return [entry for entry in evidence.of(NodeEntry) if not entry.is_local]
+def _list_entries(evidence: EvidenceRecords) -> list[NodeIdentity]:
+    return [entry for entry in evidence.of(NodeIdentity) if not entry.is_local]
 
 
 def _list_addresses(evidence: EvidenceRecords) -> tuple[str, ...]:
-    interface_addresses = {interface.address for interface in evidence.of(Interface)}
+    interface_addresses = {interface.address for interface in evidence.of(NetworkInterface)}
     link_addresses = {address for links in evidence.of(LinkAddresses) for address in links.addresses}
     return tuple(sorted(interface_addresses | link_addresses))
 
 
-def _find_entry(entries: Sequence[NodeEntry], node_id: int | None, names: Sequence[str], addresses: Sequence[str]) -> NodeEntry | None:
+def _find_entry(
+    entries: Sequence[NodeIdentity], node_id: int | None, names: Sequence[str], addresses: Sequence[str]
+) -> NodeIdentity | None:
     """Return the only configured node with the machine's id, or else with its name or an address."""
     with_id = [entry for entry in entries if entry.node_id is not None]
     by_id = [entry for entry in with_id if entry.node_id == node_id]

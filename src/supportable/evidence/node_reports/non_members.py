@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_unlisted, node_key
 from supportable.evidence.node_reports.report import Report
-from supportable.evidence.readers.reader import INSTALLED, Hint, NodeEntry
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, NodeIdentity
 from supportable.facts.fact import ABSENT, THIS_MACHINE, MembershipSign, NodeReport, ReportUse
 from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 
@@ -84,7 +84,7 @@ def find_belonging(report: Report) -> MembershipSign:
 
 
 def _shows_a_cluster(evidence: EvidenceRecords) -> bool:
-    if evidence.has(NodeEntry) or evidence.member_lists():
+    if evidence.has(NodeIdentity) or evidence.member_lists():
         return True
-    in_use = evidence.without(hint for hint in evidence.of(Hint) if hint.rank == INSTALLED)
+    in_use = evidence.without(hint for hint in evidence.of(ConditionalObservation) if hint.rank == INSTALLED)
     return any(entry.value is not ABSENT for entry in in_use.showing(*_CLUSTER_FIELDS))

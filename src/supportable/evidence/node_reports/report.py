@@ -13,7 +13,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.items import ItemScope, ReportItem
 from supportable.evidence.node_reports.members import rename_nodes, rename_record
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 from supportable.facts.fact import CollectedBy, NodeReport, Source
 
 
@@ -26,7 +26,7 @@ class Report:
 
     def __init__(self, record: NodeReport) -> None:
         self.record = record
-        self.found: dict[int, Found] = {}
+        self.found: dict[int, ReaderOutput] = {}
         self.items: list[ReportItem] = []
         self.item_at: dict[Source, ReportItem] = {}
 

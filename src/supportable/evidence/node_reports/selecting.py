@@ -16,7 +16,7 @@ from supportable.evidence.node_reports.members import has_stand_in_name, identif
 from supportable.evidence.node_reports.non_members import find_belonging, set_non_members_aside
 from supportable.evidence.node_reports.replacing import replace_older
 from supportable.evidence.node_reports.report import Report, split_reports
-from supportable.evidence.readers.reader import NodeEntry
+from supportable.evidence.readers.reader import NodeIdentity
 from supportable.facts.fact import CollectedBy, NameList, NodeReport, Source
 
 
@@ -59,7 +59,7 @@ def _name_nodes(reports: Sequence[Report], evidence: EvidenceRecords) -> None:
     If the host `vm17` is the member `web2`, its report may use both names. Afterwards it says `web2` throughout, and so does another
     report of `vm17` that does not show the cluster.
     """
-    node_lists = EvidenceRecords(dict.fromkeys(entry._replace(source=Source("")) for entry in evidence.of(NameList, NodeEntry)))
+    node_lists = EvidenceRecords(dict.fromkeys(entry._replace(source=Source("")) for entry in evidence.of(NameList, NodeIdentity)))
     nodes_of_host: dict[str, set[str]] = {}
     for report in reports:
         report.record = identify_node(report.record, report.findings, node_lists)

@@ -21,7 +21,7 @@ from supportable.evidence.opening.walking import LoadedFile
 from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.reader_calls import WHOLE_FILE_READERS, FileResult
 from supportable.evidence.readers import open_reader
-from supportable.evidence.readers.reader import Evidence, Found, Unopened
+from supportable.evidence.readers.reader import Evidence, ReaderOutput, UnopenedFile
 from supportable.facts.asides import KeyNotes, Remark
 from supportable.facts.fact import INFERRED, SPARE_COPY, THIS_MACHINE, ArchiveLoss, NodeReport, Source, UnclearInput, UnreadFile
 from supportable.facts.namesakes import mark_namesake_entries
@@ -36,14 +36,14 @@ class WrittenFile(NamedTuple):
 
     name: str | None
     keys: KeyNotes
-    inferred: list[Found]
+    inferred: list[ReaderOutput]
 
 
 class FileRecords:
     """What the readers have found so far. Call `add` or `add_loose_files` for each path, and then `set_aside_copies`."""
 
     def __init__(self) -> None:
-        self.found: list[Found] = []
+        self.found: list[ReaderOutput] = []
         self.read: list[tuple[str, str]] = []  # Each file that was read to its end, with the names of its readers.
         self.unread: list[UnreadFile] = []  # The other files, with the reason.
         self.items: list[ReportItem] = []  # A description of each output that a reader recognised.
@@ -99,20 +99,20 @@ class FileRecords:
         self.unread = [entry for entry in self.unread if entry.file not in copies]
         self.unread += [UnreadFile(file, SPARE_COPY) for file in sorted(copies)]
 
-    def add(self, survey: ArchiveSurvey, loose_files: Callable[[], Iterable[LoadedFile | Unopened]]) -> None:
+    def add(self, survey: ArchiveSurvey, loose_files: Callable[[], Iterable[LoadedFile | UnopenedFile]]) -> None:
         """Read one path: its support archives by their layouts, and then its loose files by content."""
         first_record = len(self.found)
         for archive in survey.archives():
             self._add_archive(archive)
         self.unread += survey.unread
         for file, reason in survey.unread:
-            self._add_unopened(Unopened(file, reason))
+            self._add_unopened(UnopenedFile(file, reason))
         losses = survey.losses | self.add_loose_files(loose_files, survey)
         if losses:
             self._record_losses(losses, first_record)
 
     def add_loose_files(
-        self, loose_files: Callable[[], Iterable[LoadedFile | Unopened]], survey: ArchiveSurvey | None = None
+        self, loose_files: Callable[[], Iterable[LoadedFile | UnopenedFile]], survey: ArchiveSurvey | None = None
     ) -> dict[str, ArchiveLoss]:
         """Read files by their content, and return the archives among them that are damaged."""
         losses = {}
@@ -141,7 +141,7 @@ class FileRecords:
         self.found[first_found:], self.read[first_read:], self.unread[first_unread:] = verified
         return losses
 
-    def _add_unopened(self, file: Unopened, beginning: str = "") -> None:
+    def _add_unopened(self, file: UnopenedFile, beginning: str = "") -> None:
         """Record the fields that a skipped file might have shown."""
         # Imported lazily for fast startup: most files can be opened.
         from supportable.evidence.opening.unopened import RECORDS_MAX, describe_unopened
@@ -190,7 +190,7 @@ class FileRecords:
             self.unread.append(entry)
         return True
 
-    def _add_file(self, evidence: Evidence) -> list[Found]:
+    def _add_file(self, evidence: Evidence) -> list[ReaderOutput]:
         """Read one whole file, keep the result, and return its records."""
         result = read_file(evidence)
         readers, records, fault = result

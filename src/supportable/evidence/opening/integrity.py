@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 from supportable.evidence.layouts.expected_items import with_lost_item
 from supportable.evidence.opening.walking import LoadedFile
-from supportable.evidence.readers.reader import Found, Unopened
+from supportable.evidence.readers.reader import ReaderOutput, UnopenedFile
 from supportable.facts.fact import NodeReport, Observation, UnreadFile
 from supportable.facts.field_names import SERVICE
 
@@ -28,13 +28,13 @@ _REMEDY = "Add the cluster cmdlets with `Install-WindowsFeature RSAT-Clustering-
 class ManifestVerifier:
     """Tracks the manifests in one path and the hashes of their files. Call `see` for each file, then `drop_unverified`."""
 
-    def __init__(self, reopen: Callable[[], Iterable[LoadedFile | Unopened]]) -> None:
+    def __init__(self, reopen: Callable[[], Iterable[LoadedFile | UnopenedFile]]) -> None:
         self._reopen = reopen
         self._manifests: list[NodeReport] = []
         self._unhashed_names: set[str] = set()
         self._digests: dict[str, str] = {}
 
-    def see(self, member: LoadedFile, records: Iterable[Found]) -> None:
+    def see(self, member: LoadedFile, records: Iterable[ReaderOutput]) -> None:
         """Record a file, and hash it if it is in the folder of a manifest seen so far."""
         self._manifests += [entry for entry in records if isinstance(entry, NodeReport)]
         if self._is_in_bundle(member.name):
@@ -46,8 +46,8 @@ class ManifestVerifier:
         return any(name.startswith(_folder_prefix(manifest)) for manifest in self._manifests)
 
     def drop_unverified(
-        self, records: Sequence[Found], read: Sequence[tuple[str, str]], unread: Sequence[UnreadFile]
-    ) -> tuple[list[Found], list[tuple[str, str]], list[UnreadFile]]:
+        self, records: Sequence[ReaderOutput], read: Sequence[tuple[str, str]], unread: Sequence[UnreadFile]
+    ) -> tuple[list[ReaderOutput], list[tuple[str, str]], list[UnreadFile]]:
         """Return the records, read files and unread files, with files that fail verification moved to the unread ones."""
         if not self._manifests:
             return list(records), list(read), list(unread)
@@ -58,7 +58,7 @@ class ManifestVerifier:
         still_read = [(file, readers) for file, readers in read if file not in broken_files]
         return self._keep_verified(records, broken_files), still_read, self._list_unread(unread, broken_files)
 
-    def _complete_manifests(self, records: Sequence[Found]) -> list[Found]:
+    def _complete_manifests(self, records: Sequence[ReaderOutput]) -> list[ReaderOutput]:
         """Add the gaps that the collector did not record to each manifest. Return the records with these manifests."""
         completed = {manifest.source: _with_unrecorded_gaps(manifest, records) for manifest in self._manifests}
         self._manifests = list(completed.values())
@@ -73,14 +73,14 @@ class ManifestVerifier:
             if isinstance(member, LoadedFile) and member.name in unhashed:
                 self._digests[member.name] = _sha256(member.data)
 
-    def _keep_verified(self, records: Sequence[Found], broken_files: dict[str, str]) -> list[Found]:
+    def _keep_verified(self, records: Sequence[ReaderOutput], broken_files: dict[str, str]) -> list[ReaderOutput]:
         """Drop the records of broken files. Of an incomplete file, keep only what a part of a text can show."""
         # Imported lazily: most runs read no bundle with a manifest.
         from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 
         # Failed items have no file, so an item that is both reported as lacking and present is incomplete.
         incomplete = {file for manifest in self._manifests for file, _ in manifest.missing_items if file in self._digests}
-        kept_records: list[Found] = []
+        kept_records: list[ReaderOutput] = []
         for entry in records:
             if entry.source.file in broken_files:
                 continue
@@ -141,7 +141,7 @@ def _sha256(data: bytes) -> str:
     return sha256(data).hexdigest()
 
 
-def _with_unrecorded_gaps(bundle: NodeReport, records: Sequence[Found]) -> NodeReport:
+def _with_unrecorded_gaps(bundle: NodeReport, records: Sequence[ReaderOutput]) -> NodeReport:
     """Return a bundle's entry with the missing cmdlets as a failure, if its list of services shows a running Windows cluster.
 
     Earlier Windows collectors took missing cluster cmdlets for a machine without a cluster. Such a bundle has `Get-Service.xml` with a

@@ -12,7 +12,7 @@ from itertools import islice
 
 from supportable.evidence.names import name_of
 from supportable.evidence.pasted.unwrapping import is_document
-from supportable.evidence.readers.reader import Evidence, Found
+from supportable.evidence.readers.reader import Evidence, ReaderOutput
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
@@ -28,7 +28,7 @@ _AS_PEOPLE_WRITE = re.compile(r"[A-Z]\w*(?: [\w.]+)+")
 """Neither the host `hana1`, nor the package `mariadb-5.5.68`, nor the client `psql (PostgreSQL) 12.4`."""
 
 
-def find_other_applications(evidence: Evidence, records: list[Found]) -> Iterator[Program]:
+def find_other_applications(evidence: Evidence, records: list[ReaderOutput]) -> Iterator[Program]:
     """Yield the releases that a file names, if it gave an application. `records` are those that its reader yielded."""
     known_values = {
         entry.value

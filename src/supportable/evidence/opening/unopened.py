@@ -11,7 +11,7 @@ import re
 
 from supportable.evidence.archives.members import archive_kind
 from supportable.evidence.layouts.expected_items import EXPECTED_BY_FILE, ExpectedField, describe_missed_file
-from supportable.evidence.readers.reader import Unopened
+from supportable.evidence.readers.reader import UnopenedFile
 from supportable.facts.fact import UnclearInput
 from supportable.facts.field_names import NODES
 
@@ -27,7 +27,7 @@ _PRIVATE = ("authkey", "lost+found")
 """Only root may read these, and they show nothing."""
 
 
-def describe_unopened(file: Unopened, beginning: str) -> list[UnclearInput]:
+def describe_unopened(file: UnopenedFile, beginning: str) -> list[UnclearInput]:
     """Return a record for each field that a file should have shown. `beginning` is the text with which it starts, if known."""
     name = _COMPRESSED.sub("", file.name.rpartition("/")[2])
     if name in EXPECTED_BY_FILE:
@@ -39,7 +39,7 @@ def describe_unopened(file: Unopened, beginning: str) -> list[UnclearInput]:
     return [describe_missed_file(file.name, entry, f"was skipped ({file.reason})", _REMEDY) for entry in expected]
 
 
-def _may_be_evidence(file: Unopened, name: str, beginning: str) -> bool:
+def _may_be_evidence(file: UnopenedFile, name: str, beginning: str) -> bool:
     """Whether a file may be text or an archive that a reader would know. `name` lacks the folder and an ending such as `.gz`."""
     if not file.has_content or name in _PRIVATE or _NO_TEXT.search(name):
         return False

@@ -5,7 +5,7 @@ A path is walked twice:
 1. `list_bundle` yields a `ListedFile` for each file without opening it, so that `archives/survey.py` can find vendors' support archives.
 2. `open_bundle` reads the files that those archives do not cover, and yields a `LoadedFile` with the bytes of each.
 
-Every skipped file is yielded as `Unopened` with a reason, so that it cannot be mistaken for a checked one. Iteration is lazy, and nothing
+Every skipped file is yielded as `UnopenedFile` with a reason, so that it cannot be mistaken for a checked one. Iteration is lazy, and nothing
 is written. Below, `where` is a path on disk, and `name` is what the user is shown: `/tmp/case/n1/cib.xml` is `case/n1/cib.xml`.
 """
 
@@ -40,7 +40,7 @@ from supportable.evidence.archives.members import (
     reading_order,
     size_text,
 )
-from supportable.evidence.readers.reader import Unopened
+from supportable.evidence.readers.reader import UnopenedFile
 
 __all__ = ["LoadedFile", "is_yaml_file", "list_bundle", "list_files", "name_files", "name_paths", "open_bundle", "open_files"]
 
@@ -97,7 +97,7 @@ def is_yaml_file(path: Path) -> bool:
     return False
 
 
-def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: str = "") -> Iterator[LoadedFile | Unopened]:
+def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: str = "") -> Iterator[LoadedFile | UnopenedFile]:
     """Yield each file in `path`, or why it was not read, in name order (archive order for a compressed tar).
 
     Only problems with `path` itself are raised: `UsageError` if it is missing or is neither a file nor a directory, and `EvidenceError` if
@@ -139,7 +139,7 @@ def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: 
 
 def open_files(
     files: Iterable[tuple[str, bytes]], bytes_max: int | None = None, covered: Callable[[str], bool] | None = None
-) -> Iterator[LoadedFile | Unopened]:
+) -> Iterator[LoadedFile | UnopenedFile]:
     """Like `open_bundle`, but for in-memory files given as names and bytes."""
     quota = Quota(bytes_max, covered)
     for name, data in files:
@@ -216,7 +216,9 @@ def _shorten(names: list[str], limit: int) -> int:
     return omitted_count
 
 
-def _read_directory(disk_path: str, listing: tuple[list[str], int], name: str, quota: Quota, depth: int) -> Iterator[LoadedFile | Unopened]:
+def _read_directory(
+    disk_path: str, listing: tuple[list[str], int], name: str, quota: Quota, depth: int
+) -> Iterator[LoadedFile | UnopenedFile]:
     entries, omitted = listing
     for entry in entries:
         child_path, child_name = os.path.join(disk_path, entry), f"{name}/{printable_name(entry)}"  # noqa: PTH118  # 20,000 `Path`s take a second
@@ -227,31 +229,31 @@ def _read_directory(disk_path: str, listing: tuple[list[str], int], name: str, q
             if not stat.S_ISDIR(status.st_mode):
                 members = _read_entry(child_path, status, child_name, quota)
             elif depth >= DEPTH_MAX:
-                members = iter([Unopened(child_name, f"a directory more than {DEPTH_MAX} levels deep, which was not searched")])
+                members = iter([UnopenedFile(child_name, f"a directory more than {DEPTH_MAX} levels deep, which was not searched")])
             else:
                 members = _read_directory(child_path, _list_directory(child_path), child_name, quota, depth + 1)
         except OSError as error:
-            members = iter([Unopened(child_name, _describe_read_error(error))])
+            members = iter([UnopenedFile(child_name, _describe_read_error(error))])
         yield from members
     if omitted:
         quota.count_skipped(omitted)
 
 
-def _read_entry(disk_path: str, status: os.stat_result, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
+def _read_entry(disk_path: str, status: os.stat_result, name: str, quota: Quota) -> Iterator[LoadedFile | UnopenedFile]:
     """Yield the contents of one directory entry. Links and special files are never opened."""
     if not quota.admits(name):
         return
     if stat.S_ISLNK(status.st_mode):
-        yield Unopened(name, _LINK, has_content=False)
+        yield UnopenedFile(name, _LINK, has_content=False)
     elif not stat.S_ISREG(status.st_mode):
-        yield Unopened(name, f"{_describe_special(status.st_mode)}, which is not read", has_content=False)
+        yield UnopenedFile(name, f"{_describe_special(status.st_mode)}, which is not read", has_content=False)
     else:
         try:
             file = _open_checked(disk_path, status, _FLAGS | _NOFOLLOW)
         except FileRefused as refused:
-            yield Unopened(name, str(refused))
+            yield UnopenedFile(name, str(refused))
         except OSError as error:
-            yield Unopened(name, _LINK if error.errno == errno.ELOOP else _describe_read_error(error))
+            yield UnopenedFile(name, _LINK if error.errno == errno.ELOOP else _describe_read_error(error))
         else:
             yield from _read_file_or_archive(file, name, quota)
 
@@ -266,7 +268,7 @@ def _open_checked(disk_path: str, checked_status: os.stat_result, flags: int) ->
     return file
 
 
-def _read_file_or_archive(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | Unopened]:
+def _read_file_or_archive(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | UnopenedFile]:
     """Yield an open file, or its members if its content shows that it is an archive. Close it afterwards."""
     with file:
         try:
@@ -275,15 +277,15 @@ def _read_file_or_archive(file: BinaryIO, name: str, quota: Quota) -> Iterator[L
             kind = archive_kind(file.read(512))
             file.seek(0)
         except OSError as error:
-            yield Unopened(name, _describe_read_error(error))
+            yield UnopenedFile(name, _describe_read_error(error))
             return
         if kind is None and size < 512 and _ARCHIVE_NAME.search(name):
             # Too little is left to tell what it is. A copy to a full disk leaves an empty file.
-            yield Unopened(name, "it is named as an archive, but is too short to be one", damaged_archive=name)
+            yield UnopenedFile(name, "it is named as an archive, but is too short to be one", damaged_archive=name)
         elif kind is None:
             yield _read_plain_file(file, size, name, quota)
         elif size > BYTES_MAX:
-            yield Unopened(name, f"it is {size_text(size)}; archives over {size_text(BYTES_MAX)} are not opened")
+            yield UnopenedFile(name, f"it is {size_text(size)}; archives over {size_text(BYTES_MAX)} are not opened")
         elif kind == "zip":
             # Imported lazily: most runs read one small file and need no archive support.
             from supportable.evidence.archives.zips import zip_members
@@ -294,10 +296,10 @@ def _read_file_or_archive(file: BinaryIO, name: str, quota: Quota) -> Iterator[L
 
             yield from plain_members(file, name, quota) if kind == "tar" else packed_members(file, kind, name, quota)
         else:
-            yield Unopened(name, f"{kind} archives are not supported: extract it and specify the directory")
+            yield UnopenedFile(name, f"{kind} archives are not supported: extract it and specify the directory")
 
 
-def _read_plain_file(file: BinaryIO, size: int, name: str, quota: Quota) -> LoadedFile | Unopened:
+def _read_plain_file(file: BinaryIO, size: int, name: str, quota: Quota) -> LoadedFile | UnopenedFile:
     try:
         if size > FILE_BYTES_MAX:
             quota.spend(BEGINNING_BYTES)
@@ -310,9 +312,9 @@ def _read_plain_file(file: BinaryIO, size: int, name: str, quota: Quota) -> Load
             return describe_oversized(name, len(data), data)
         quota.spend(len(data))
     except OSError as error:
-        return Unopened(name, _describe_read_error(error))
+        return UnopenedFile(name, _describe_read_error(error))
     except FileRefused as refused:
-        return Unopened(name, str(refused))
+        return UnopenedFile(name, str(refused))
     return LoadedFile(name, data)
 
 

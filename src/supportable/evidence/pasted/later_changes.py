@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from supportable.evidence.readers.pacemaker.pacemaker_options import NEW_NAMES, OPTIONS, WATCHDOG_TIMEOUTS
 from supportable.evidence.readers.pacemaker.pacemaker_values import value
-from supportable.evidence.readers.reader import DevicesFound, FencingShown, Found, Hint
+from supportable.evidence.readers.reader import ConditionalObservation, FencingEvidence, ReaderOutput, UsableFenceDevices
 from supportable.facts.fact import ABSENT, Observation, Source
 
 # `pcs -f FILE` and `crm(live)configure#` change only a copy, and do not match.
@@ -28,29 +28,29 @@ def changes_cluster(command: str) -> bool:
     return any(form.match(command) for form in (_SETS_PROPERTY, _CHANGES_DEVICES, _CHANGES_SBD))
 
 
-def after_change(records: Sequence[Found], command: str, source: Source, *, succeeded: bool) -> list[Found]:
+def after_change(records: Sequence[ReaderOutput], command: str, source: Source, *, succeeded: bool) -> list[ReaderOutput]:
     """Return the records as they are after the command.
 
     Unless it `succeeded`, it may have failed or only been proposed. Then neither the old nor the new value is certain, and both go.
     """
     changed_fields, new_values = _read_change(command, source, _list_overridden_options(records))
     if _CHANGES_DEVICES.match(command):
-        records = [entry for entry in records if type(entry) not in (FencingShown, DevicesFound)]
+        records = [entry for entry in records if type(entry) not in (FencingEvidence, UsableFenceDevices)]
     if succeeded:
         return [*_without_fields(records, changed_fields), *new_values]
 
     # A field that already had the command's value has it either way.
     settings = {setting.field: setting.value for setting in new_values}
-    old_values = [entry for entry in records if isinstance(entry, (Observation, Hint))]
+    old_values = [entry for entry in records if isinstance(entry, (Observation, ConditionalObservation))]
     differing_fields = {entry.field for entry in old_values if settings.get(entry.field) != entry.value}
     return _without_fields(records, changed_fields & differing_fields)
 
 
-def _without_fields(records: Sequence[Found], fields: set[str]) -> list[Found]:
-    return [entry for entry in records if not (isinstance(entry, (Observation, Hint)) and entry.field in fields)]
+def _without_fields(records: Sequence[ReaderOutput], fields: set[str]) -> list[ReaderOutput]:
+    return [entry for entry in records if not (isinstance(entry, (Observation, ConditionalObservation)) and entry.field in fields)]
 
 
-def _list_overridden_options(records: Sequence[Found]) -> set[str]:
+def _list_overridden_options(records: Sequence[ReaderOutput]) -> set[str]:
     """Return the old names of renamed options that the outputs show only under their new names. Setting the old name has no effect."""
     options_shown = set()
     for entry in records:

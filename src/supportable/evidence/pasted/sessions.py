@@ -22,7 +22,7 @@ from supportable.evidence.pasted.paragraphs import Content, Span
 from supportable.evidence.readers.formats import FORMATS
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
-from supportable.evidence.readers.reader import DevicesFound, Evidence, Found, Hint, Interface
+from supportable.evidence.readers.reader import ConditionalObservation, Evidence, NetworkInterface, ReaderOutput, UsableFenceDevices
 from supportable.facts.fact import THIS_MACHINE, Observation, UnclearInput
 from supportable.facts.field_names import NODE_VERSION_FIELDS
 
@@ -90,7 +90,7 @@ _SHOWS_A_PART = re.compile(
     r"|-replica\b",
     re.IGNORECASE,
 )
-_MACHINE_RECORDS = (Observation, UnclearInput, Hint, Interface, DevicesFound)
+_MACHINE_RECORDS = (Observation, UnclearInput, ConditionalObservation, NetworkInterface, UsableFenceDevices)
 _COMMAND_CHARS_MAX = 150
 """A longer command may have its output on the same line."""
 _WMI_CLASS = re.compile(r"\bWin32_\w{1,60}", re.IGNORECASE)
@@ -125,7 +125,7 @@ class CommandOutput(NamedTuple):
             name=_name_output(self.name, command), text=text, lines_before=self.lines_before + lines_before, command=command
         )
 
-    def keep_proven(self, records: Iterable[Found]) -> Iterator[Found]:
+    def keep_proven(self, records: Iterable[ReaderOutput]) -> Iterator[ReaderOutput]:
         """Yield the records that this output supports. Partial output gives no complete list, no count and no absence."""
         is_partial = self.doubt is not None or _SHOWS_A_PART.search(self.command)
         return valid_for_partial_text(records) if is_partial else iter(records)
@@ -136,23 +136,23 @@ class CommandOutput(NamedTuple):
         runs_in_container = _IN_CONTAINER.match(self.command) is not None and _BACK_ON_HOST.match(self.command) is None
         return runs_in_container or _CONTAINER_ID.fullmatch(self.machine) is not None
 
-    def assign_machine(self, entry: Found) -> Found:
+    def assign_machine(self, entry: ReaderOutput) -> ReaderOutput:
         """Assign a record about `THIS_MACHINE` (whichever printed it), or a version of the application, to the machine in the prompt."""
         if self.machine and isinstance(entry, _MACHINE_RECORDS) and entry.item == THIS_MACHINE:
             return entry._replace(item=self.machine)
-        if isinstance(entry, Observation | Hint) and entry.field in NODE_VERSION_FIELDS and not self.is_from_container:
+        if isinstance(entry, Observation | ConditionalObservation) and entry.field in NODE_VERSION_FIELDS and not self.is_from_container:
             return entry._replace(seen_on=entry.seen_on or self.machine)
         return entry
 
 
-def without_own_machine(records: Sequence[Found]) -> list[Found]:
+def without_own_machine(records: Sequence[ReaderOutput]) -> list[ReaderOutput]:
     """Return what an output of a container says about the application and its members, without what it says about the container."""
     if all(isinstance(entry, _MACHINE_RECORDS) and entry.item is not None for entry in records):
         return []
     return without_unnamed_machine(records)
 
 
-def without_unnamed_machine(records: Sequence[Found]) -> list[Found]:
+def without_unnamed_machine(records: Sequence[ReaderOutput]) -> list[ReaderOutput]:
     """Return the records without those about the machine that printed them, unless they name it."""
     return [entry for entry in records if not (isinstance(entry, _MACHINE_RECORDS) and entry.item == THIS_MACHINE)]
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-from supportable.evidence.readers.reader import CUT, Evidence
+from supportable.evidence.readers.reader import CUT_CHARACTER, Evidence
 
 PASTED_CHARS_MAX = 64 * 1024
 """The maximum length of a file that is treated as possibly pasted together by hand."""
@@ -63,7 +63,7 @@ def unwrap_text(evidence: Evidence) -> Evidence:
 def _without_padding(text: str) -> str:
     """Remove NUL characters that only pad the end. The last of them may be half of one."""
     before, nul, after = text.partition("\0")
-    return before if before and nul and after.lstrip("\0") in ("", CUT) else text
+    return before if before and nul and after.lstrip("\0") in ("", CUT_CHARACTER) else text
 
 
 def _clean_text(text: str) -> str:

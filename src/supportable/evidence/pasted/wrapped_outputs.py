@@ -18,7 +18,7 @@ from supportable.evidence.pasted.commented_output import is_output, uncomment_bl
 from supportable.evidence.pasted.joined_lines import LOST_BREAKS, PASTE_AGAIN, looks_joined, with_breaks
 from supportable.evidence.pasted.sessions import CommandOutput, OutputDoubt, without_own_machine, without_unnamed_machine
 from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 
 _CONTAINER_REASON = "the system of a container is not that of a node, and was not used"
 _UNKNOWN_MACHINE_REASON = "it is not clear which machine printed this: print each name before its output, as in `echo $host; ssh $host ...`"
@@ -58,7 +58,7 @@ def why_unread(output: CommandOutput) -> str | None:
     return f"{LOST_BREAKS}: {PASTE_AGAIN}" if looks_joined(output.text) else None
 
 
-def limit_to_proven(output: CommandOutput, records: list[Found], reason: str | None) -> tuple[list[Found], list[str]]:
+def limit_to_proven(output: CommandOutput, records: list[ReaderOutput], reason: str | None) -> tuple[list[ReaderOutput], list[str]]:
     """Return the records that the output proves, each on its machine, and why anything was not used. `reason` is the reader's own."""
     where = f"line {output.lines_before + 1}"
     reasons = [reason] if reason else []

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.evidence.readers.reader import Found, Hint
+from supportable.evidence.readers.reader import ConditionalObservation, ReaderOutput
 from supportable.facts.fact import Observation
 
 OF_SERVER = "server"
@@ -19,16 +19,16 @@ OF_AGENT = "agent"
 """The next record was reported by the agent with this id."""
 
 
-def of_server(name: str, observations: Iterable[Observation]) -> Iterator[Observation | Hint]:
+def of_server(name: str, observations: Iterable[Observation]) -> Iterator[Observation | ConditionalObservation]:
     """Yield observations about the application on one of several servers, which may not be a member."""
     for observation in observations:
         yield observation
         if name:
-            yield Hint(OF_SERVER, name, observation.source)
+            yield ConditionalObservation(OF_SERVER, name, observation.source)
 
 
-def of_agent(agent: str, records: Iterable[Found]) -> Iterator[Found]:
+def of_agent(agent: str, records: Iterable[ReaderOutput]) -> Iterator[ReaderOutput]:
     """Yield what a Trento agent has reported, each entry after a label with the agent's id."""
     for entry in records:
-        yield Hint(OF_AGENT, agent, entry.source)
+        yield ConditionalObservation(OF_AGENT, agent, entry.source)
         yield entry

@@ -39,7 +39,7 @@ INSTALLED_PROGRAM = "nodes.installed_program"
 """Stands for the field in a hint at a program. Its value is the program's name, and `written` its version."""
 
 
-class Hint(NamedTuple):
+class ConditionalObservation(NamedTuple):
     """An observation that counts only under conditions which one file cannot show. `evidence/concluding/hints.py` resolves hints.
 
     The cluster's application must be in `applications`, and each field in `needs` must have one of its values. The kind of a watchdog,
@@ -71,7 +71,7 @@ class LinkAddresses(NamedTuple):
     source: Source
 
 
-class Interface(NamedTuple):
+class NetworkInterface(NamedTuple):
     """An address of the machine `item`, with its network and what carries it. `None` means that the evidence does not show it."""
 
     address: str
@@ -83,7 +83,7 @@ class Interface(NamedTuple):
     item: str = THIS_MACHINE
 
 
-class NodeEntry(NamedTuple):
+class NodeIdentity(NamedTuple):
     """What a cluster knows a node by. `evidence/node_reports/members.py` finds the node's report with it."""
 
     name: str
@@ -111,7 +111,7 @@ class ValidationRun(NamedTuple):
     """Whether it is not known to have tested the network, the storage and the system configuration."""
 
 
-class Part(NamedTuple):
+class FieldPart(NamedTuple):
     """One of the things that decide a field together, such as a disk. Its `value` is `None` on a node that does not see it.
 
     `evidence/concluding/node_views.py` joins the parts of all nodes. Parts with a `group` are compared with each other.
@@ -124,7 +124,7 @@ class Part(NamedTuple):
     group: str = ""
 
 
-class FencingShown(NamedTuple):
+class FencingEvidence(NamedTuple):
     """What one output shows of fencing. `evidence/fencing/` decides with it which members can be fenced."""
 
     setup: "FencingSetup"
@@ -133,7 +133,7 @@ class FencingShown(NamedTuple):
     """How many lines below `source` each device is, which stays true where the output is part of a longer file."""
 
 
-class DevicesFound(NamedTuple):
+class UsableFenceDevices(NamedTuple):
     """The fence devices that the machine `item` says it could use on `target`. `evidence/fencing/` draws the conclusions."""
 
     target: str
@@ -167,7 +167,7 @@ class GroupName(NamedTuple):
     source: Source
 
 
-class InGroup(NamedTuple):
+class ExchangeGroupRecord(NamedTuple):
     """A record about one of several Exchange groups (DAGs). It counts once `evidence/concluding/exchange_groups.py` has chosen that group.
 
     `name` is empty, and `members` incomplete, if the output does not show more. `source` takes the place of the entry's own.
@@ -175,34 +175,34 @@ class InGroup(NamedTuple):
 
     name: str
     members: tuple[str, ...]
-    entry: Observation | NameList | Hint
+    entry: Observation | NameList | ConditionalObservation
     source: Source
 
 
-Found = (
+ReaderOutput = (
     Observation
-    | InGroup
+    | ExchangeGroupRecord
     | GroupName
     | LinkAddresses
-    | Interface
-    | DevicesFound
+    | NetworkInterface
+    | UsableFenceDevices
     | NameList
     | Waiver
     | NodeReport
     | ParsedPhrase
     | Program
     | UnclearInput
-    | Hint
+    | ConditionalObservation
     | ValidationRun
-    | Part
-    | NodeEntry
-    | FencingShown
+    | FieldPart
+    | NodeIdentity
+    | FencingEvidence
     | OptionFile
 )
 """Anything that a reader can yield."""
 
 
-CUT = "\ufffd"
+CUT_CHARACTER = "\ufffd"
 """The last character of a file that ends within a character."""
 
 
@@ -218,7 +218,7 @@ class Evidence(NamedTuple):
         return self.text[:8192]
 
 
-class Unopened(NamedTuple):
+class UnopenedFile(NamedTuple):
     """A file, or the rest of an archive, that was not read, with the reason. For an oversized file, `beginning` holds its start."""
 
     name: str
@@ -240,7 +240,7 @@ class Reader(NamedTuple):
     name: str
     reads: str
     recognises: Callable[[Evidence], bool]
-    read: Callable[[Evidence], Iterable[Found]]
+    read: Callable[[Evidence], Iterable[ReaderOutput]]
     by_beginning: bool = False
     """Whether the facts are at the start of the file, as in a server's startup log, so that oversized files can be read too."""
 

@@ -21,10 +21,10 @@ def name_after_file(stem: str) -> str:
 def name_in_evidence(deployment: Deployment) -> str:
     """Return the cluster's name, or that of the one machine that the evidence is from, or an empty string."""
     # Imported lazily for fast startup: a deployment file has its name from its user.
-    from supportable.evidence.readers.naming.machines import machine_name, plain_words
+    from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 
     cluster = deployment.fact("cluster.name")
-    if isinstance(cluster, Known) and (name := plain_words(str(cluster.value))):
+    if isinstance(cluster, Known) and (name := short_printable_text(str(cluster.value))):
         return name
     # Prefer the machines on which the evidence was collected to all the nodes that it lists.
     machines = {record.machine for record in deployment.collected if record.use.is_current}

@@ -12,7 +12,7 @@ from supportable.evidence.concluding.exchange_groups import ExchangeGroup, keep_
 from supportable.evidence.concluding.exchange_servers import find_meant_groups, find_meant_servers, list_servers, mark_as_meant
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
-from supportable.evidence.readers.reader import Hint
+from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import NODE_LEVEL_FIELDS, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
@@ -55,14 +55,14 @@ def _split_versions(records: EvidenceRecords) -> dict[str, EvidenceRecords]:
     return parts
 
 
-def _group_by_version(records: EvidenceRecords, servers: Mapping[Source, str]) -> list[list[Hint]]:
+def _group_by_version(records: EvidenceRecords, servers: Mapping[Source, str]) -> list[list[ConditionalObservation]]:
     """Return for each version, the oldest first, the hints that mark its servers as meant."""
     # By server and field: its release and the levels of its updates.
     levels: dict[str, dict[str, Observation]] = {}
     for entry in records.of(Observation):
         if entry.field in NODE_LEVEL_FIELDS and entry.source in servers:
             levels.setdefault(servers[entry.source], {})[entry.field] = entry
-    by_version: dict[object, list[Hint]] = {}
+    by_version: dict[object, list[ConditionalObservation]] = {}
     for name in sorted(levels, key=lambda name: _version_sort_key(levels[name])):
         observations = list(levels[name].values())
         version = frozenset((entry.field, entry.value) for entry in observations)

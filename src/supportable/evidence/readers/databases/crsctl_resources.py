@@ -20,7 +20,7 @@ from typing import NamedTuple
 
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader, head_has
+from supportable.evidence.readers.reader import ConditionalObservation, Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 
@@ -47,14 +47,14 @@ class _InstanceRow(NamedTuple):
     source: Source
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the cluster software and its nodes if the table is of a cluster, and the database if there is one."""
     rows = list(_parse_rows(evidence))
     yield from _cluster_facts(rows)
     yield from _database_facts([row for row in rows if _DATABASE.fullmatch(row.resource)])
 
 
-def _cluster_facts(rows: list[_InstanceRow]) -> Iterator[Found]:
+def _cluster_facts(rows: list[_InstanceRow]) -> Iterator[ReaderOutput]:
     """Yield Clusterware and its nodes, if the rows name several servers or a resource that only a cluster has."""
     first_mentions = {row.server: row.source for row in reversed(rows) if row.server}
     if len(first_mentions) > 1:
@@ -67,17 +67,17 @@ def _cluster_facts(rows: list[_InstanceRow]) -> Iterator[Found]:
             yield from nodes_named([server], first_mentions[server], whole=False)
 
 
-def _database_facts(rows: list[_InstanceRow]) -> Iterator[Found]:
+def _database_facts(rows: list[_InstanceRow]) -> Iterator[ReaderOutput]:
     """Yield Oracle Database for each database, and RAC for one whose rows have different instance numbers."""
     first_rows: dict[str, _InstanceRow] = {}
     for row in rows:
         first_row = first_rows.setdefault(row.resource, row)
         if row is first_row:
-            yield Hint(WORKLOAD_PRODUCT, _APPLICATION, row.source, applications=(_APPLICATION,))
+            yield ConditionalObservation(WORKLOAD_PRODUCT, _APPLICATION, row.source, applications=(_APPLICATION,))
         # A database that fails over, or RAC One Node, has one instance. Tables from before and after a move repeat its number.
         elif row.instance and first_row.instance and row.instance != first_row.instance:
             yield Observation("cluster.service", "oracle-clusterware", row.source)
-            yield Hint("workload.topology", "real-application-clusters", row.source, applications=(_APPLICATION,))
+            yield ConditionalObservation("workload.topology", "real-application-clusters", row.source, applications=(_APPLICATION,))
 
 
 def _parse_rows(evidence: Evidence) -> Iterator[_InstanceRow]:

@@ -17,11 +17,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.result_tables import Cell, Result, Row, title_of
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, OptionFile, Reader, ServerOption
+from supportable.evidence.readers.reader import Evidence, OptionFile, Reader, ReaderOutput, ServerOption
 from supportable.facts.fact import NameList, Observation, Source
 from supportable.facts.signs import signs_named
 
@@ -74,7 +74,7 @@ def _is_off(row: Row) -> bool:
 
 def _cluster_facts(row: Row, cited_cell: Cell, file: str) -> Iterator[Observation]:
     yield Observation("workload.topology", "galera-cluster", Source(file, cited_cell.line, "wsrep"))
-    if "wsrepclustername" in row and (name := plain_words(row["wsrepclustername"].text)):
+    if "wsrepclustername" in row and (name := short_printable_text(row["wsrepclustername"].text)):
         yield Observation("cluster.name", name, Source(file, row["wsrepclustername"].line, "wsrep_cluster_name"))
 
 
@@ -190,7 +190,7 @@ def _select_for_signs(options: Sequence[ServerOption]) -> tuple[ServerOption, ..
     return tuple(option for option in options if option.name in names)
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the cluster that the server's sections configure, and the options that signs read."""
     lines = list(lines_of(evidence, "copy the file from the server again"))
     options = _read_options(lines, starts_in_server_section=True)

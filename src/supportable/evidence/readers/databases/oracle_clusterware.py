@@ -16,7 +16,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.databases.database_servers import server_facts
 from supportable.evidence.readers.databases.database_versions import servers_in
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
@@ -73,7 +73,7 @@ def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     yield Observation("cluster.service", "oracle-clusterware", source)
     option_letters = options or ""
     if "c" in option_letters:
-        yield Observation("cluster.name", plain_words(nodes[0][1]) or "", source)
+        yield Observation("cluster.name", short_printable_text(nodes[0][1]) or "", source)
         return
     checker = LineChecker(evidence.name, _AGAIN)
     whole = checker.of(numbered(map(_single_spaced, lines)), node_pattern, _VERSION.match) and "l" not in option_letters

@@ -17,10 +17,10 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.databases.patronictl import patroni
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.signs import release_numbered, shown_by_settings
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader
+from supportable.evidence.readers.reader import ConditionalObservation, Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 _SECTIONS = re.compile(r"(?m)^(scope|restapi|bootstrap|postgresql):(?:\s|$)")
@@ -35,7 +35,7 @@ def recognises(evidence: Evidence) -> bool:
     return len(keys) > 1 and not keys.isdisjoint(("scope", "restapi"))
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the configuration."""
     yield from patroni(Source(evidence.name, 1, "Patroni configuration"))
     lines = lines_of(evidence, "collect `patroni.yml` again")
@@ -45,10 +45,10 @@ def read(evidence: Evidence) -> Iterator[Found]:
             continue
         key, value = setting[1].strip(), setting[3]
         source = Source(evidence.name, number, key)
-        if key == "scope" and (name := plain_words(value)):
+        if key == "scope" and (name := short_printable_text(value)):
             yield Observation("cluster.name", name, source)
         elif key == "name" and (name := machine_name(value)):
-            yield Hint("nodes", name, source, THIS_MACHINE)
+            yield ConditionalObservation("nodes", name, source, THIS_MACHINE)
         elif key == "bin_dir" and (match := _RELEASE_IN_PATH.search(value)):
             if release := release_numbered("postgresql-*", match[1]):
                 yield Observation("workload.release", release, source, written=value)

@@ -20,11 +20,11 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.signs import release_numbered, shown_by_package, shown_by_settings
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `patronictl list` again and save its output"
@@ -51,7 +51,7 @@ def recognises(evidence: Evidence) -> bool:
     return any(_VERSION.fullmatch(line) or _COLUMNS.issubset(_split_cells(line)) for line in lines)
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts from the JSON, or else from the version lines, titles and tables in the text."""
     file = evidence.name
     lines = [line.strip() for line in lines_of(evidence, _AGAIN)]
@@ -66,7 +66,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     checker.settle()
 
 
-def _versions_and_titles(lines: list[str], file: str) -> Iterator[Found]:
+def _versions_and_titles(lines: list[str], file: str) -> Iterator[ReaderOutput]:
     for number, line in enumerate(lines, 1):
         source = Source(file, number, "Patroni version")
         if version := _VERSION.fullmatch(line):
@@ -74,7 +74,7 @@ def _versions_and_titles(lines: list[str], file: str) -> Iterator[Found]:
         elif member := _MEMBER_VERSIONS.fullmatch(line):
             yield from _member_versions(member, source)
         elif title := _TITLE.fullmatch(line):
-            if name := plain_words(title[1]):
+            if name := short_printable_text(title[1]):
                 yield Observation("cluster.name", name, Source(file, number, "Cluster"))
 
 
@@ -103,7 +103,7 @@ def _split_cells(line: str) -> list[str]:
     return [cell.strip() for cell in cells]
 
 
-def _table_facts(lines: list[str], source: Source, checker: LineChecker) -> Iterator[Found]:
+def _table_facts(lines: list[str], source: Source, checker: LineChecker) -> Iterator[ReaderOutput]:
     """Read the table whose header is the first line, and tell `checker` of a line inside it that is no row."""
     columns = _split_cells(lines[0])
     # A row of TSV may lack its last cells.
@@ -135,12 +135,12 @@ def _parse_json(lines: list[str], file: str) -> list[_Member]:
         raise UnreadableEvidence("its JSON is damaged or truncated", Place(file, 1), _AGAIN) from error
 
 
-def _member_facts(members: list[_Member], source: Source, *, whole: bool) -> Iterator[Found]:
+def _member_facts(members: list[_Member], source: Source, *, whole: bool) -> Iterator[ReaderOutput]:
     def column(title: str) -> list[str]:
         return list(dict.fromkeys(str(member[title]) for member in members if member.get(title, "") != ""))
 
     yield from patroni(source)
-    yield from (Observation("cluster.name", name, source) for name in map(plain_words, column("Cluster")) if name)
+    yield from (Observation("cluster.name", name, source) for name in map(short_printable_text, column("Cluster")) if name)
     if any(role.endswith(("Replica", "Standby")) for role in column("Role")):
         yield Observation("workload.topology", "streaming-replication", source)
     # `patronictl topology` draws a tree before the names.

@@ -28,7 +28,7 @@ from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.result_tables import Columns, Result, Row, results_in
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import NameList, Observation, Source
 
 _VALUE_PATTERNS = {
@@ -118,7 +118,7 @@ def recognises(evidence: Evidence) -> bool:
     return bool(sql_server_results.machines_by_line(results)) and sql_server_version.READER.recognises(evidence)
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts from the results and the version lines."""
     lines = lines_of(evidence, _AGAIN)
     servers, facts, results = _read_results(lines, evidence.name)

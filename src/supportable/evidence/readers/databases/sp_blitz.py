@@ -25,7 +25,7 @@ from supportable.evidence.readers.naming.windows_releases import windows_named
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.result_tables import Cell, Result, Row
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.evidence.readers.windows.windows_software import library, software_in
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
@@ -55,7 +55,7 @@ def recognises(evidence: Evidence) -> bool:
     return any(form.search(text) for form in (_VERSION_FINDING, _CLUSTER, _MODULE))
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts of the findings. With several servers in one result, only their versions can be told apart."""
     # A finding may be wrapped, so the lines are searched as one.
     lines = [" ".join(line.split()) for line in lines_of(evidence, "run `sp_Blitz @CheckServerInfo = 1` again and save its output")]
@@ -93,7 +93,7 @@ def _property_row(match: re.Match[str], source: Source) -> Row:
     return {title: Cell(text, line) for title, text in match.groupdict().items() if text}
 
 
-def _cluster_facts(match: re.Match[str], source: Source) -> Iterator[Found]:
+def _cluster_facts(match: re.Match[str], source: Source) -> Iterator[ReaderOutput]:
     """Yield the topology and some of the nodes. A mixture of instances and groups lists network names too, and gives neither."""
     yield Observation("workload.product", "sql-server", source)
     if match["solution"] in _TOPOLOGIES:

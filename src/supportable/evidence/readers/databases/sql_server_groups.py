@@ -20,7 +20,7 @@ from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.result_tables import Result, Row, title_of
-from supportable.evidence.readers.reader import Hint
+from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.facts.fact import ABSENT, NameList, Observation, Source
 
 _REPLICA_SETTINGS = ("availability_mode_desc", "failover_mode_desc", "secondary_role_allow_connections_desc")
@@ -44,7 +44,7 @@ def cluster_facts(results: Sequence[Result], file: str) -> Iterator[Observation 
         yield from _group_states(result, file, with_nodes=not has_member_list)
 
 
-def replica_signs(results: Sequence[Result], file: str) -> Iterator[Observation | Hint]:
+def replica_signs(results: Sequence[Result], file: str) -> Iterator[Observation | ConditionalObservation]:
     """Look up each replica's settings in the packs' table of signs, which says what a setting shows about a system."""
     for result in results:
         for row in result.rows:

@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.parsing.result_tables import Columns, filled_lines, results_in
-from supportable.evidence.readers.reader import Hint
+from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.evidence.readers.windows.windows_software import Entry, library, software_in
 from supportable.facts.fact import Observation, Source
 
@@ -49,7 +49,7 @@ def modules_in(lines: Sequence[str], file: str) -> list[Entry]:
     return entries
 
 
-def module_facts(lines: Sequence[str], file: str) -> Iterator[Observation | Hint]:
+def module_facts(lines: Sequence[str], file: str) -> Iterator[Observation | ConditionalObservation]:
     """Yield the third-party software among the files, and the product SQL Server if the text names the view.
 
     The files alone do not show the cluster's application, because our collector lists those of any instance.

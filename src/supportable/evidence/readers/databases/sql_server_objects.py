@@ -14,10 +14,10 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.databases.database_servers import product_facts
 from supportable.evidence.readers.databases.sql_server_version import edition_of
-from supportable.evidence.readers.naming.machines import plain_words
+from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.naming.signs import no_application
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.evidence.readers.windows.clixml_windows import named_machine
 from supportable.facts.fact import Observation, Source
 from supportable.facts.instances import UNCLUSTERED
@@ -27,7 +27,7 @@ _CLUSTER_TYPES = {"wsfc": "mscs"}
 """`External` is mostly Pacemaker, but not always."""
 
 
-def sql_server(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | Hint]:
+def sql_server(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts from the PowerShell objects of one output, which are grouped by kind."""
     yield from _registry_facts(objects["sql-instance"])
     for group in objects["sql-group"]:
@@ -35,7 +35,7 @@ def sql_server(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Ob
     yield from _replica_facts(objects["sql-replica"])
 
 
-def _registry_facts(instances: Sequence[PowerShellObject]) -> Iterator[Observation | Hint]:
+def _registry_facts(instances: Sequence[PowerShellObject]) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts of the clustered instances or, if there are none, of all instances but Express."""
     clustered = [instance for instance in instances if any(_cluster_setup(instance))]
     common_topology = list(_topology_hints(clustered))
@@ -46,7 +46,7 @@ def _registry_facts(instances: Sequence[PowerShellObject]) -> Iterator[Observati
         # Only Express is installed, so SQL Server's services must not make it the cluster's application either.
         yield no_application(Source(instances[0].file, instances[0].line))
     for instance in relevant_instances:
-        name = (plain_words(instance.word("InstanceName")) or "").upper()
+        name = (short_printable_text(instance.word("InstanceName")) or "").upper()
         if not clustered:
             name = UNCLUSTERED + name
         facts = list(_instance_facts(instance))
@@ -78,7 +78,7 @@ def reported_version(patch_level: str) -> str | None:
 def _instance_facts(instance: PowerShellObject) -> Iterator[Observation]:
     level = _PATCH_LEVEL.fullmatch(instance.word("PatchLevel"))
     cited = instance.get("PatchLevel") or instance
-    name = plain_words(instance.word("InstanceName")) or "Setup"
+    name = short_printable_text(instance.word("InstanceName")) or "Setup"
     source = Source(cited.file, cited.line, f"registry, {name}")
     edition = list(edition_of(instance.word("Edition"), source))
     version, machine = reported_version(instance.word("PatchLevel")), named_machine(instance)
@@ -93,7 +93,7 @@ def _instance_facts(instance: PowerShellObject) -> Iterator[Observation]:
     yield from edition
 
 
-def _topology_hints(clustered: Sequence[PowerShellObject]) -> Iterator[Hint]:
+def _topology_hints(clustered: Sequence[PowerShellObject]) -> Iterator[ConditionalObservation]:
     """Yield the topologies that all these instances are set up for.
 
     They are hints of the rank `INSTALLED`, which a stronger source overrules: the cluster's resources show what is really in use.
@@ -111,7 +111,7 @@ def _topology_hints(clustered: Sequence[PowerShellObject]) -> Iterator[Hint]:
         places["availability-group"] = "registry, HADR_Enabled"
     for topology, place in places.items():
         source = Source(clustered[0].file, clustered[0].line, place)
-        yield Hint("workload.topology", topology, source, rank=INSTALLED, applications=("sql-server",))
+        yield ConditionalObservation("workload.topology", topology, source, rank=INSTALLED, applications=("sql-server",))
 
 
 def _product_and_topology(cited: PowerShellObject, command: str) -> Iterator[Observation]:

@@ -21,7 +21,7 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.naming.windows_releases import server_builds, windows_named
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 from supportable.facts.fields import FIELDS
 
@@ -61,14 +61,14 @@ _LOG_CHARS_MAX = 200_000
 """The number of characters after a version that are searched for facts about the machine."""
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts about each server in the text."""
     lines = lines_of(evidence, "run `SELECT @@VERSION` again and save its output")
     yield from server_facts(servers_in(lines, evidence.name, {}))
     yield from system_signs(lines, evidence.name)
 
 
-def system_signs(lines: Sequence[str], file: str) -> Iterator[Found]:
+def system_signs(lines: Sequence[str], file: str) -> Iterator[ReaderOutput]:
     """Look up the name and build of Windows in the packs' table of signs, provided that all servers in the text show the same."""
     systems = []
     for number, line in enumerate(lines, 1):

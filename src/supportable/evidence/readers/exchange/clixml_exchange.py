@@ -13,10 +13,10 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild, exchange_build
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.parsing.completeness import nodes_named
-from supportable.evidence.readers.reader import Hint, InGroup
+from supportable.evidence.readers.reader import ConditionalObservation, ExchangeGroupRecord
 from supportable.evidence.readers.windows.windows_settings import settings_of
 from supportable.facts.fact import ABSENT, NameList, Observation, Source, SourceKind
 
@@ -65,7 +65,7 @@ def _node_facts(server: PowerShellObject, command: str, machine: str) -> Iterato
     if version is not None and build is not None and build.release is not None:
         yield observed("nodes.workload_release", build.release, version, f"{command}.AdminDisplayVersion", machine)
     site = server.at("Site", "Name")
-    if site is not None and (site_name := plain_words(site.text)):
+    if site is not None and (site_name := short_printable_text(site.text)):
         yield observed("nodes.ad_site", site_name, site, f"{command}.Site.Name", machine)
 
 
@@ -82,7 +82,7 @@ def mailbox_server(server: PowerShellObject, command: str) -> Iterator[Observati
         yield observed("workload.topology", "database-availability-group", group, place)
 
 
-def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observation | NameList | InGroup]:
+def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observation | NameList | ExchangeGroupRecord]:
     """Yield the facts of `Get-DatabaseAvailabilityGroup`.
 
     With several groups, each fact is wrapped in an `ExchangeGroupRecord`, and a later step picks the user's group by other evidence.
@@ -92,9 +92,12 @@ def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observat
         return
     for group in groups:
         members, _ = _member_names(group)
-        facts: tuple[Observation | NameList | Hint, ...] = (*_group_facts(group), *settings_of({"availability-group": [group]}))
+        facts: tuple[Observation | NameList | ConditionalObservation, ...] = (
+            *_group_facts(group),
+            *settings_of({"availability-group": [group]}),
+        )
         for entry in facts:
-            yield InGroup(machine_name(group.word("Name")), tuple(members), entry, entry.source)
+            yield ExchangeGroupRecord(machine_name(group.word("Name")), tuple(members), entry, entry.source)
 
 
 def _group_facts(group: PowerShellObject) -> Iterator[Observation | NameList]:

@@ -19,7 +19,7 @@ from typing import NamedTuple
 
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
-from supportable.evidence.readers.reader import InGroup
+from supportable.evidence.readers.reader import ExchangeGroupRecord
 from supportable.facts.fact import Observation
 
 _COMMAND = "Get-MailboxDatabaseCopyStatus"
@@ -38,7 +38,7 @@ class _Copy(NamedTuple):
     seen: PowerShellObject
 
 
-def database_copies(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observation | InGroup]:
+def database_copies(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observation | ExchangeGroupRecord]:
     """Yield the facts from the copies of one output."""
     parsed_copies = [_parse_copy(ps_object) for ps_object in ps_objects]
     # If a copy is listed twice, its last state counts.
@@ -58,7 +58,7 @@ def database_copies(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observat
     for group in groups:
         members = tuple(dict.fromkeys(copy.server for copy in group))
         for entry in _observe_group(group, has_all_databases=has_all_databases):
-            yield InGroup("", members, entry, entry.source)
+            yield ExchangeGroupRecord("", members, entry, entry.source)
 
 
 def _observe_group(copies: Sequence[_Copy], *, has_all_databases: bool) -> Iterator[Observation]:

@@ -20,7 +20,7 @@ from dataclasses import dataclass, field
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild, exchange_build
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.windows_releases import DOMAIN_CONTROLLER, DOMAIN_ROLES, SERVER, dotnet_of, server_builds
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
@@ -178,7 +178,7 @@ def _run_values(run: _SetupRun) -> Iterator[tuple[str, _CitedValue]]:
     # On a stand-alone machine this is the workgroup name: Setup queries Win32_ComputerSystem, as it does for DomainRole.
     role_number = int(role) if role.isdigit() else 0
     is_in_domain = DOMAIN_ROLES.get(role_number) in ("member-server", "domain-controller")
-    if is_in_domain and (words := plain_words(domain)):
+    if is_in_domain and (words := short_printable_text(domain)):
         yield "nodes.domain", _CitedValue(words.casefold(), line, "[Setting:ComputerDomain]")
     number, line = run.settings.get("ClrReleaseNumber", ("", 0))
     framework = dotnet_of(int(number)) if re.fullmatch("[0-9]{6,7}", number) else None

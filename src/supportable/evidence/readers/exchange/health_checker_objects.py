@@ -13,7 +13,7 @@ from supportable.evidence.readers.exchange.clixml_exchange import exchange_serve
 from supportable.evidence.readers.exchange.health_checker_memory import compare_counter
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 from supportable.evidence.readers.windows.clixml_windows import computer_system, operating_system
 from supportable.evidence.readers.windows.windows_settings import settings_of
 from supportable.evidence.readers.windows.windows_software_objects import software
@@ -22,7 +22,7 @@ SERVER_CORE = "(Server Core)"
 """What newer versions of the script add to the name of Windows. Its absence shows nothing."""
 
 
-def health_checker(result: PowerShellObject) -> Iterator[Found]:
+def health_checker(result: PowerShellObject) -> Iterator[ReaderOutput]:
     """Yield the facts of one Health Checker result."""
     name = result.get("ServerName")
     server = result.at("ExchangeInformation", "GetExchangeServer")
@@ -31,7 +31,7 @@ def health_checker(result: PowerShellObject) -> Iterator[Found]:
     yield from _machine_facts(result, machine)
 
 
-def _exchange_facts(result: PowerShellObject, machine: str) -> Iterator[Found]:
+def _exchange_facts(result: PowerShellObject, machine: str) -> Iterator[ReaderOutput]:
     server = result.at("ExchangeInformation", "GetExchangeServer")
     if server is not None and not server.is_nil:
         yield from exchange_server(server, "ExchangeInformation.GetExchangeServer", machine)
@@ -48,7 +48,7 @@ def _exchange_facts(result: PowerShellObject, machine: str) -> Iterator[Found]:
             yield observed("workload.cumulative_update", int(number[1]), update, f"{build}.CU")
 
 
-def _machine_facts(result: PowerShellObject, machine: str) -> Iterator[Found]:
+def _machine_facts(result: PowerShellObject, machine: str) -> Iterator[ReaderOutput]:
     place = "OSInformation.BuildInformation.OperatingSystem"
     os_object = result.at(*place.split("."))
     if os_object is not None:
@@ -72,7 +72,7 @@ def _machine_facts(result: PowerShellObject, machine: str) -> Iterator[Found]:
         yield observed("nodes.dotnet", framework.text or "", framework, place, machine)
 
 
-def _credential_guard(result: PowerShellObject, machine: str) -> Iterator[Found]:
+def _credential_guard(result: PowerShellObject, machine: str) -> Iterator[ReaderOutput]:
     """Yield whether Credential Guard is configured or running, as the script decides it. Its older versions export that result."""
     script_result = result.at("OSInformation", "CredentialGuardEnabled")
     registry_value = result.at("OSInformation", "RegistryValues", "CredentialGuard")

@@ -27,7 +27,7 @@ from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.naming.windows_releases import release_in, windows_named
 from supportable.evidence.readers.parsing.clixml_objects import printed_object
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Absence, Observation, Source, Value
 
 # Recognises text with the name and version of the script, or with one of its own headings.
@@ -49,7 +49,7 @@ _Values = dict[tuple[str, str], SourcedText]
 """The values of a report, by section and label."""
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts about the server."""
     values = _parse_values(lines_of(evidence, "use the .xml file that the Health Checker wrote to the same folder"), evidence.name)
     name = values.get((_EXCHANGE_SECTION, "Name"))
@@ -104,7 +104,7 @@ def _read_truth(result: SourcedText) -> bool | None:
     return _TRUTHS.get(result.text.partition(" ")[0])
 
 
-def _hardware_facts(values: _Values, machine: str) -> Iterator[Found]:
+def _hardware_facts(values: _Values, machine: str) -> Iterator[ReaderOutput]:
     kind = values.get((_HARDWARE, "Type"))
     facts = []
     if kind is not None:
@@ -124,7 +124,7 @@ def _hardware_facts(values: _Values, machine: str) -> Iterator[Found]:
         yield observe_dynamic_memory(is_detected, kind.text if kind else "", dynamic.source, machine)
 
 
-def _memory_facts(values: _Values, file: str) -> Iterator[Found]:
+def _memory_facts(values: _Values, file: str) -> Iterator[ReaderOutput]:
     """Look up the memory and the page file in the packs' tables, as if they were properties of Win32_ComputerSystem."""
     memory, page_file = values.get((_HARDWARE, "Physical Memory")), values.get((_OS_SECTION, "PageFile"))
     settings: dict[str, tuple[str, int]] = {}

@@ -19,7 +19,7 @@ from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind
 from supportable.evidence.readers.naming.kernel_releases import running_kernel
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, DISTRIBUTIONS, release_of
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.naming.other_systems import or_other_system
 from supportable.evidence.readers.naming.windows_releases import (
@@ -141,7 +141,7 @@ def _windows_domain(facts: YamlNode, machine: str) -> Iterator[Observation]:
     if member.text == "false":
         yield Observation("nodes.domain", ABSENT, member.source, machine)
     elif member.text == "true" and domain is not None:
-        if domain_name := plain_words(domain.text):
+        if domain_name := short_printable_text(domain.text):
             yield Observation("nodes.domain", domain_name.casefold(), domain.source, machine)
 
 

@@ -18,7 +18,7 @@ from supportable.evidence.readers.naming.other_systems import read_system_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.naming.windows_releases import functional_levels
 from supportable.evidence.readers.parsing.texts import SourcedText, find_line, lines_of, observe_listed
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.evidence.readers.windows.failover_cluster import WORKGROUP
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Value
 
@@ -50,7 +50,7 @@ def _firmware_parser(part: str) -> Callable[[str, Source], Iterator[Observation]
     return parse
 
 
-def _read_dpkg_status(text: str, source: Source) -> Iterator[Found]:
+def _read_dpkg_status(text: str, source: Source) -> Iterator[ReaderOutput]:
     """Read the "not installed" message or the version from `dpkg -s`. The replies of `rpm -q` are package lists."""
     missing = re.match(r"dpkg-query: package '(\S{1,100})' is not installed", text)
     status_match = re.search(r"\APackage: (\S{1,100})\nStatus: install ok installed\n(?:.*\n){0,20}?Version: (\S{1,100})", text)
@@ -77,13 +77,13 @@ def _hana_version(text: str, source: Source) -> Iterator[Observation]:
         yield from product_facts("sap-hana", number, source)
 
 
-def _aix_level(text: str, source: Source) -> Iterator[Found]:
+def _aix_level(text: str, source: Source) -> Iterator[ReaderOutput]:
     """Read the release of AIX with its technology level, such as 7200-05-07-2346."""
     if re.fullmatch(r"[0-9]{4}(?:-[0-9]{2,4}){1,3}", text):
         yield from read_system_name(f"AIX {text}", source, machine=THIS_MACHINE)
 
 
-def _read_taint(text: str, source: Source) -> Iterator[Found]:
+def _read_taint(text: str, source: Source) -> Iterator[ReaderOutput]:
     """Read `/proc/sys/kernel/tainted`, a number whose higher bits each distribution uses in its own way."""
     if re.fullmatch("[0-9]{1,10}", text):
         bits = {f"bit-{bit}": (str(int(text) >> bit & 1), source.line or 1) for bit in range(32)}
@@ -123,7 +123,7 @@ _PARSERS = (
 """Pairs of a pattern for the file or command name and the parser for its output."""
 
 
-def _find_parser(name: str) -> Callable[[str, Source], Iterable[Found]] | None:
+def _find_parser(name: str) -> Callable[[str, Source], Iterable[ReaderOutput]] | None:
     command = re.sub(r"\.(?:txt|out)$", "", name.rpartition("/")[2])
     if name.endswith(f"/watchdog0/{command}"):
         command = f"watchdog0/{command}"
@@ -136,7 +136,7 @@ def recognises(evidence: Evidence) -> bool:
     return fits and _find_parser(evidence.name) is not None and "\0" not in evidence.text
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts from the output."""
     parse = _find_parser(evidence.name)
     lines = lines_of(evidence, "run the command again")

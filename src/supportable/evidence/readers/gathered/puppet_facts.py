@@ -27,7 +27,7 @@ from supportable.evidence.readers.naming.windows_releases import (
 )
 from supportable.evidence.readers.parsing.json_files import at, opens_object, read_document, scalar, text_at, with_source
 from supportable.evidence.readers.parsing.texts import SourcedText, observe_listed
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation, UnclearInput
 from supportable.files.yaml_nodes import YamlNode
 
@@ -47,7 +47,7 @@ def recognises(evidence: Evidence) -> bool:
     return opens_object(head) and _FACT.search(head) is not None
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the observations; raise `UnreadableEvidence` for invalid JSON."""
     return read_document(evidence, _host_facts, again="run `facter --json` again and save its output")
 

@@ -32,12 +32,12 @@ from supportable.evidence.readers.pacemaker.pacemaker_values import value
 from supportable.evidence.readers.pacemaker.sysconfig_sbd import sbd_disks
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.json_files import at, line_of, rows, scalar, text_at
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 from supportable.facts.fact import Observation, Source
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 
-def cluster_facts(payload: YamlNode, file: str) -> Iterator[Found]:
+def cluster_facts(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
     """Yield the facts. A node on which the cluster is stopped reports only its name, and a host outside any cluster nothing."""
     configuration = at(payload, "Cib", "Configuration")
     if configuration is None:
@@ -81,7 +81,7 @@ def _read_attributes(pairs: YamlNode | None, file: str, node: str = "") -> list[
     return attributes
 
 
-def _resource_facts(section: YamlNode | None, members: list[str], file: str) -> Iterator[Found]:
+def _resource_facts(section: YamlNode | None, members: list[str], file: str) -> Iterator[ReaderOutput]:
     if not isinstance(section, YamlMapping):
         return
     resources = [_make_resource(primitive, None, file) for primitive in rows(at(section, "Primitives"))]
@@ -117,7 +117,7 @@ def _read_settings(resource: YamlNode | None, key: str) -> dict[str, str]:
     return {text_at(pair, "Name"): text_at(pair, "Value") for pair in reversed(rows(at(resource, key)))}
 
 
-def _sbd_facts(config: YamlNode | None, file: str) -> Iterator[Found]:
+def _sbd_facts(config: YamlNode | None, file: str) -> Iterator[ReaderOutput]:
     if not isinstance(config, YamlMapping) or not config.pairs:
         return
     settings = {name.text: (text.text.strip('"'), line_of(text)) for name, text in config.pairs if isinstance(text, YamlScalar)}

@@ -25,7 +25,7 @@ from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import HANA, TIMINGS
 from supportable.evidence.readers.parsing.json_files import at, line_of, opens_object, read_document, rows, scalar, text_at, with_source
 from supportable.evidence.readers.parsing.texts import observe_listed
-from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, Reader
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, SourceKind
 from supportable.files.yaml_nodes import YamlList, YamlNode
 
@@ -41,19 +41,19 @@ def recognises(evidence: Evidence) -> bool:
     return opens_object(evidence.head) and _KIND.search(evidence.text) is not None
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts from a discovery or a list of them; raise `UnreadableEvidence` for invalid JSON."""
     return read_document(evidence, _read_discoveries, again="export the discovery from the agent again")
 
 
-def _read_discoveries(tree: YamlNode, file: str) -> Iterator[Found]:
+def _read_discoveries(tree: YamlNode, file: str) -> Iterator[ReaderOutput]:
     for discovery in rows(tree):
         payload, facts_of = at(discovery, "payload"), _READER_BY_TYPE.get(text_at(discovery, "discovery_type"))
         if payload is not None and facts_of is not None:
             yield from of_agent(text_at(discovery, "agent_id"), facts_of(payload, file))
 
 
-def _read_host(payload: YamlNode, file: str) -> Iterator[Found]:
+def _read_host(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
     name, version = scalar(payload, "hostname"), scalar(payload, "os_version")
     machine = machine_name(text_at(payload, "hostname"))
     if name is not None and machine:
@@ -62,52 +62,54 @@ def _read_host(payload: YamlNode, file: str) -> Iterator[Found]:
     if version is not None and (numbers := _SUSE_VERSION.fullmatch(version.text)):
         # SUSE's desktop writes its version in the same way, but is no node of a cluster.
         for observation in release_of("sles", f"{numbers[1]}.{numbers[2]}", Source(file, line_of(version), "os_version"), machine):
-            yield Hint(*observation[:6], needs=_IN_CLUSTER)
+            yield ConditionalObservation(*observation[:6], needs=_IN_CLUSTER)
 
 
-def _read_provider(payload: YamlNode, file: str) -> Iterator[Found]:
+def _read_provider(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
     if (name := scalar(payload, "Provider")) is not None:
         source = Source(file, line_of(name), SourceKind.TRENTO_PROVIDER.value)
         yield from observed_by_name("evidence/trento-providers", name.text, source, THIS_MACHINE)
 
 
-def _read_cluster(payload: YamlNode, file: str) -> Iterator[Found]:
+def _read_cluster(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
     yield from cluster_facts(payload, file)
     yield from _read_provider(payload, file)
 
 
-def _read_saptune(payload: YamlNode, file: str) -> Iterator[Found]:
+def _read_saptune(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
     if (name := scalar(payload, "status", "result", "virtualization")) is not None:
         source = Source(file, line_of(name), SourceKind.TRENTO_SAPTUNE.value)
         yield from observed_by_name("evidence/virtualisation", name.text, source, THIS_MACHINE)
 
 
-def _read_sap_systems(payload: YamlNode, file: str) -> Iterator[Found]:
+def _read_sap_systems(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
     """Yield what is installed on the host. The cluster's own resources and attributes outrank it."""
     databases: set[str] = set()
     for system in rows(payload):
         applications = _APPLICATIONS.get(text_at(system, "Type"))
         if applications is not None:
             source = Source(file, line_of(at(system, "Type") or system), "SAP system")
-            yield Hint("workload.product", applications[0], source, rank=INSTALLED, applications=applications)
+            yield ConditionalObservation("workload.product", applications[0], source, rank=INSTALLED, applications=applications)
         if applications == HANA:
             databases.add(text_at(system, "SID"))
             yield from _replication(system, file)
     if isinstance(payload, YamlList):
         source = Source(file, line_of(payload), "SAP systems")
-        yield Hint("nodes.hana_systems", len(databases), source, THIS_MACHINE, applications=HANA, from_absence=True)
+        yield ConditionalObservation("nodes.hana_systems", len(databases), source, THIS_MACHINE, applications=HANA, from_absence=True)
 
 
-def _replication(database: YamlNode, file: str) -> Iterator[Hint]:
+def _replication(database: YamlNode, file: str) -> Iterator[ConditionalObservation]:
     """Yield the mode in which this host follows its primary."""
     for instance in rows(at(database, "Instances")):
         mode = scalar(instance, "HdbnsutilSRstate", "mode")
         if mode is not None and mode.text in TIMINGS:
             source = Source(file, line_of(mode), "HdbnsutilSRstate mode")
-            yield Hint("replication.timing", TIMINGS[mode.text], source, rank=INSTALLED, applications=HANA, needs=_IN_CLUSTER)
+            yield ConditionalObservation(
+                "replication.timing", TIMINGS[mode.text], source, rank=INSTALLED, applications=HANA, needs=_IN_CLUSTER
+            )
 
 
-_READER_BY_TYPE: dict[str, Callable[[YamlNode, str], Iterator[Found]]] = {
+_READER_BY_TYPE: dict[str, Callable[[YamlNode, str], Iterator[ReaderOutput]]] = {
     "host_discovery": _read_host,
     "subscription_discovery": status_facts,
     "cloud_discovery": _read_provider,

@@ -20,7 +20,7 @@ from itertools import pairwise
 
 from supportable.evidence.readers.parsing.completeness import Line
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Interface, Reader
+from supportable.evidence.readers.reader import Evidence, NetworkInterface, Reader
 from supportable.facts.fact import ABSENT, Absence, Source
 from supportable.facts.fields import FIELDS
 
@@ -47,7 +47,7 @@ def recognises(evidence: Evidence) -> bool:
     return any(_HEADER.fullmatch(line.strip()) for line in evidence.head.split("\n"))
 
 
-def read(evidence: Evidence) -> Iterator[Interface]:
+def read(evidence: Evidence) -> Iterator[NetworkInterface]:
     """Yield each global address."""
     devices = _parse_devices(evidence)
     by_name = {device.name: device for device in devices}
@@ -77,7 +77,7 @@ def _parse_devices(evidence: Evidence) -> list[_Device]:
     return devices
 
 
-def _parse_address(line: str, device: _Device, source: Source) -> Interface | None:
+def _parse_address(line: str, device: _Device, source: Source) -> NetworkInterface | None:
     """Return the address in a line, without what carries it, or `None` if it is not global or the line is damaged."""
     match = _ADDRESS.fullmatch(line)
     if match is None:
@@ -95,7 +95,7 @@ def _parse_address(line: str, device: _Device, source: Source) -> Interface | No
         # Router advertisements give such addresses too.
         by_dhcp = None
     network = str(address.network) if address.network.num_addresses > 1 else ""
-    return Interface(str(address.ip), network, by_dhcp, redundancy=None, bonding_mode=None, source=source)
+    return NetworkInterface(str(address.ip), network, by_dhcp, redundancy=None, bonding_mode=None, source=source)
 
 
 def _redundancy(device: _Device, ports: int) -> str | Absence | None:

@@ -16,11 +16,11 @@ from itertools import islice
 from typing import NamedTuple
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.signs import Named, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, shown_by
 from supportable.evidence.readers.naming.third_party import component_with, loaded, may_be_from_outside
 from supportable.evidence.readers.parsing.listings import Listing, listings_in, module_row, stripped_lines, traced_modules
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.component_tables import NameKind
 from supportable.facts.fact import Source
 
@@ -47,7 +47,7 @@ def recognises(evidence: Evidence) -> bool:
     return bool(listings_in(stripped_lines(evidence.head), Listing.MODULES, Listing.TRACE))
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the third-party components, and the weakest support flag if the letters show it."""
     modules = list(islice(_list_modules(evidence), _MODULES_MAX + 1))
     if len(modules) > _MODULES_MAX:
@@ -78,20 +78,20 @@ def _list_modules(evidence: Evidence) -> Iterator[_Module]:
                     yield _Module(row["name"], taints, Source(evidence.name, number, place), span.listing)
 
 
-def _weakest_flag(modules: Sequence[_Module], third_party_modules: Sequence[_Module]) -> Iterator[Found]:
+def _weakest_flag(modules: Sequence[_Module], third_party_modules: Sequence[_Module]) -> Iterator[ReaderOutput]:
     """Yield the flag "unsupported" if any module has it, or else "external" if all third-party modules have that.
 
     The packs say on which systems the letters have this meaning.
     """
     unsupported = [module for module in modules if _UNSUPPORTED in module.taints.upper()]
     if unsupported:
-        yield from shown_by("settings", [Named(_FLAG, module.source, {"letter": _UNSUPPORTED}) for module in unsupported])
+        yield from shown_by("settings", [NamedResource(_FLAG, module.source, {"letter": _UNSUPPORTED}) for module in unsupported])
         return
     # A list without any of the kernel's own modules was filtered, and a trace is often cut short.
     may_be_whole = any(_THIRD_PARTY_TAINTS.isdisjoint(module.taints) and module.listing is Listing.MODULES for module in modules)
     # Some modules of the distribution are marked external too, and say nothing about third-party software.
     if may_be_whole and all(_EXTERNAL in module.taints for module in third_party_modules):
-        for flag in shown_by("settings", [Named(_FLAG, module.source, {"letter": _EXTERNAL}) for module in third_party_modules]):
+        for flag in shown_by("settings", [NamedResource(_FLAG, module.source, {"letter": _EXTERNAL}) for module in third_party_modules]):
             yield flag._replace(from_absence=True)
 
 

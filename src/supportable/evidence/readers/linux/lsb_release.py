@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from supportable.evidence.readers.naming.linux_releases import release_in_words
 from supportable.evidence.readers.naming.other_systems import or_other_system
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Source
 
 _OUTPUT = re.compile(r"\s*+(?:(?:No )?LSB .*+\n)?Distributor ID:.*+\nDescription:.*+(?:\n(?:Release|Codename):.*+)*+\s*+")
@@ -25,7 +25,7 @@ def recognises(evidence: Evidence) -> bool:
     return _OUTPUT.fullmatch(evidence.head) is not None
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the release of this machine."""
     for number, line in enumerate(lines_of(evidence, "run `lsb_release -a` again and save its output"), 1):
         title, _, value = line.partition(":")

@@ -21,7 +21,7 @@ from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.naming.other_systems import or_other_system, read_system_name
 from supportable.evidence.readers.naming.signs import shown_by
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, SourceKind
 
 _BYTES_MAX = 2000
@@ -61,7 +61,7 @@ def recognises(evidence: Evidence) -> bool:
     return _COMMAND.fullmatch(evidence.name) is not None and all(_WORD.fullmatch(line.strip()) for line in text.split("\n"))
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts about the machine."""
     lines = [(number, line.strip()) for number, line in enumerate(lines_of(evidence, "collect the file again"), 1) if line.strip()]
     number, text = lines[0] if lines else (1, "")

@@ -16,11 +16,11 @@ from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.linux_releases import release_in_words, release_of
-from supportable.evidence.readers.naming.machines import plain_words
+from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.naming.other_systems import other_system
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, ParsedPhrase, Source
 
 _ASSIGNMENT = re.compile(r"""([A-Z][A-Z0-9_]{1,40})=(["']?)([^"'$`\\]{0,400})\2[ \t]*""")
@@ -39,7 +39,7 @@ def recognises(evidence: Evidence) -> bool:
     return _ONLY_ASSIGNMENTS.match(whole_lines) is not None
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts from the ID and VERSION_ID; raise `UnreadableEvidence` for a system that no table of names knows."""
     values: dict[str, tuple[str, int]] = {}
     for number, line in enumerate(lines_of(evidence, "collect `/etc/os-release` again"), 1):
@@ -67,7 +67,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         unknown_os = other_system(os_name, Source(evidence.name, identity_line or 1, "ID and VERSION_ID"), machine=THIS_MACHINE)
         reason = unknown_os.reason
         # The answer names the system as its maker does.
-        makers_name = plain_words(f"{name} {version}".strip()) if "NAME" in values else None
+        makers_name = short_printable_text(f"{name} {version}".strip()) if "NAME" in values else None
         if makers_name and not (unknown_os.is_newer or unknown_os.choices):
             unknown_os = unknown_os._replace(typed=makers_name)
         yield unknown_os

@@ -22,11 +22,11 @@ from typing import NamedTuple
 
 from supportable.evidence.readers.naming.installed_programs import shown_by_dated_package
 from supportable.evidence.readers.naming.kernel_releases import PACKAGES, only_installed_kernel
-from supportable.evidence.readers.naming.signs import Named, shown_by, shown_by_package
+from supportable.evidence.readers.naming.signs import NamedResource, shown_by, shown_by_package
 from supportable.evidence.readers.naming.third_party import installed
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source
 from supportable.facts.signs import signs_named
 from supportable.facts.versions import version_key
@@ -99,7 +99,7 @@ def recognises(evidence: Evidence) -> bool:
     return False
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield what each package shows, and what follows from the missing ones if the list is complete."""
     sources: dict[str, Source] = {}  # Of each installed package, by its name in lower case.
     other_lines: list[Line] = []
@@ -132,7 +132,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         yield from _cluster_software(sources, evidence.name)
 
 
-def package_facts(name: str, version: str, source: Source) -> Iterator[Found]:
+def package_facts(name: str, version: str, source: Source) -> Iterator[ReaderOutput]:
     """Yield what one installed package shows. Whether there is cluster software is said once, of a whole list."""
     for entry in shown_by_package(name, version, source):
         if entry.field != _CLUSTER_SOFTWARE:
@@ -143,15 +143,15 @@ def package_facts(name: str, version: str, source: Source) -> Iterator[Found]:
         yield Observation(FIELDS[name], version.partition(":")[2] or version, source, THIS_MACHINE)
 
 
-def not_installed(name: str, source: Source) -> Iterator[Found]:
+def not_installed(name: str, source: Source) -> Iterator[ReaderOutput]:
     """Yield what follows from the package manager's reply that a package is not installed."""
     if name in FIELDS:
         yield Observation(FIELDS[name], ABSENT, source, THIS_MACHINE)
     # `rpm` says this of a name in the wrong letter case too. So the name is passed as a parameter's key, which signs compare exactly.
-    yield from shown_by("settings", [Named("package-query", source, {name: "missing"})])
+    yield from shown_by("settings", [NamedResource("package-query", source, {name: "missing"})])
 
 
-def _observe_combinations(sources: Mapping[str, Source], file: str) -> Iterator[Found]:
+def _observe_combinations(sources: Mapping[str, Source], file: str) -> Iterator[ReaderOutput]:
     """Yield what the signs for `settings: packages` show, each of which names packages that are installed or missing."""
     states: dict[str, str] = {}
     lines: dict[str, int] = {}
@@ -161,7 +161,7 @@ def _observe_combinations(sources: Mapping[str, Source], file: str) -> Iterator[
                 states[name], lines[name] = "installed", source.line or 1
             elif max(sources) > name.casefold():  # The list goes on beyond the place where it would be.
                 states[name] = "missing"
-    for entry in shown_by("settings", [Named("packages", Source(file, 1), states, lines)]):
+    for entry in shown_by("settings", [NamedResource("packages", Source(file, 1), states, lines)]):
         yield entry._replace(from_absence=True)
 
 

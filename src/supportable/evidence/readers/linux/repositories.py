@@ -12,9 +12,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.signs import Named, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, shown_by
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Source
 
 _SECTION = re.compile(r"\[([^\]]{1,200})\]")
@@ -29,7 +29,7 @@ def recognises(evidence: Evidence) -> bool:
     return any(evidence.name.endswith(".repo") or section.endswith("-rpms]") for section in sections)
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield what the repositories show. If several give the same field, the first of the packs' rules counts."""
     fields = set()
     for entry in shown_by("settings", _list_enabled(evidence)):
@@ -38,11 +38,11 @@ def read(evidence: Evidence) -> Iterator[Found]:
             yield entry
 
 
-def _list_enabled(evidence: Evidence) -> Iterator[Named]:
+def _list_enabled(evidence: Evidence) -> Iterator[NamedResource]:
     repository = None
     for number, line in enumerate(lines_of(evidence, "copy the file again"), 1):
         if section := _SECTION.fullmatch(line.strip()):
-            repository = Named("repository", Source(evidence.name, number, "enabled repository"), {"id": section[1]})
+            repository = NamedResource("repository", Source(evidence.name, number, "enabled repository"), {"id": section[1]})
         elif repository is not None and (enabled := _ENABLED.fullmatch(line.strip())):
             if enabled[1].lower() in _TRUE:
                 yield repository

@@ -12,11 +12,11 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.evidence.readers.naming.linux_releases import release_of
-from supportable.evidence.readers.naming.signs import Named, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, shown_by
 from supportable.evidence.readers.parsing.json_files import line_of, opens_object, read_document, rows, text_at
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.parsing.xml import read_xml, root_tag
-from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader
+from supportable.evidence.readers.reader import ConditionalObservation, Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 from supportable.files.yaml_nodes import YamlNode
 
@@ -50,7 +50,7 @@ def recognises(evidence: Evidence) -> bool:
     return bool(is_status or _LINK.search(text) or _PATH.fullmatch(text.strip()))
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield what the products show; raise `UnreadableEvidence` for damaged XML or JSON."""
     if root_tag(evidence.head) == "product":
         return _read_product_file(evidence)
@@ -59,7 +59,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     return _read_text(evidence)
 
 
-def status_facts(status: YamlNode, file: str) -> Iterator[Found]:
+def status_facts(status: YamlNode, file: str) -> Iterator[ReaderOutput]:
     """Yield the facts from the JSON of `SUSEConnect --status`, which lists all products."""
     products = []
     for row in rows(status):
@@ -68,7 +68,7 @@ def status_facts(status: YamlNode, file: str) -> Iterator[Found]:
     return _facts_of_list(products)
 
 
-def _facts_of_list(products: list[_Product]) -> Iterator[Found]:
+def _facts_of_list(products: list[_Product]) -> Iterator[ReaderOutput]:
     os_products = [product for product in products if product.name in _OS_PRODUCTS]
     for product in products:
         certain_facts = list(_product_facts(product))
@@ -80,14 +80,14 @@ def _facts_of_list(products: list[_Product]) -> Iterator[Found]:
             )
 
 
-def _read_product_file(evidence: Evidence) -> Iterator[Found]:
+def _read_product_file(evidence: Evidence) -> Iterator[ReaderOutput]:
     root = read_xml(evidence)
     texts = {child.tag: child.text.strip() for child in root.children}
     source = Source(evidence.name, root.line)
     yield from _product_facts(_Product(texts.get("name", ""), source, texts.get("version", ""), is_base="baseproduct" in evidence.name))
 
 
-def _read_text(evidence: Evidence) -> Iterator[Found]:
+def _read_text(evidence: Evidence) -> Iterator[ReaderOutput]:
     products: list[_Product] = []
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
         source = Source(evidence.name, number)
@@ -102,13 +102,13 @@ def _read_text(evidence: Evidence) -> Iterator[Found]:
     yield from _facts_of_list(products)
 
 
-def _product_facts(product: _Product) -> Iterator[Observation | Hint]:
+def _product_facts(product: _Product) -> Iterator[Observation | ConditionalObservation]:
     source = product.source._replace(place=f"product {product.name}")
     if product.name in _OS_PRODUCTS:
         version = product.version if "." in product.version else f"{product.version}.0"
         yield from release_of("sles", version, source, THIS_MACHINE)
     parameters = {"name": product.name, "base": str(product.is_base), "subscription": product.subscription}
-    yield from shown_by("settings", [Named("suse-product", source, parameters)])
+    yield from shown_by("settings", [NamedResource("suse-product", source, parameters)])
 
 
 READER = Reader(name="suse-products", reads="`SUSEConnect --status`, and `/etc/products.d`", recognises=recognises, read=read)

@@ -15,7 +15,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.machines import plain_words
+from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.facts.fact import Observation
 
@@ -148,4 +148,4 @@ def _usable_text(value: SourcedText | None) -> str:
     """Return a value on one line, or an empty string if it is missing or is no plain name."""
     if value is None or _NUMBERED.match(value.text):
         return ""
-    return plain_words(value.text) or ""
+    return short_printable_text(value.text) or ""

@@ -8,32 +8,34 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.evidence.readers.naming.machines import plain_words
+from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
-from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, Hint
+from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, ConditionalObservation
 from supportable.facts.fact import THIS_MACHINE, Source
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE
 from supportable.program_dates.own_dates import known_table
 from supportable.program_dates.records import Origin
 
 
-def shown_by_dated_package(name: str, version: str, source: Source) -> Iterator[Hint]:
+def shown_by_dated_package(name: str, version: str, source: Source) -> Iterator[ConditionalObservation]:
     """Yield the program of a package, if it has end dates. For a database that may be the main application, also whose it is."""
     match = known_table().match_package(name, version)
     # Every Linux has its own Python.
     if match is None or (match.product.is_system_tool and match.origin is Origin.DISTRIBUTION):
         return
-    yield Hint(INSTALLED_PROGRAM, name, source, THIS_MACHINE, written=version, rank=INSTALLED)
+    yield ConditionalObservation(INSTALLED_PROGRAM, name, source, THIS_MACHINE, written=version, rank=INSTALLED)
     if match.product.has_rules:
-        yield Hint(DISTRIBUTION_PACKAGE, match.origin is Origin.DISTRIBUTION, source, rank=INSTALLED, applications=(match.product.id,))
+        yield ConditionalObservation(
+            DISTRIBUTION_PACKAGE, match.origin is Origin.DISTRIBUTION, source, rank=INSTALLED, applications=(match.product.id,)
+        )
 
 
-def list_windows_programs(entries: Iterable[PowerShellObject]) -> Iterator[Hint]:
+def list_windows_programs(entries: Iterable[PowerShellObject]) -> Iterator[ConditionalObservation]:
     """Yield the programs of the registry's `Uninstall` keys, of `Win32_Product` or of `Get-Package`."""
     for entry in entries:
         key = "DisplayName" if "DisplayVersion" in entry.names else "Name"
-        name, cell = plain_words(entry.word(key)), entry.get(key)
+        name, cell = short_printable_text(entry.word(key)), entry.get(key)
         if name and cell:
-            version = plain_words(entry.word("DisplayVersion") or entry.word("Version"))
+            version = short_printable_text(entry.word("DisplayVersion") or entry.word("Version"))
             source = Source(entry.file, cell.line, "installed programs")
-            yield Hint(INSTALLED_PROGRAM, name, source, THIS_MACHINE, written=version or "", rank=INSTALLED)
+            yield ConditionalObservation(INSTALLED_PROGRAM, name, source, THIS_MACHINE, written=version or "", rank=INSTALLED)

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 _FIELD = "nodes.os.kernel"
@@ -23,7 +23,7 @@ def running_kernel(release: str, source: Source, machine: str = THIS_MACHINE) ->
         yield Observation(field=_FIELD, value=release, source=source, item=machine)
 
 
-def only_installed_kernel(packages: Sequence[tuple[str, str, str, Source]]) -> Iterator[Hint]:
+def only_installed_kernel(packages: Sequence[tuple[str, str, str, Source]]) -> Iterator[ConditionalObservation]:
     """Yield the kernel from the name, version, architecture and source of all kernel packages of a machine.
 
     With several kernels installed, a package list does not show which one was booted.
@@ -40,4 +40,4 @@ def only_installed_kernel(packages: Sequence[tuple[str, str, str, Source]]) -> I
     else:
         return
     if _RELEASE.fullmatch(release):
-        yield Hint(_FIELD, release, source, THIS_MACHINE, rank=INSTALLED)
+        yield ConditionalObservation(_FIELD, release, source, THIS_MACHINE, rank=INSTALLED)

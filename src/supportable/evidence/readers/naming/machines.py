@@ -25,7 +25,7 @@ def machine_name(*candidates: str | None) -> str:
     return THIS_MACHINE
 
 
-def plain_words(text: str | None) -> str | None:
+def short_printable_text(text: str | None) -> str | None:
     """Return `text` on one line if it is short and printable. Return `None` for empty text, binary data or email addresses."""
     words = " ".join((text or "").split())
     is_plain = 0 < len(words) <= 120 and words.isprintable() and "@" not in words

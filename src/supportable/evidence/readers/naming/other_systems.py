@@ -11,14 +11,14 @@ from collections.abc import Iterable, Iterator
 from supportable.evidence.names.descriptions import describe_choices
 from supportable.evidence.names.newer import newer_releases_in
 from supportable.evidence.names.written import read_value
-from supportable.evidence.readers.naming.machines import plain_words
+from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.facts.fact import Observation, Source, UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE
 
 
 def read_system_name(words: str, source: Source, *, machine: str) -> list[Observation | UnclearInput]:
     """Return the facts in a name that gives one release, and otherwise the record that the release is unknown."""
-    value = read_value(plain_words(words) or "", OS_RELEASE)
+    value = read_value(short_printable_text(words) or "", OS_RELEASE)
     is_inexact = value.unread or value.has_typo or value.assumption
     if OS_RELEASE not in value.stated or is_inexact:
         return [other_system(words, source, machine=machine)]
@@ -28,7 +28,7 @@ def read_system_name(words: str, source: Source, *, machine: str) -> list[Observ
 
 def other_system(words: str, source: Source, *, machine: str) -> UnclearInput:
     """Return the `UnclearInput` entry for a name that gives no single known release."""
-    os_name = plain_words(words) or ""
+    os_name = short_printable_text(words) or ""
     if newer_release := next(newer_releases_in(os_name), None):
         return UnclearInput(
             (OS_RELEASE,),

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, Hint
+from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, ConditionalObservation
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, Value
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
@@ -24,7 +24,7 @@ _Facts = Iterable[tuple[str, Value | Absence]]
 _DIGITS_MAX = 9
 
 
-class Named(NamedTuple):
+class NamedResource(NamedTuple):
     """A name in the evidence. A resource or a group of settings also has parameters, each perhaps on a line of its own."""
 
     name: str
@@ -48,15 +48,15 @@ class Named(NamedTuple):
 
 
 def shown_by(
-    kind: str, resources: Iterable[Named | tuple[str, Source]], *, whole: bool = False, machine: str = THIS_MACHINE
-) -> Iterator[Observation | Hint]:
+    kind: str, resources: Iterable[NamedResource | tuple[str, Source]], *, whole: bool = False, machine: str = THIS_MACHINE
+) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts that these names indicate. `whole` means that they cover all resources of the cluster.
 
     "No application with its own rules" is inferred only from a complete list in which every name is known.
     """
-    by_name: dict[str, list[Named]] = {}
+    by_name: dict[str, list[NamedResource]] = {}
     for resource in resources:
-        by_name.setdefault(resource[0], []).append(Named(*resource))
+        by_name.setdefault(resource[0], []).append(NamedResource(*resource))
     all_are_ordinary = True  # Every name has a sign, and none shows an application with support rules of its own.
     runs_other_application = False  # Some name shows an application without such rules.
     for name, entries in by_name.items():
@@ -76,13 +76,15 @@ def shown_by(
         yield no_application(first.source, runs_others=all_are_ordinary and runs_other_application)
 
 
-def no_application(source: Source, *, runs_others: bool = False) -> Hint:
+def no_application(source: Source, *, runs_others: bool = False) -> ConditionalObservation:
     """Return the hint that a list of resources is complete, so that an application which is only installed is not the cluster's."""
     source = source._replace(place="no resource of an application with rules of its own")
-    return Hint(WORKLOAD_PRODUCT, NO_RULES, source, rank=SECONDARY, applications=(NO_RULES,) if runs_others else (), from_absence=True)
+    return ConditionalObservation(
+        WORKLOAD_PRODUCT, NO_RULES, source, rank=SECONDARY, applications=(NO_RULES,) if runs_others else (), from_absence=True
+    )
 
 
-def _fits(sign: Sign, entry: Named, signs: Iterable[Sign]) -> bool:
+def _fits(sign: Sign, entry: NamedResource, signs: Iterable[Sign]) -> bool:
     """Whether a sign applies to an entry. `signs` are all those for the entry's name.
 
     A sign that shows an application by the name alone gives way to one that shows another application by the entry's parameters.
@@ -96,14 +98,14 @@ def _fits(sign: Sign, entry: Named, signs: Iterable[Sign]) -> bool:
     return True
 
 
-def shown_by_settings(name: str, settings: Mapping[str, tuple[str, int]], file: str) -> Iterator[Observation | Hint]:
+def shown_by_settings(name: str, settings: Mapping[str, tuple[str, int]], file: str) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts that the settings of a configuration file indicate, given the value and the line of each."""
     values = {key: text for key, (text, _) in settings.items()}
     lines = {key: line for key, (_, line) in settings.items()}
-    return shown_by("settings", [Named(name, Source(file, min(lines.values(), default=1)), values, lines)])
+    return shown_by("settings", [NamedResource(name, Source(file, min(lines.values(), default=1)), values, lines)])
 
 
-def shown_by_package(name: str, version: str, source: Source) -> Iterator[Observation | Hint]:
+def shown_by_package(name: str, version: str, source: Source) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts that an installed package indicates; its version may have an epoch and the number of the packager's release."""
     for sign in signs_named("package", name):
         # `1:2.1.7-5.el9` is version 2.1.7.
@@ -128,7 +130,7 @@ def release_numbered(series: str, version: str) -> str | None:
     return next((release for release in releases if release in FIELDS["workload.release"].values), None)
 
 
-def _records_of_sign(sign: Sign, facts: _Facts, name: str, source: Source, machine: str) -> Iterator[Observation | Hint]:
+def _records_of_sign(sign: Sign, facts: _Facts, name: str, source: Source, machine: str) -> Iterator[Observation | ConditionalObservation]:
     source = source._replace(place=source.place or f"{sign.kind.replace('_', ' ')} {name}")
     # Like a package, a service may belong to a tool, and not to the cluster.
     if sign.kind == "package" or (sign.kind == "service" and sign.applications):
@@ -139,11 +141,11 @@ def _records_of_sign(sign: Sign, facts: _Facts, name: str, source: Source, machi
         rank = RUNS
     if sign.applications:
         product = Observation(WORKLOAD_PRODUCT, sign.applications[0], source, written=name, named_by=sign.source)
-        yield Hint(*product[:6], rank=rank, applications=sign.applications, needs=sign.when)
+        yield ConditionalObservation(*product[:6], rank=rank, applications=sign.applications, needs=sign.when)
     for field, value in facts:
         item = machine if FIELDS[field].listing else None
         observation = Observation(field, value, source, item, written=name, named_by=sign.source)
         if sign.applications or sign.when:
-            yield Hint(*observation[:6], rank=rank, applications=sign.applications, needs=sign.when)
+            yield ConditionalObservation(*observation[:6], rank=rank, applications=sign.applications, needs=sign.when)
         else:
             yield observation

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.facts.component_tables import NameKind, kind_named, product_by_trace
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 from supportable.facts.named_components import LOADED, ResolvedComponent, of_kind, of_product
@@ -32,16 +32,16 @@ def component_with(trace: NameKind, name: str, *, foreign: bool = False) -> Reso
     return of_kind(kind, name) if kind else None
 
 
-def installed(package: str, source: Source) -> Iterator[Hint]:
+def installed(package: str, source: Source) -> Iterator[ConditionalObservation]:
     """Yield the product that a package belongs to. `evidence/concluding/machine_conflicts.py` decides whether it is only installed."""
     if component := component_with(NameKind.PACKAGE, package):
         yield from only_installed(component, source._replace(place=f"package {package}"))
 
 
-def only_installed(component: ResolvedComponent, source: Source) -> Iterator[Hint]:
+def only_installed(component: ResolvedComponent, source: Source) -> Iterator[ConditionalObservation]:
     """Yield a component that this line does not show to be in use."""
     for observation in (*component.observations(source), Observation(LOADED, False, source, component.item)):
-        yield Hint(*observation[:6], rank=INSTALLED)
+        yield ConditionalObservation(*observation[:6], rank=INSTALLED)
 
 
 def loaded(component: ResolvedComponent, source: Source) -> Iterator[Observation]:

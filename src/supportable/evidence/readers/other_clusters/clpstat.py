@@ -15,10 +15,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `clpstat --long` again and save its output"
@@ -29,7 +29,7 @@ _SERVER = re.compile(r"\*?([\w.-]{1,255}) \.{1,255}: [A-Z].{0,200}")
 _HEARTBEAT = re.compile(r"[a-z]{1,12}(?:hb|np)[0-9]{1,3} {1,255}: [A-Z].{0,200}")
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts from the first status in the text. The list of servers is complete only if another section follows it."""
     server_lines: list[Line] = []
     heading_line = 0  # Of `<server>`, once it is found.
@@ -43,7 +43,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         elif line == "<server>":
             heading_line = number
         elif cluster := _NAME.fullmatch(line):
-            name = plain_words(cluster[1])
+            name = short_printable_text(cluster[1])
             if name:
                 yield Observation("cluster.service", "expresscluster", Source(evidence.name, number, "clpstat"))
                 yield Observation("cluster.name", name, Source(evidence.name, number, "Cluster"))

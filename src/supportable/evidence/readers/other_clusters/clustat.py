@@ -14,7 +14,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Observation, Source
@@ -31,7 +31,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     for number, line in enumerate(lines_of(evidence, "run `clustat` again and save its output"), 1):
         stripped_line = line.strip()
         cluster = _NAME.fullmatch(stripped_line)
-        name = plain_words(cluster[1]) if cluster else None
+        name = short_printable_text(cluster[1]) if cluster else None
         if name is not None:
             yield Observation("cluster.name", name, Source(evidence.name, number, "Cluster Status"))
         elif quorum := _QUORUM.fullmatch(stripped_line):

@@ -16,10 +16,10 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.fencing.agents import count_real_devices
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.xml import Element, read_beginning, root_tag
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Observation, Source
 
 
@@ -28,7 +28,7 @@ def recognises(evidence: Evidence) -> bool:
     return root_tag(evidence.head) == "cluster" and "<clusternode" in evidence.head
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the configuration. Lists and counts come only from closed sections without placeholder text."""
     root, unclosed, syntax_error = read_beginning(evidence)
 
@@ -39,7 +39,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         return section not in unclosed and not section.text.strip()
 
     yield Observation("cluster.stack", "cman", source(root))
-    if name := plain_words(root.get("name")):
+    if name := short_printable_text(root.get("name")):
         yield Observation("cluster.name", name, source(root))
     if (cman := root.child("cman")) is not None:
         if cman.get("two_node") in ("0", "1"):

@@ -15,7 +15,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.xml import read_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import NameList, Observation, Source
@@ -42,7 +42,7 @@ def read(evidence: Evidence) -> Iterator[Observation | NameList]:
         raise UnreadableEvidence("it defines no cluster or server", Place(evidence.name, root.line), "collect `clp.conf` again")
     yield Observation("cluster.service", "expresscluster", Source(evidence.name, first_definition.line, first_definition.tag))
     if name_element := root.at("cluster", "name"):
-        name = plain_words(name_element.text)
+        name = short_printable_text(name_element.text)
         if name is not None:
             yield Observation("cluster.name", name, Source(evidence.name, name_element.line, "cluster/name"))
     names = [machine_name(server.get("name")) for server in servers]

@@ -17,7 +17,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
@@ -59,7 +59,7 @@ def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     is_line_format = _LINE_FORMAT.search(evidence.head) is not None
     status = _parse_lines(lines) if is_line_format else _parse_table(lines)
     yield Observation("cluster.service", "serviceguard", Source(evidence.name, status.first_line, "cmviewcl"))
-    name = plain_words(status.cluster_name)
+    name = short_printable_text(status.cluster_name)
     if name is not None:
         yield Observation("cluster.name", name, Source(evidence.name, status.cluster_name_line, "cluster"))
 

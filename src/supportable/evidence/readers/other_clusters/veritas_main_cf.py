@@ -19,7 +19,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import NameList, Observation, Source
@@ -96,7 +96,7 @@ def _read_cluster(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observ
     first = (clusters or definitions)[0]
     yield Observation("cluster.service", "veritas-cluster-server", Source(evidence.name, first.line, first.keyword))
     for cluster in clusters:
-        name = plain_words(cluster.name)
+        name = short_printable_text(cluster.name)
         if name is not None:
             yield Observation("cluster.name", name, Source(evidence.name, cluster.line, "cluster"))
 
@@ -112,7 +112,7 @@ def _read_includes(clauses: list[_Clause], evidence: Evidence) -> Iterator[Obser
 
 def _file_name(include: _Clause) -> str:
     """Return the name of an included file without its folder; empty if it is not plain text."""
-    return plain_words(re.split(r"[/\\]", include.name)[-1]) or ""
+    return short_printable_text(re.split(r"[/\\]", include.name)[-1]) or ""
 
 
 def _read_nodes(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation | NameList]:

@@ -17,7 +17,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.parsing.completeness import LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, LinkAddresses, NodeEntry, Reader, head_has
+from supportable.evidence.readers.reader import Evidence, LinkAddresses, NodeIdentity, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
 
@@ -34,7 +34,7 @@ _ADDRESS = re.compile(r"(?:addr|id)\s*= ([0-9a-f.:]{3,45})")
 _LINK = re.compile(r"(?:LINK|RING) ID ([0-9]{1,2})(?:[ \t].{0,40})?")
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts. Raise `UnreadableEvidence` for binary data, or if an unknown line kept the links from being counted."""
     line_of_link: dict[str, int] = {}
     link_sizes: list[int] = []  # How many lines each link has below its heading.
@@ -45,7 +45,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         if transport is not None and transport[1] in FIELDS["cluster.transport"].values:
             yield Observation("cluster.transport", transport[1], Source(evidence.name, number, "transport"))
         if local_id := _LOCAL_ID.match(text):
-            yield NodeEntry(name="", node_id=int(local_id[1]), addresses=(), source=Source(evidence.name, number), is_local=True)
+            yield NodeIdentity(name="", node_id=int(local_id[1]), addresses=(), source=Source(evidence.name, number), is_local=True)
         if link := _LINK.fullmatch(text):
             line_of_link.setdefault(link[1], number)
             link_sizes.append(0)

@@ -20,7 +20,7 @@ from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.pacemaker.corosync_conf import read_name_and_transport, read_number, two_node_mode
 from supportable.evidence.readers.parsing.completeness import LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, NodeEntry, Reader, head_has
+from supportable.evidence.readers.reader import Evidence, NodeIdentity, Reader, ReaderOutput, head_has
 from supportable.facts.fact import ABSENT, NameList, Observation, Source
 from supportable.facts.fields import FIELDS
 
@@ -41,7 +41,7 @@ _Keys = dict[str, tuple[str, int]]
 _UNSET = ("", 0)
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts. Raise `UnreadableEvidence` for binary data, or if an unknown line makes a full output doubtful."""
     keys: _Keys = {}
     lines = numbered(lines_of(evidence, _AGAIN))
@@ -111,7 +111,7 @@ def _read_knet_protocols(keys: _Keys, file: str, *, is_complete: bool) -> Iterat
             yield Observation("cluster.knet_transport", protocol, Source(file, line, "totem.interface"))
 
 
-def _read_nodes(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Found]:
+def _read_nodes(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[ReaderOutput]:
     """Yield the local node, and the node list if every node has a name."""
     node_keys = [key for key in keys if key.startswith("nodelist.node.")]
     # In the order of their numbers: `10` comes after `9`.
@@ -124,7 +124,7 @@ def _read_nodes(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Found]
     local_position, local_line = keys.get("nodelist.local_node_pos", _UNSET)
     if local_name := names.get(local_position):
         yield Observation(field="nodes", value=local_name, source=Source(file, local_line, "nodelist.local_node_pos"), item=local_name)
-        yield NodeEntry(name=local_name, node_id=None, addresses=(), source=Source(file, local_line), is_local=True)
+        yield NodeIdentity(name=local_name, node_id=None, addresses=(), source=Source(file, local_line), is_local=True)
     if is_complete and names and all(names.values()):
         _, first_line = keys[node_keys[0]]
         yield NameList("nodes", tuple(dict.fromkeys(names.values())), Source(file, first_line, "nodelist"))

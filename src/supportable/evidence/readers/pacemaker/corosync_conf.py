@@ -20,11 +20,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.pacemaker.corosync_sections import Sections, Subsection, parse_sections, unreadable
 from supportable.evidence.readers.parsing.completeness import nodes_named
-from supportable.evidence.readers.reader import Evidence, Found, NodeEntry, Reader, head_has
+from supportable.evidence.readers.reader import Evidence, NodeIdentity, Reader, ReaderOutput, head_has
 from supportable.facts.addresses import is_address
 from supportable.facts.fact import ABSENT, Observation, Source
 from supportable.facts.fields import FIELDS
@@ -38,7 +38,7 @@ _UNSET = ("", 0)
 """The value and line of a missing key."""
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the settings; raise `UnreadableEvidence` where corosync would refuse to start."""
     config = parse_sections(evidence)
     file = evidence.name
@@ -72,7 +72,7 @@ def read_name_and_transport(settings: Mapping[str, tuple[str, int]], file: str) 
     """Yield the cluster's name and its transport. `settings` has the value and the line of each key."""
     for field, key in (("cluster.name", "totem.cluster_name"), ("cluster.transport", "totem.transport")):
         text, line = settings.get(key, _UNSET)
-        words = plain_words(text)
+        words = short_printable_text(text)
         if words is not None and (FIELDS[field].kind == "text" or words in FIELDS[field].values):
             yield Observation(field, words, Source(file, line, key))
 
@@ -101,11 +101,11 @@ def two_node_mode(settings: Mapping[str, tuple[str, int]], file: str, *, is_whol
         yield Observation("cluster.two_node", ABSENT, Source(file, line or settings["quorum.provider"][1], place))
 
 
-def _read_node(node: Subsection, file: str) -> NodeEntry:
+def _read_node(node: Subsection, file: str) -> NodeIdentity:
     """Return a node's entry. Without a `name`, Pacemaker takes `ring0_addr`, unless that is an address."""
     name = machine_name(node.values.get("name"), node.values.get("ring0_addr"))
     number = node.values.get("nodeid", "")
-    return NodeEntry(
+    return NodeIdentity(
         name="" if is_address(name) else name,
         node_id=int(number) if re.fullmatch("[0-9]{1,10}", number) else None,
         addresses=tuple(text for key, text in node.values.items() if _ADDRESS.fullmatch(key)),

@@ -14,7 +14,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.machines import plain_words
+from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Observation, Source
@@ -38,7 +38,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         elif title == "Heuristics" and text in _HEURISTICS:
             yield Observation("cluster.quorum_device_heuristics", _HEURISTICS[text], source)
         elif title == "Cluster name" and " " not in text:
-            name = plain_words(text)
+            name = short_printable_text(text)
             if name:
                 yield Observation("cluster.name", name, source)
 

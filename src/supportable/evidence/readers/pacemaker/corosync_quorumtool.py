@@ -23,7 +23,7 @@ from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, NodeEntry, Reader, head_has
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, Evidence, NodeIdentity, Reader, ReaderOutput, head_has
 from supportable.facts.addresses import is_address
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source
 
@@ -42,7 +42,7 @@ _PAIR = re.compile(r"([A-Z][A-Za-z ]{1,40}): +(.{1,200})")
 _AGAIN = "run `corosync-quorumtool -s` again and save its output"
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts of the known sections, then raise `UnreadableEvidence` if there is an unknown section."""
     lines = lines_of(evidence, _AGAIN)
     unknown_section_line: int | None = None
@@ -71,7 +71,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         raise UnreadableEvidence("it has an unrecognised section, which was not read", Place(evidence.name, unknown_section_line), _AGAIN)
 
 
-def _read_members(lines: list[str], file: str) -> Iterator[Found]:
+def _read_members(lines: list[str], file: str) -> Iterator[ReaderOutput]:
     """Yield the rows below the header of the members.
 
     Corosync may know a node by the name of one of its links. So each name is a `ConditionalObservation` of the lowest rank, which other
@@ -89,10 +89,10 @@ def _read_members(lines: list[str], file: str) -> Iterator[Found]:
         if _DEVICE.fullmatch(line.strip()):
             yield Observation("cluster.quorum_devices", 1, source)
         elif (member := _MEMBER.fullmatch(line.strip())) and (name := machine_name(member["name"])):
-            yield Hint("nodes", name, source, THIS_MACHINE if member["local"] else name, rank=INSTALLED)
+            yield ConditionalObservation("nodes", name, source, THIS_MACHINE if member["local"] else name, rank=INSTALLED)
             if member["local"]:
                 base = 16 if member["id"].startswith("0x") else 10
-                yield NodeEntry(name, int(member["id"], base), addresses=(), source=source, is_local=True)
+                yield NodeIdentity(name, int(member["id"], base), addresses=(), source=source, is_local=True)
             # A fact about an address would count its machine a second time, beside the name that other output has.
             elif is_proxmox and not is_address(name):
                 yield from _observe_proxmox_host(source, name)

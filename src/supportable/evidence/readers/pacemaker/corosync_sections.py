@@ -14,7 +14,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.machines import plain_words
+from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.reader import Evidence
 
 _PARENT_SECTION = {
@@ -61,7 +61,7 @@ class Sections:
         if open_sections:
             outermost, _ = open_sections[0]
             innermost, line = open_sections[-1]
-            self.record_error(f"the section `{plain_words(innermost) or '?'}` is not closed", line, [outermost])
+            self.record_error(f"the section `{short_printable_text(innermost) or '?'}` is not closed", line, [outermost])
 
     def all(self, path: str) -> list[Subsection]:
         """Return the subsections with this path."""

@@ -41,7 +41,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
 )
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Observation, Source
 
 _PROPERTY = re.compile(r"(?:\A|\n)property (?:\$id=\"?)?[\w.-]{1,120}\"?:? ?\\?\r?\n")
@@ -90,7 +90,7 @@ def recognises(evidence: Evidence) -> bool:
     return _NODE_THEN_RESOURCE.search(head) is not None
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the configuration. Then raise `UnreadableEvidence` if the last definition is cut off, or any is not recognised."""
     file = evidence.name
     lines = lines_of(evidence, _AGAIN)
@@ -150,7 +150,7 @@ def _read_options(property_set: Definition, file: str) -> dict[str, tuple[str, S
 
 def _read_resources_and_fencing(
     definitions: list[Definition], attributes: list[Attribute], file: str, *, has_all_resources: bool
-) -> Iterator[Found]:
+) -> Iterator[ReaderOutput]:
     resources = list(_list_resources(definitions, file))
     yield from resource_facts(resources, whole=has_all_resources)
     if has_all_resources:
@@ -169,7 +169,7 @@ def _read_resources_and_fencing(
     )
 
 
-def _read_members(definitions: list[Definition], file: str, *, is_intact: bool) -> Iterator[Found]:
+def _read_members(definitions: list[Definition], file: str, *, is_intact: bool) -> Iterator[ReaderOutput]:
     nodes = _match_nodes(definitions)
     names = _member_names(nodes)
     if not names:

@@ -31,7 +31,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
 )
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean, observe_value
 from supportable.evidence.readers.parsing.xml import Element, read_beginning, root_tag
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import NameList, Observation, Source
 
 _CRM_MON_REQUEST = re.compile(r"""<pacemaker-result\b[^>]{0,400}\brequest=["'][^"'>]{0,400}crm_mon""")
@@ -51,7 +51,7 @@ def recognises(evidence: Evidence) -> bool:
     return tag == "crm_mon"
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts. Output without a summary and nodes, such as an error message, has none."""
     root, _, syntax_error = read_beginning(evidence)
     yield from _read_document(root, evidence)
@@ -59,7 +59,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         raise syntax_error
 
 
-def _read_document(root: Element, evidence: Evidence) -> Iterator[Found]:
+def _read_document(root: Element, evidence: Evidence) -> Iterator[ReaderOutput]:
     summary, nodes = root.child("summary"), root.child("nodes")
     first_section = summary or nodes
     if first_section is not None:
@@ -81,7 +81,7 @@ def _read_document(root: Element, evidence: Evidence) -> Iterator[Found]:
     yield from _read_resources(root, summary, evidence)
 
 
-def _read_resources(root: Element, summary: Element, evidence: Evidence) -> Iterator[Found]:
+def _read_resources(root: Element, summary: Element, evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield what the resources show, and the fencing devices among them."""
     section, configured_count = root.child("resources"), summary.child("resources_configured")
     if section is None:

@@ -26,7 +26,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_stat
 from supportable.evidence.readers.pacemaker.status_fencing import read_listed_devices
 from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, UnclearInput
 from supportable.facts.versions import version_key
 
@@ -54,7 +54,7 @@ _LATE_HEADINGS = ("#####Cluster related packages:", "#####System info:", "##### 
 _VERSION_FIELDS = {"pacemaker": "nodes.cluster_stack_version", "corosync": "nodes.corosync_version"}
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts. Raise `UnreadableEvidence` for binary data, or if the text ends before the package list."""
     lines = lines_of(evidence, "collect the file again; it may be damaged")
     if _SYSINFO.search(evidence.head):

@@ -21,7 +21,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_attributes import HANA_VER
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.parsing.result_tables import filled_lines
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Observation, Source
 
 _TITLES = re.compile(r"^[ \t]{0,40}Hosts?[ \t]{1,255}clone_state\b", re.MULTILINE)
@@ -42,7 +42,7 @@ def recognises(evidence: Evidence) -> bool:
     return _TITLES.search(text) is not None or any(path[3] == "clone_state" for path in _PATH.finditer(text))
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the hosts, their versions, the topology and the mode of the replication."""
     lines = lines_of(evidence, _AGAIN)
     titles_line = find_line(lines, _TITLES.match)
@@ -52,7 +52,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         yield from _read_tables(lines, titles_line, evidence.name)
 
 
-def _read_tables(lines: list[str], titles_line: int, file: str) -> Iterator[Found]:
+def _read_tables(lines: list[str], titles_line: int, file: str) -> Iterator[ReaderOutput]:
     """Yield the facts from the tables, given the number of the line with the titles of the hosts."""
     source = Source(file, titles_line, "SAPHanaSR-showAttr")
     yield Observation("workload.product", "sap-hana", source)
@@ -86,7 +86,7 @@ def _read_tables(lines: list[str], titles_line: int, file: str) -> Iterator[Foun
     checker.settle()
 
 
-def _read_script_format(lines: list[str], file: str) -> Iterator[Found]:
+def _read_script_format(lines: list[str], file: str) -> Iterator[ReaderOutput]:
     """Yield the facts from lines such as `Hosts/a/srmode="sync"`. This form is made for filtering, so hosts may be missing."""
     attributes = []
     for number, line in enumerate(lines, 1):

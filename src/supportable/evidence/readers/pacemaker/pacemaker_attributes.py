@@ -15,8 +15,8 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.readers.databases.database_servers import product_facts
-from supportable.evidence.readers.naming.signs import Named, shown_by
-from supportable.evidence.readers.reader import INSTALLED, RUNS, Found, Hint
+from supportable.evidence.readers.naming.signs import NamedResource, shown_by
+from supportable.evidence.readers.reader import INSTALLED, RUNS, ConditionalObservation, ReaderOutput
 from supportable.facts.fact import Source
 
 HANA = ("sap-hana",)
@@ -36,12 +36,12 @@ class Attribute(NamedTuple):
     node: str = ""
 
 
-def _as_named_resource(attribute: Attribute) -> Named:
+def _as_named_resource(attribute: Attribute) -> NamedResource:
     """Return an attribute in the form in which the packs' table of known properties looks it up."""
-    return Named(f"{attribute.name}={attribute.value}", attribute.source, {"seconds": attribute.value.removesuffix("s")})
+    return NamedResource(f"{attribute.name}={attribute.value}", attribute.source, {"seconds": attribute.value.removesuffix("s")})
 
 
-def attribute_facts(attributes: Sequence[Attribute]) -> Iterator[Found]:
+def attribute_facts(attributes: Sequence[Attribute]) -> Iterator[ReaderOutput]:
     """Yield what all the properties and attributes of one output show together."""
     yield from shown_by("property", map(_as_named_resource, attributes))
     hana_systems: dict[str, list[Attribute]] = {}
@@ -54,15 +54,15 @@ def attribute_facts(attributes: Sequence[Attribute]) -> Iterator[Found]:
     yield from replication_timing(list(hana_systems.values()))
 
 
-def _hint_at_versions(hana_system: Sequence[Attribute]) -> Iterator[Hint]:
+def _hint_at_versions(hana_system: Sequence[Attribute]) -> Iterator[ConditionalObservation]:
     """Yield the versions with the lowest rank, so that they give way to `HDB version`, which has one more number."""
     for attribute in hana_system:
         if attribute.name == "version" and HANA_VERSION.fullmatch(attribute.value):
             for observation in product_facts(HANA[0], attribute.value, attribute.source):
-                yield Hint(*observation[:6], rank=INSTALLED, applications=HANA)
+                yield ConditionalObservation(*observation[:6], rank=INSTALLED, applications=HANA)
 
 
-def replication_timing(hana_systems: Sequence[Sequence[Attribute]]) -> Iterator[Hint]:
+def replication_timing(hana_systems: Sequence[Sequence[Attribute]]) -> Iterator[ConditionalObservation]:
     """Yield the timing of the replication inside the cluster, given each system's attributes without `hana_SID_`.
 
     One asynchronous system decides for the cluster. Modes that differ within one system are all yielded, so that the fact is disputed.
@@ -71,7 +71,9 @@ def replication_timing(hana_systems: Sequence[Sequence[Attribute]]) -> Iterator[
     asynchronous = [modes for modes in modes_by_system if {mode.value for mode in modes} == {"async"}]
     for modes in asynchronous or modes_by_system:
         for mode in modes:
-            yield Hint("replication.timing", TIMINGS[mode.value], mode.source, written=mode.value, rank=RUNS, applications=HANA)
+            yield ConditionalObservation(
+                "replication.timing", TIMINGS[mode.value], mode.source, written=mode.value, rank=RUNS, applications=HANA
+            )
 
 
 def _modes_in_cluster(hana_system: Sequence[Attribute]) -> list[Attribute]:

@@ -37,7 +37,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.parsing.xml import Element, read_beginning, root_tag
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import NameList, Observation, Source
 
 _CONTAINERS = ("docker", "podman", "rkt")
@@ -62,7 +62,7 @@ def recognises(evidence: Evidence) -> bool:
     return tag == "cib" or (tag in ("configuration", "crm_config") and "<crm_config" in evidence.head)
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts. Raise `UnreadableEvidence` afterwards if the XML is malformed or has omissions."""
     cib, unclosed, syntax_error = read_beginning(evidence)
     if syntax_error is not None and not any(next(cib.all(tag), None) for tag in ("nvpair", "node", "primitive")):

@@ -13,11 +13,11 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.readers.naming.signs import Named, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, shown_by
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource
 from supportable.evidence.readers.parsing.completeness import Line
 from supportable.evidence.readers.parsing.xml import Element
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 from supportable.facts.fact import Source
 
 _NAME = r"([\w.-]{1,200})"
@@ -57,7 +57,7 @@ class Colocation(NamedTuple):
 Constraint = Location | Colocation
 
 
-def constraint_facts(constraints: Iterable[Constraint], resources: Sequence[Resource]) -> Iterator[Found]:
+def constraint_facts(constraints: Iterable[Constraint], resources: Sequence[Resource]) -> Iterator[ReaderOutput]:
     """Yield the facts that the packs' signs attach to these constraints."""
     agents: dict[str, set[str]] = {}
     for resource in resources:
@@ -68,10 +68,10 @@ def constraint_facts(constraints: Iterable[Constraint], resources: Sequence[Reso
     yield from shown_by("settings", [_as_named_resource(constraint, only_agent) for constraint in constraints])
 
 
-def _as_named_resource(constraint: Constraint, agents: Mapping[str, str]) -> Named:
+def _as_named_resource(constraint: Constraint, agents: Mapping[str, str]) -> NamedResource:
     """Describe a constraint for the signs. `agents` has the agent of each resource, group and clone."""
     if isinstance(constraint, Location):
-        return Named("location", constraint.source._replace(place="location constraint"), {"rules": str(constraint.rules)})
+        return NamedResource("location", constraint.source._replace(place="location constraint"), {"rules": str(constraint.rules)})
     parameters = {
         "together": "true" if _POSITIVE.fullmatch(constraint.score) else "false",
         "agent": agents.get(constraint.dependent, ""),
@@ -79,7 +79,7 @@ def _as_named_resource(constraint: Constraint, agents: Mapping[str, str]) -> Nam
         "with-agent": agents.get(constraint.primary, ""),
         "with-role": _ROLES.get(constraint.primary_role.lower(), constraint.primary_role),
     }
-    return Named("colocation", constraint.source._replace(place="colocation constraint"), parameters)
+    return NamedResource("colocation", constraint.source._replace(place="colocation constraint"), parameters)
 
 
 def cib_constraints(section: Element, file: str) -> Iterator[Constraint]:

@@ -13,7 +13,7 @@ from supportable.evidence.fencing.records import Device, FencingDetail, FencingS
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
-from supportable.evidence.readers.reader import FencingShown, Found
+from supportable.evidence.readers.reader import FencingEvidence, ReaderOutput
 from supportable.facts.fact import Observation, Source
 
 _REMOTE = "ocf:pacemaker:remote"
@@ -28,7 +28,7 @@ def fencing_facts(
     levels: Iterable[Level] = (),
     placements: Iterable[LocationScore] = (),
     attributes: Sequence[Attribute] = (),
-) -> Iterator[Found]:
+) -> Iterator[ReaderOutput]:
     """Yield the number of devices if all are shown, and the setup. `detail` says how much the output shows, such as only an excerpt."""
     if detail is FencingDetail.EXCERPT and not resources:
         return
@@ -62,7 +62,7 @@ def fencing_facts(
         detail=detail,
     )
     first_line = source.line or 0
-    yield FencingShown(setup, source, offsets=tuple((device.source.line or 0) - first_line for device in devices))
+    yield FencingEvidence(setup, source, offsets=tuple((device.source.line or 0) - first_line for device in devices))
 
 
 def _count_devices(devices: Sequence[Resource], source: Source) -> Observation:

@@ -13,9 +13,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.fencing.agents import agent_kind, is_real_agent
-from supportable.evidence.readers.naming.signs import Named, no_application, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, no_application, shown_by
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 from supportable.facts.fact import Observation, Source
 
 BUNDLE = "bundle"
@@ -128,7 +128,7 @@ def status_resource(line: str, source: Source) -> Resource | None:
     return Resource(match[1].partition(":")[0], agent_name(match[2]), source, disabled=_DISABLED.search(match[3]) is not None)
 
 
-def resource_facts(resources: Sequence[Resource], *, whole: bool = False) -> Iterator[Found]:
+def resource_facts(resources: Sequence[Resource], *, whole: bool = False) -> Iterator[ReaderOutput]:
     """Yield what the resources show by their signs, and the fence agent. `whole` means that the cluster has no others."""
     # A container may hold anything, and so may a resource with an unknown agent.
     may_hide = any(resource.agent_class in (BUNDLE, "") for resource in resources)
@@ -136,13 +136,13 @@ def resource_facts(resources: Sequence[Resource], *, whole: bool = False) -> Ite
     yield from _observe_fence_agent(resources)
 
 
-def without_resources(resources: Sequence[Resource], source: Source) -> Iterator[Found]:
+def without_resources(resources: Sequence[Resource], source: Source) -> Iterator[ReaderOutput]:
     """Yield that the cluster runs no application, whatever is installed, if the complete list of its resources is empty."""
     if not resources:
         yield no_application(source)
 
 
-def _add_computed_parameters(resources: Sequence[Resource], *, whole: bool) -> Iterator[Named]:
+def _add_computed_parameters(resources: Sequence[Resource], *, whole: bool) -> Iterator[NamedResource]:
     """Yield each resource with its parameters, and with these further ones that signs can test.
 
     `@distinct-NAME`: how many different values the resources of this agent have for the parameter NAME.
@@ -159,7 +159,7 @@ def _add_computed_parameters(resources: Sequence[Resource], *, whole: bool) -> I
         context["@cloned"] = str(resource.cloned)
         context["@monitor"] = _describe_monitoring(resource, whole=whole)
         context["@fstype"] = _file_system_of(resource.parameters.get("directory", ""), file_systems)
-        yield Named(resource.agent, resource.source, {**resource.parameters, **context})
+        yield NamedResource(resource.agent, resource.source, {**resource.parameters, **context})
 
 
 def _describe_monitoring(resource: Resource, *, whole: bool) -> str:

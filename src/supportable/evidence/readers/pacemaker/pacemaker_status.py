@@ -16,13 +16,13 @@ from itertools import accumulate
 from typing import NamedTuple
 
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.naming.signs import Named, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, shown_by
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_health import faults_in_text
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, resource_facts, status_resource
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
 from supportable.evidence.readers.parsing.completeness import Line, nodes_named
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 from supportable.facts.fact import NameList, Observation, Source, SourceKind
 
 _CONTROLLER = re.compile(
@@ -55,14 +55,14 @@ class _Controller(NamedTuple):
     source: Source
 
 
-def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
+def cluster_status(lines: list[str], file: str) -> Iterator[ReaderOutput]:
     """Yield the facts from the lines."""
     node_count: _NodeCount | None = None
     controller: _Controller | None = None
     names: list[str] = []
     first_name_line = 0
     resources: list[Resource] = []
-    clones: list[Named] = []
+    clones: list[NamedResource] = []
     has_stack_line = False
     for number, logical_line in _logical_lines(lines):
         title, _, text = logical_line.partition(": ")
@@ -89,7 +89,7 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
         elif resource := status_resource(logical_line, Source(file, number)):
             resources.append(resource)
         elif match := _CLONE.fullmatch(logical_line):
-            clones.append(Named("clone", Source(file, number, "name of a clone"), {"resource": match[1]}))
+            clones.append(NamedResource("clone", Source(file, number, "name of a clone"), {"resource": match[1]}))
         elif logical_line == "Resource management is DISABLED ***":
             yield Observation("cluster.maintenance_mode", True, Source(file, number, "Resource management is DISABLED"))
         if names and not first_name_line:
@@ -106,7 +106,7 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
         yield from _list_members(names, Source(file, first_name_line, SourceKind.NODE_LIST.value), node_count)
 
 
-def _list_members(names: list[str], source: Source, node_count: _NodeCount | None) -> Iterator[Found]:
+def _list_members(names: list[str], source: Source, node_count: _NodeCount | None) -> Iterator[ReaderOutput]:
     """Yield a complete list if the names add up to the count, single members if they are fewer, and nothing if they are more."""
     members = tuple(dict.fromkeys(machine_name(name) for name in names))
     if node_count is None or len(members) < node_count.total:

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.fencing.records import INFINITY
-from supportable.evidence.readers.naming.machines import plain_words
+from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.facts.fact import Observation, Source, Value
 from supportable.facts.fields import FIELDS
 
@@ -79,6 +79,6 @@ def value(field: str, text: str | None) -> Value | None:
     if FIELDS[field].kind == "boolean":
         return boolean(text)
     if FIELDS[field].kind == "text":
-        return plain_words(text)
+        return short_printable_text(text)
     name = _STACKS.get(text or "", text)
     return name if name in FIELDS[field].values else None

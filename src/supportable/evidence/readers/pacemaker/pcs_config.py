@@ -40,7 +40,7 @@ from supportable.evidence.readers.pacemaker.pcs_quorum_config import quorum_devi
 from supportable.evidence.readers.pacemaker.pcs_resources import AGENT, FENCING_DEVICE, VALUES, pcs_resources
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `pcs config` again and save its output"
@@ -85,7 +85,7 @@ class _ParsedConfig:
         return [(number, self._lines[number - 1]) for number, _ in self.by_title[title].lines]
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the configuration. Raise `UnreadableEvidence` for binary data, or if an unrecognised line prevented a conclusion."""
     file = evidence.name
     output = _ParsedConfig(file, lines_of(evidence, _AGAIN))
@@ -121,7 +121,7 @@ def _member_names(nodes: _Section, checker: LineChecker) -> list[str]:
 
 def _read_resources_and_fencing(
     output: _ParsedConfig, members: list[str], attributes: list[Attribute], checker: LineChecker
-) -> Iterator[Found]:
+) -> Iterator[ReaderOutput]:
     resource_lines = output.indented_lines("Resources")
     resources = pcs_resources(resource_lines, output.file)
     devices = pcs_resources(output.indented_lines("Stonith Devices"), output.file)
@@ -212,7 +212,7 @@ def _find_all_devices(sections: list[_Section], file: str, checker: LineChecker)
     return None
 
 
-def _read_properties(section: _Section, file: str, *, whole: bool) -> Iterator[Found]:
+def _read_properties(section: _Section, file: str, *, whole: bool) -> Iterator[ReaderOutput]:
     settings: dict[str, tuple[str, Source]] = {}
     defaults = set()
     for number, text in section.lines:

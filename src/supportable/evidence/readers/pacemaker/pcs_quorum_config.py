@@ -19,7 +19,7 @@ from collections.abc import Iterator, Sequence
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import ABSENT, Observation, Source
 
 _AGAIN = "run `pcs quorum config` again and save its output"
@@ -35,14 +35,14 @@ _REQUIRED_OPTIONS = ("algorithm: ", "host: ")
 _HEURISTICS = {"mode: on": True, "mode: sync": True, "mode: off": False}
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts about the quorum device. Raise `UnreadableEvidence` if an unrecognised line prevented a conclusion."""
     checker = LineChecker(evidence.name, _AGAIN)
     yield from quorum_device(numbered(lines_of(evidence, _AGAIN)), evidence.name, checker)
     checker.settle()
 
 
-def quorum_device(lines: Sequence[Line], file: str, checker: LineChecker | None = None) -> Iterator[Found]:
+def quorum_device(lines: Sequence[Line], file: str, checker: LineChecker | None = None) -> Iterator[ReaderOutput]:
     """Yield what the options show, and the facts about a quorum device.
 
     That a device has no heuristics is reported only if a `checker` is given and recognises every line.

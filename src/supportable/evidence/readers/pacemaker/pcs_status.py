@@ -26,7 +26,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_stat
 from supportable.evidence.readers.pacemaker.status_fencing import read_listed_devices
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named, numbered
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
-from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, Reader, head_has
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import NameList, Observation, Source, SourceKind
 
 _AGAIN = "run `pcs status` again and save its output"
@@ -44,7 +44,7 @@ _SERVICES_WITHOUT_SBD = ["corosync", "pacemaker", "pcsd"]
 _ONLINE = re.compile(r"(?:\* )?Online: \[ ")
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts. Raise `UnreadableEvidence` for binary data, or if an unrecognised line prevented a conclusion."""
     lines = lines_of(evidence, _AGAIN)
     checker = LineChecker(evidence.name, _AGAIN)
@@ -64,15 +64,15 @@ def read(evidence: Evidence) -> Iterator[Found]:
     checker.settle()
 
 
-def _is_about(fact: Found, field: str) -> bool:
+def _is_about(fact: ReaderOutput, field: str) -> bool:
     return isinstance(fact, Observation) and fact.field == field
 
 
-def _has_complete_list(facts: list[Found]) -> bool:
+def _has_complete_list(facts: list[ReaderOutput]) -> bool:
     return any(isinstance(fact, NameList) for fact in facts)
 
 
-def _read_fencing(lines: list[str], file: str, checker: LineChecker) -> Iterator[Found]:
+def _read_fencing(lines: list[str], file: str, checker: LineChecker) -> Iterator[ReaderOutput]:
     """Yield the fencing devices: none if `pcs` warns of that, or else those in the list of resources."""
     # `pcs` has overlooked devices inside groups, and warned all the same (ClusterLabs/pcs, pull request 370).
     lists_device = any("(stonith:" in line for line in lines)
@@ -83,7 +83,7 @@ def _read_fencing(lines: list[str], file: str, checker: LineChecker) -> Iterator
     yield from read_listed_devices(lines, file, checker)
 
 
-def _read_daemons(lines: list[str], file: str, checker: LineChecker, status_facts: list[Found]) -> Iterator[Found]:
+def _read_daemons(lines: list[str], file: str, checker: LineChecker, status_facts: list[ReaderOutput]) -> Iterator[ReaderOutput]:
     """Yield that SBD runs if `Daemon Status` says so, and the nodes of `PCSD Status` unless the status has listed them all."""
     section = ""
     pcsd_heading_line = 0
@@ -108,7 +108,7 @@ def _read_daemons(lines: list[str], file: str, checker: LineChecker, status_fact
     yield from nodes_named(names, Source(file, pcsd_heading_line, "PCSD Status"), whole=checker.of(pcsd_lines, _PCSD_LINE) and has_end)
 
 
-def _infer_no_sbd(lines: list[str], file: str) -> Iterator[Hint]:
+def _infer_no_sbd(lines: list[str], file: str) -> Iterator[ConditionalObservation]:
     """Yield that SBD is off if `Daemon Status` lacks it. This has the lowest rank, because a truncated text looks the same.
 
     `pcs` lists SBD whenever it is enabled or running (pcs/lib/commands/status.py, _get_local_services_status()). That was not confirmed
@@ -122,7 +122,9 @@ def _infer_no_sbd(lines: list[str], file: str) -> Iterator[Hint]:
     heading_line = stripped.index("Daemon Status:") + 1
     services = [_SERVICE.fullmatch(line) for line in takewhile(bool, stripped[heading_line:])]
     if [service and service[1] for service in services] == _SERVICES_WITHOUT_SBD:
-        yield Hint("cluster.sbd", False, Source(file, heading_line, "Daemon Status, no sbd"), rank=INSTALLED, from_absence=True)
+        yield ConditionalObservation(
+            "cluster.sbd", False, Source(file, heading_line, "Daemon Status, no sbd"), rank=INSTALLED, from_absence=True
+        )
 
 
 READER = Reader(

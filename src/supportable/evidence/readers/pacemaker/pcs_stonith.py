@@ -21,7 +21,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import resource_
 from supportable.evidence.readers.pacemaker.pcs_resources import FENCING_DEVICE, VALUES, pcs_resources
 from supportable.evidence.readers.parsing.completeness import LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `pcs stonith config` again and save its output"
@@ -36,7 +36,7 @@ def recognises(evidence: Evidence) -> bool:
     return any(form.fullmatch(first_line) for form in (FENCING_DEVICE, _STATUS, _NO_DEVICES))
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the cluster service, the fence agent, and the count and hosts where every line was recognised."""
     indented_lines = numbered(lines_of(evidence, _AGAIN))
     lines = [(number, line.strip()) for number, line in indented_lines if line.strip()]

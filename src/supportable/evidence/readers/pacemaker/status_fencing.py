@@ -19,7 +19,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_fac
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, hidden_resource, status_resource
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker
 from supportable.evidence.readers.parsing.texts import find_line
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 from supportable.facts.fact import Source
 
 _LIST_HEADING = re.compile(r"(?:Full list of|Active) resources:", re.IGNORECASE)
@@ -33,7 +33,7 @@ _NONE_CONFIGURED = re.compile(r"(?:\* |[0-9]{1,6} nodes? and )?0 [Rr]esources?(?
 _RESOURCE_COUNT = re.compile(r"\b([0-9]{1,6}) resources?(?: instances?)? configured")
 
 
-def read_listed_devices(lines: list[str], file: str, checker: LineChecker) -> Iterator[Found]:
+def read_listed_devices(lines: list[str], file: str, checker: LineChecker) -> Iterator[ReaderOutput]:
     """Yield the fencing devices of a status: as a complete list if none can be hidden or cut off, and otherwise as an excerpt."""
     # Word processors turn the asterisks into bullets.
     lines = [line.replace("\u2022", "*") for line in lines]

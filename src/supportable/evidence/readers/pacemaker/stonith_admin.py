@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import DevicesFound, Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, UsableFenceDevices
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "paste the output of `stonith_admin --list NODE` with its prompt and command"
@@ -33,7 +33,7 @@ def _find_target(evidence: Evidence) -> str | None:
     return command["node"] if command else None
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the devices, if they are as many as the output says."""
     target = _find_target(evidence)
     devices: list[str] = []
@@ -44,7 +44,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
                 raise UnreadableEvidence("this is not the number of the devices above it", Place(evidence.name, number), _AGAIN)
             source = Source(evidence.name, number, "stonith_admin --list")
             yield Observation("cluster.service", "pacemaker", source)
-            yield DevicesFound(target, tuple(devices), source)
+            yield UsableFenceDevices(target, tuple(devices), source)
             return
         if len(line.split()) == 1:
             devices.append(line.strip())

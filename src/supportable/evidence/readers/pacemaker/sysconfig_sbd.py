@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader, head_has
+from supportable.evidence.readers.reader import ConditionalObservation, Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Source
 
 # Recognises text that sets one of SBD's variables.
@@ -25,7 +25,7 @@ _SIMPLE_VALUE = re.compile(r"""([A-Z][A-Z_]{1,60})=(["']?)([\w,/.-]{0,200})\2(?:
 _IF_SBD_IS_USED = (("cluster.sbd", (True,)),)
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield what the settings show, and the number of disks."""
     lines = [line.strip() for line in lines_of(evidence, "collect `/etc/sysconfig/sbd` again")]
     settings: dict[str, tuple[str, int]] = {}
@@ -47,13 +47,13 @@ def read(evidence: Evidence) -> Iterator[Found]:
         yield from sbd_disks(devices[2], Source(evidence.name, device_line, "SBD_DEVICE"))
 
 
-def sbd_disks(devices: str | None, source: Source) -> Iterator[Hint]:
+def sbd_disks(devices: str | None, source: Source) -> Iterator[ConditionalObservation]:
     """Yield the number of disks in the value of `SBD_DEVICE`, which is `None` if the complete configuration lacks it."""
     paths = (devices or "").split(";")
     disks = [path.strip() for path in paths if path.strip()]
     # A repeated path is ambiguous: it can be one disk, or two with masked names.
     if len(set(disks)) == len(disks):
-        yield Hint("cluster.sbd_devices", len(disks), source, needs=_IF_SBD_IS_USED, from_absence=devices is None)
+        yield ConditionalObservation("cluster.sbd_devices", len(disks), source, needs=_IF_SBD_IS_USED, from_absence=devices is None)
 
 
 READER = Reader(name="sysconfig-sbd", reads="the file `/etc/sysconfig/sbd`", recognises=head_has(_TYPICAL_LINE), read=read)

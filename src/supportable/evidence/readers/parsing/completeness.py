@@ -16,7 +16,16 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.reader import FencingShown, Found, Hint, InGroup, Interface, LinkAddresses, NodeEntry, Part
+from supportable.evidence.readers.reader import (
+    ConditionalObservation,
+    ExchangeGroupRecord,
+    FencingEvidence,
+    FieldPart,
+    LinkAddresses,
+    NetworkInterface,
+    NodeIdentity,
+    ReaderOutput,
+)
 from supportable.facts.fact import ABSENT, NameList, Observation, Source
 
 Line = tuple[int, str]
@@ -78,20 +87,20 @@ def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterato
         yield from (Observation(field="nodes", value=name, source=source, item=name) for name in unique if name)
 
 
-def valid_for_partial_text(records: Iterable[Found]) -> Iterator[Found]:
+def valid_for_partial_text(records: Iterable[ReaderOutput]) -> Iterator[ReaderOutput]:
     """Yield the records that remain valid for partial text: no complete lists, counts or absences."""
     for entry in records:
         if isinstance(entry, NameList):
             yield from nodes_named(entry.names, entry.source, whole=False)
-        elif isinstance(entry, InGroup):
+        elif isinstance(entry, ExchangeGroupRecord):
             valid = valid_for_partial_text([entry.entry])
-            yield from (entry._replace(entry=inner) for inner in valid if isinstance(inner, Observation | Hint))
-        elif isinstance(entry, FencingShown):
+            yield from (entry._replace(entry=inner) for inner in valid if isinstance(inner, Observation | ConditionalObservation))
+        elif isinstance(entry, FencingEvidence):
             yield entry._replace(setup=entry.setup.as_excerpt())
-        elif isinstance(entry, (LinkAddresses, Interface, Part, NodeEntry)):
+        elif isinstance(entry, (LinkAddresses, NetworkInterface, FieldPart, NodeIdentity)):
             # A lost line hides a link or a part, or puts an address below another interface.
             continue
-        elif isinstance(entry, (Observation, Hint)):
+        elif isinstance(entry, (Observation, ConditionalObservation)):
             needs_all_lines = entry.value is ABSENT or entry.field in _COUNT_FIELDS or entry.from_absence
             if not needs_all_lines:
                 yield entry

@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterable, Iterator
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 from supportable.evidence.readers.parsing.texts import SourcedText
-from supportable.evidence.readers.reader import Evidence, Found
+from supportable.evidence.readers.reader import Evidence, ReaderOutput
 from supportable.facts.fact import Source
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import DEPTH_MAX, YamlList, YamlMapping, YamlNode, YamlScalar
@@ -44,7 +44,9 @@ def read_json(evidence: Evidence, again: str) -> YamlNode:
     return tree
 
 
-def read_document(evidence: Evidence, read_facts: Callable[[YamlNode, str], Iterable[Found]], *, again: str) -> Iterator[Found]:
+def read_document(
+    evidence: Evidence, read_facts: Callable[[YamlNode, str], Iterable[ReaderOutput]], *, again: str
+) -> Iterator[ReaderOutput]:
     """Yield the facts that the function `read_facts` finds, given the document's tree and the file's name.
 
     If the document is truncated, yield what its start proves, and then raise like `read_json`.

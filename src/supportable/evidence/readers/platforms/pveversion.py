@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.signs import shown_by_package
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Source
 
 # Recognises text with the version of one of the two main packages.
@@ -21,7 +21,7 @@ _TYPICAL_LINE = re.compile(r"(?m)^[ \t]{0,12}(?:proxmox-ve: |pve-manager(?:/|: )
 _PACKAGE = re.compile(r"([a-z][a-z0-9.+-]{1,80})(?:/|: )([0-9][\w.+~:-]{0,80})(?:/\w{1,40})?(?: (?:\(running|#).{0,200})?")
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts that each package indicates."""
     for number, line in enumerate(lines_of(evidence, "run `pveversion` again and save its output"), 1):
         if package := _PACKAGE.fullmatch(line.strip()):

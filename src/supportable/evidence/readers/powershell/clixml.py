@@ -15,7 +15,7 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.evidence.readers.parsing.xml import root_tag
 from supportable.evidence.readers.powershell.powershell_facts import observed_objects
 from supportable.evidence.readers.powershell.powershell_kinds import kind_of_properties, kind_of_type
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation
 
 _TYPES_AFTER_SELECT = ("System.Management.Automation.PSCustomObject", "System.Management.Automation.PSObject")
@@ -28,7 +28,7 @@ def recognises(evidence: Evidence) -> bool:
     return root_tag(evidence.head) == "Objs"
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts from one export; raise `UnreadableEvidence` when it is damaged."""
     top_objects = read_clixml(evidence)
     if len(top_objects) == 1 and top_objects[0].is_string:

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, json_object
 from supportable.evidence.readers.parsing.json_files import opens_object, read_document
 from supportable.evidence.readers.powershell.powershell_kinds import kind_of_properties
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode
 
 # Names of properties begin with a capital, which keeps out most JSON of other programs.
@@ -30,12 +30,12 @@ def recognises(evidence: Evidence) -> bool:
     return kind_of_properties(names) is not None or not names.isdisjoint(_EARLY_PROPERTIES)
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts from the objects; raise `UnreadableEvidence` for invalid JSON."""
     return read_document(evidence, _read_tree, again="export it again, as in `Get-ClusterNode | ConvertTo-Json -Depth 2`")
 
 
-def _read_tree(tree: YamlNode, file: str) -> Iterator[Found]:
+def _read_tree(tree: YamlNode, file: str) -> Iterator[ReaderOutput]:
     # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell.powershell_facts import observed_objects
 

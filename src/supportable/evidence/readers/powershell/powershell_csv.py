@@ -21,7 +21,7 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.powershell.powershell_kinds import kind_of_output, kind_of_properties, kind_of_type
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 
 # `-UseCulture` and spreadsheets separate by semicolons or tabs, and put lines above the titles.
 _TYPE = re.compile(r'"?#TYPE ([^\s,;"]{1,300})')
@@ -63,7 +63,7 @@ def _property_names(titles: list[str]) -> list[str]:
     return [title.replace('"', "").replace(" ", "") for title in titles]
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts of the rows. Raise `UnreadableEvidence` for the first line that is not a row."""
     # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell.powershell_facts import observed_rows

@@ -20,7 +20,7 @@ from supportable.evidence.readers.naming.installed_programs import list_windows_
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 from supportable.evidence.readers.platforms.vsphere import guest_memory, vsphere_hosts
-from supportable.evidence.readers.reader import Found, GroupName, Hint
+from supportable.evidence.readers.reader import ConditionalObservation, GroupName, ReaderOutput
 from supportable.evidence.readers.windows import clixml_windows as windows
 from supportable.evidence.readers.windows.active_directory import directory
 from supportable.evidence.readers.windows.cluster_roles import cluster_roles
@@ -44,7 +44,7 @@ _GROUP_PROPERTIES = (
 )
 
 
-def observed_objects(ps_objects: Iterable[tuple[str, PowerShellObject]]) -> Iterator[Found]:
+def observed_objects(ps_objects: Iterable[tuple[str, PowerShellObject]]) -> Iterator[ReaderOutput]:
     """Yield the facts from the objects of one output, each given with its kind."""
     objects: defaultdict[str, list[PowerShellObject]] = defaultdict(list)
     for kind, ps_object in ps_objects:
@@ -66,7 +66,7 @@ def observed_objects(ps_objects: Iterable[tuple[str, PowerShellObject]]) -> Iter
     yield from _group_names(objects)
 
 
-def observed_rows(ps_objects: Sequence[tuple[str, PowerShellObject]], *, whole: bool) -> Iterator[Found]:
+def observed_rows(ps_objects: Sequence[tuple[str, PowerShellObject]], *, whole: bool) -> Iterator[ReaderOutput]:
     """Yield the facts of printed or CSV objects. Unless the text is `whole`, there are no complete lists, counts or absences.
 
     Other Exchange servers may have been cut off, so a single server is not assumed to be a cluster node.
@@ -75,7 +75,7 @@ def observed_rows(ps_objects: Sequence[tuple[str, PowerShellObject]], *, whole: 
     if len(servers) == 1 and (name := exchange.server_name(servers[0])):
         # Mark the server's facts, so that a later step can pick its availability group among several.
         server_facts = exchange.exchange_server(servers[0], f"Get-ExchangeServer {name}", None)
-        yield from (Hint(OF_ONLY_SERVER, name, entry.source) for entry in server_facts)
+        yield from (ConditionalObservation(OF_ONLY_SERVER, name, entry.source) for entry in server_facts)
     facts = observed_objects(ps_objects)
     if servers:
         facts = (entry for entry in facts if not isinstance(entry, Observation) or entry.item is None)
@@ -95,7 +95,7 @@ def _group_names(objects: Objects) -> Iterator[GroupName]:
                 yield GroupName(name.text.strip(), Source(name.file, name.line))
 
 
-def _exchange_facts(objects: Objects) -> Iterator[Found]:
+def _exchange_facts(objects: Objects) -> Iterator[ReaderOutput]:
     for result in objects["health-checker"]:
         yield from health_checker(result)
     servers = objects["exchange-server"]
@@ -116,7 +116,7 @@ def _exchange_facts(objects: Objects) -> Iterator[Found]:
         yield from exchange.setup_file(setup, "ExSetup.exe", THIS_MACHINE)
 
 
-def _windows_facts(objects: Objects) -> Iterator[Found]:
+def _windows_facts(objects: Objects) -> Iterator[ReaderOutput]:
     for system in objects["operating-system"]:
         yield from windows.operating_system(system, "Win32_OperatingSystem", windows.named_machine(system, "CSName"))
     for system in objects["computer-system"]:

@@ -22,7 +22,7 @@ from supportable.evidence.readers.parsing.printed_columns import NODE_STATES
 from supportable.evidence.readers.parsing.printed_tables import Row, table_in
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.powershell.powershell_kinds import is_known_command, kind_of_output, kind_of_properties
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 
 _PAIR = re.compile(r"([A-Za-z_]\w{1,60}) {0,60}: ?(.{0,2000})")
 _LEFT_OUT = re.compile(r"\s{0,60}[\[(<]?(?:\.{2,10}|…|snip|truncated)[\])>]?\s{0,60}")
@@ -36,7 +36,7 @@ def recognises(evidence: Evidence) -> bool:
     return bool(rows) and _kind_of(evidence.name, rows[0]) is not None
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts of the objects. Raise `UnreadableEvidence` for the first unrecognised line."""
     # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell.powershell_facts import observed_rows

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.naming.windows_releases import release_in
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
 
@@ -23,7 +23,7 @@ _ON_DFS = "cluster.witness.on_dfs"
 _CLIENT = re.compile(r"Windows (7|8\.1|10|11) ")
 
 
-def directory(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | Hint]:
+def directory(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts from the objects of one output."""
     yield from _controller_releases([controller for controller in objects["domain-controller"] if controller.word("IsReadOnly") != "true"])
     for search in objects["writable-controller"]:
@@ -39,20 +39,20 @@ def directory(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Obs
         yield from _witness_server(computer)
 
 
-def _dfs_facts(server: PowerShellObject) -> Iterator[Observation | Hint]:
+def _dfs_facts(server: PowerShellObject) -> Iterator[Observation | ConditionalObservation]:
     """Yield what the witness server says of DFS. If it has either DFS service, a share that is no root may still be replicated."""
     if server.word("IsRoot") == "true":
         yield observed(_ON_DFS, True, server, "Win32_DfsNode of the witness server")
     elif server.word("Services").casefold() == "lanmanserver":
         source = Source(server.file, server.line, "no DFS service on the witness server")
-        yield Hint(_ON_DFS, False, source, rank=INSTALLED, from_absence=True)
+        yield ConditionalObservation(_ON_DFS, False, source, rank=INSTALLED, from_absence=True)
 
 
-def _writable_controller(search: PowerShellObject) -> Iterator[Observation | Hint]:
+def _writable_controller(search: PowerShellObject) -> Iterator[Observation | ConditionalObservation]:
     """Yield whether the node found a writable controller. Every node must, so "yes" is only a hint, which another node's "no" overrules."""
     source = Source(search.file, search.line, "Get-ADDomainController -Discover -Writable")
     if search.word("Found") == "true":
-        yield Hint(_WRITABLE, True, source, rank=INSTALLED)
+        yield ConditionalObservation(_WRITABLE, True, source, rank=INSTALLED)
     elif search.word("Found") == "false":
         yield Observation(_WRITABLE, False, source)
 

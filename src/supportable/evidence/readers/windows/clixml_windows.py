@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.windows_releases import (
     AZURE_LOCAL,
     DOMAIN_CONTROLLER,
@@ -125,7 +125,7 @@ def computer_system(system: PowerShellObject, command: str, machine: str) -> Ite
         yield observed("nodes.domain", ABSENT, member, f"{command}.PartOfDomain", machine)
     elif member is not None and member.truth is True:
         domain = system.get("Domain")
-        name = plain_words(domain.text) if domain is not None else None
+        name = short_printable_text(domain.text) if domain is not None else None
         if domain is not None and name:
             # Domain names are case-insensitive (RFC 4343), and tools capitalise them differently.
             yield observed("nodes.domain", name.casefold(), domain, f"{command}.Domain", machine)

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.facts.fact import ABSENT, Absence, Source, Value
 
 _Needs = tuple[tuple[str, tuple[Value | Absence, ...]], ...]
@@ -30,14 +30,14 @@ _NEEDS_SQL_SERVER: _Needs = (("workload.product", ("sql-server",)),)
 _NO_SHARED_VOLUMES: _Needs = (("cluster.shared_volumes", (False,)),)
 
 
-def cluster_roles(resources: Sequence[PowerShellObject]) -> Iterator[Hint]:
+def cluster_roles(resources: Sequence[PowerShellObject]) -> Iterator[ConditionalObservation]:
     """Yield the facts from the resources of one output."""
     types = {resource.word("ResourceType") for resource in resources}
     if not resources or "" in types or not resources[0].is_collected_as("Get-ClusterResource"):
         return
     source = Source(resources[0].file, resources[0].line, "all resources of Get-ClusterResource")
     for field, value, needs in (*_infer_storage(types), *_infer_dag_only(types), *_infer_instances(resources)):
-        yield Hint(field, value, source, rank=INSTALLED, needs=needs, from_absence=True)
+        yield ConditionalObservation(field, value, source, rank=INSTALLED, needs=needs, from_absence=True)
 
 
 def _infer_storage(types: set[str]) -> Iterator[tuple[str, Value | Absence, _Needs]]:

@@ -26,7 +26,7 @@ from supportable.evidence.readers.parsing.listings import (
 )
 from supportable.evidence.readers.parsing.result_tables import split
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.evidence.readers.windows.windows_software import Entry, software_in
 from supportable.facts.component_tables import NameKind, products
 from supportable.facts.fact import Source
@@ -58,7 +58,7 @@ def recognises(evidence: Evidence) -> bool:
     return any(entry.path for entry in _read_any_list(lines, evidence.name))
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the components among the drivers."""
     entries = _read_drivers([line.strip()[:_LINE_MAX] for line in lines_of(evidence, _AGAIN)], evidence.name)
     if not entries:

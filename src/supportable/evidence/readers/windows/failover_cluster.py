@@ -15,12 +15,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
-from supportable.evidence.readers.naming.signs import Named, shown_by
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
+from supportable.evidence.readers.naming.signs import NamedResource, shown_by
 from supportable.evidence.readers.naming.windows_releases import functional_levels
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.parsing.completeness import nodes_named
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import ReaderOutput
 from supportable.evidence.readers.windows.windows_software import in_use, product_leading
 from supportable.facts.fact import ABSENT, Absence, Observation, Source, Value
 from supportable.facts.health import FaultKind, observe_fault
@@ -64,7 +64,7 @@ _WITNESSES: Mapping[str, str | Absence] = {
 """The kind of witness, by resource type or else by quorum model."""
 
 
-def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Found]:
+def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[ReaderOutput]:
     """Yield the facts from the objects of one output, which are grouped by kind."""
     cluster_objects = [ps_object for kind in _KINDS for ps_object in objects[kind]]
     if cluster_objects:
@@ -110,7 +110,7 @@ def _observe_property(field: str, value: Value, ps_object: PowerShellObject, com
 
 
 def _cluster_facts(cluster: PowerShellObject) -> Iterator[Observation]:
-    name = plain_words(cluster.word("Name"))
+    name = short_printable_text(cluster.word("Name"))
     if name is not None:
         yield observed("cluster.name", name, cluster.get("Name") or cluster, "Get-Cluster Name")
     if level := functional_levels().get(cluster.word("ClusterFunctionalLevel")):
@@ -120,7 +120,7 @@ def _cluster_facts(cluster: PowerShellObject) -> Iterator[Observation]:
             yield _observe_property(field, values[cluster.word(property_name)], cluster, "Get-Cluster", property_name)
 
 
-def _observe_node_list(nodes: Sequence[PowerShellObject]) -> Iterator[Found]:
+def _observe_node_list(nodes: Sequence[PowerShellObject]) -> Iterator[ReaderOutput]:
     name_or_none = [node.get("Name") or node.get("NodeName") for node in nodes]
     properties = [name for name in name_or_none if name is not None]
     if not properties:
@@ -206,7 +206,7 @@ def _find_failed_witness(quorums: Sequence[PowerShellObject], resources: Sequenc
         witnesses = list(filter(_may_be_witness, resources))
     if all(witness.word("State") in _OFFLINE_OR_FAILED for witness in witnesses):
         for witness in witnesses:
-            name = plain_words(witness.word("Name")) or "unnamed"
+            name = short_printable_text(witness.word("Name")) or "unnamed"
             yield observe_fault(FaultKind.FAILED_WITNESS, name, Source(witness.file, (witness.get("State") or witness).line))
 
 
@@ -218,7 +218,7 @@ def _may_be_witness(resource: PowerShellObject) -> bool:
     return kind in _WITNESSES and is_core != "false"
 
 
-def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[Found]:
+def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[ReaderOutput]:
     """Look up the resources' types in the packs' table of signs, and yield the third-party products that types are named after.
 
     A sign says what a name shows about a system. It may also ask for all the types in the resource's group (`@group-types`).
@@ -232,7 +232,7 @@ def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[Found]:
     for resource, group in zip(resources, groups, strict=True):
         parameters = {"name": resource.word("Name"), "state": resource.word("State"), "@group-types": group_types.get(group, "")}
         source = Source(resource.file, (resource.get("ResourceType") or resource).line)
-        named_resources.append(Named(resource.word("ResourceType"), source, parameters))
+        named_resources.append(NamedResource(resource.word("ResourceType"), source, parameters))
     yield from shown_by("resource_type", named_resources)
     first_sources = {entry.name: entry.source for entry in reversed(named_resources)}
     for kind, source in first_sources.items():

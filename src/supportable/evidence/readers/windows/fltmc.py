@@ -17,7 +17,7 @@ from supportable.evidence.readers.naming.signs import shown_by
 from supportable.evidence.readers.naming.third_party import component_with, loaded
 from supportable.evidence.readers.parsing.listings import FILTER_ROW, Listing, listings_in, stripped_lines
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.component_tables import NameKind
 from supportable.facts.fact import Source
 
@@ -30,7 +30,7 @@ def recognises(evidence: Evidence) -> bool:
     return bool(_list_line_indexes(evidence.name, stripped_lines(evidence.head)))
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield a component for each filter that is not a part of Windows or of a hypervisor's guest tools."""
     lines = [line.strip() for line in lines_of(evidence, "run `fltmc filters` again as an administrator")]
     filters: dict[str, Source] = {}

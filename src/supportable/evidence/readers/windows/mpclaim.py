@@ -15,7 +15,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.naming.machines import plain_words
+from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, numbered, unbroken
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
@@ -49,14 +49,14 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     modules: dict[str, Source] = {}
     for number, line in unbroken((line for _, line in lines), _LINE_START):
         match = _ROW.fullmatch(line) or _CONTROLLING_DSM.fullmatch(line)
-        if match and (name := plain_words(match["module"])):
+        if match and (name := short_printable_text(match["module"])):
             modules.setdefault(name, Source(evidence.name, number, f"multipath module {name}"))
     for name, source in modules.items():
         yield from _component_facts(name, source)
     header = next((number for number, line in lines if _TITLES.fullmatch(line)), None)
     checker = LineChecker(evidence.name, _AGAIN)
     is_whole = header is not None and checker.of(lines[header:], _ROW, _RULER_LINE) and _has_every_disk(lines)
-    if is_whole and (software := plain_words(", ".join(sorted(modules)))):
+    if is_whole and (software := short_printable_text(", ".join(sorted(modules)))):
         yield Observation("nodes.multipath_software", software, next(iter(modules.values())), THIS_MACHINE)
     checker.settle()
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.signatures import cluster_product
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed, text_of
 from supportable.facts.fact import ABSENT, Observation
@@ -56,7 +56,7 @@ def _machine_facts(services: Sequence[PowerShellObject], machine: str) -> Iterat
         # Our collector adds `InCluster: False` if the feature is only installed.
         if service.word("InCluster") != "false":
             has_cluster_service = True
-        label = plain_words(name.text) or "a cluster service"
+        label = short_printable_text(name.text) or "a cluster service"
         if product == "mscs":
             yield observed("nodes.failover_clustering_installed", True, name, f"Get-Service {label}", machine)
         status = service.get("State") or service.get("Status")

@@ -10,10 +10,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from supportable.evidence.readers.naming.signs import Named
+from supportable.evidence.readers.naming.signs import NamedResource
 from supportable.evidence.readers.parsing.listings import stripped_lines
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.evidence.readers.windows.windows_software import Entry, shown_by_services, software_in
 from supportable.facts.component_tables import NameKind
 from supportable.facts.fact import Source
@@ -26,18 +26,18 @@ def recognises(evidence: Evidence) -> bool:
     return any(_read_rows(stripped_lines(evidence.head), evidence.name))
 
 
-def read(evidence: Evidence) -> Iterator[Found]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the third-party software among the services, and what the packs say that the running ones show, such as an application."""
     return _read_rows(lines_of(evidence, "run `Get-Service` again and save its output"), evidence.name)
 
 
-def _read_rows(lines: Iterable[str], file: str) -> Iterator[Found]:
+def _read_rows(lines: Iterable[str], file: str) -> Iterator[ReaderOutput]:
     services = []
     for number, line in enumerate(lines, 1):
         if row := _ROW.fullmatch(line.strip()):
             services.append(Entry(NameKind.SERVICE, row["name"], Source(file, number), row["status"] == "Running", row["title"]))
     yield from software_in(services)
-    yield from shown_by_services(Named(entry.name, entry.source, {"state": "Running"}) for entry in services if entry.is_running)
+    yield from shown_by_services(NamedResource(entry.name, entry.source, {"state": "Running"}) for entry in services if entry.is_running)
 
 
 READER = Reader(name="service-rows", reads="rows of `Get-Service` without their titles", recognises=recognises, read=read)

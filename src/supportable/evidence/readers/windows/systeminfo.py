@@ -16,7 +16,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 
 from supportable.evidence.readers.naming.hypervisors import machine_kind
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.other_systems import read_system_name
 from supportable.evidence.readers.naming.windows_releases import DOMAIN_ROLE_WORDS, edition_in, evaluation_in, release_in
 from supportable.evidence.readers.parsing.completeness import unbroken
@@ -149,7 +149,7 @@ def _release_and_edition(caption: SourcedText, release: str | None, machine: str
 
 
 def _domain(domain: SourcedText | None, role: str, machine: str) -> Iterator[Observation]:
-    words = plain_words(domain.text) if domain is not None else None
+    words = short_printable_text(domain.text) if domain is not None else None
     if domain is None or words is None:
         return
     # A stand-alone machine shows its workgroup here.

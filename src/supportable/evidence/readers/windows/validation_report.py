@@ -14,7 +14,7 @@ from datetime import date
 from enum import IntFlag
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.machines import plain_words
+from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.parsing.xml import Element, read_xml
 from supportable.evidence.readers.reader import Evidence, Reader, ValidationRun
 from supportable.facts.fact import Source
@@ -67,7 +67,7 @@ def read(evidence: Evidence) -> Iterator[ValidationRun]:
     name = collected_name or (report_name[1] if report_name else file)
     # Copying a file may change its date, but not its name.
     time = time_in(name) or time_in(report.get("FileDate") or "")
-    run = _with_result(ValidationRun(plain_words(name) or "a report", time, Source(evidence.name, 1, "file name")), report)
+    run = _with_result(ValidationRun(short_printable_text(name) or "a report", time, Source(evidence.name, 1, "file name")), report)
     yield run
     if run.result is None and not collected_name:
         raise UnreadableEvidence(_NOT_READ, Place(evidence.name), "pass the deployment file together with the other evidence")

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
-from supportable.evidence.readers.reader import Hint
+from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.facts.fact import Observation
 
 _Settings = dict[str, tuple[str, int]]
@@ -31,7 +31,7 @@ _SINGLE_OBJECT_KINDS = ("computer-system", "page-file", "availability-group")
 _MEGABYTE, _GIGABYTE = 1024**2, 1024**3
 
 
-def settings_of(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | Hint]:
+def settings_of(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
     """Yield what the objects of one output show by their signs."""
     for kind, command in _COMMANDS.items():
         kind_objects = objects.get(kind, ())

@@ -14,10 +14,10 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.evidence.readers.naming.machines import plain_words
-from supportable.evidence.readers.naming.signs import Named, shown_by
+from supportable.evidence.readers.naming.machines import short_printable_text
+from supportable.evidence.readers.naming.signs import NamedResource, shown_by
 from supportable.evidence.readers.naming.third_party import loaded, only_installed
-from supportable.evidence.readers.reader import Hint
+from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.facts.component_tables import NameKind, Product, kind_named, name_key, product_by_trace, products_in
 from supportable.facts.fact import Observation, Source
 from supportable.facts.named_components import LOADED, ResolvedComponent, of_kind, of_product
@@ -52,12 +52,12 @@ def library(path: str, company: str, source: Source) -> Entry:
     return Entry(NameKind.LIBRARY, file, source, is_running=True, company=company, path=path)
 
 
-def shown_by_services(services: Iterable[Named]) -> Iterator[Observation | Hint]:
+def shown_by_services(services: Iterable[NamedResource]) -> Iterator[Observation | ConditionalObservation]:
     """Yield what services show by their signs. Each has the parameter `state`."""
     return shown_by("service", (service for service in services if not _INTERNAL_DATABASE.match(service.name)))
 
 
-def software_in(entries: Iterable[Entry]) -> Iterator[Observation | Hint]:
+def software_in(entries: Iterable[Entry]) -> Iterator[Observation | ConditionalObservation]:
     """Yield the components of one list, each with its first line that shows it running, or else installed."""
     known_products: dict[str, tuple[ResolvedComponent, Entry]] = {}
     unknown_entries: dict[str, Entry] = {}
@@ -74,7 +74,7 @@ def software_in(entries: Iterable[Entry]) -> Iterator[Observation | Hint]:
         kind = kind_named(_UNKNOWN_KINDS[entry.trace])
         # A further file of the same maker most likely belongs to the product that was found.
         if kind and name and not name_key(entry.company).startswith(makers):
-            yield from _component_facts(of_kind(kind, name, plain_words(entry.company) or ""), entry)
+            yield from _component_facts(of_kind(kind, name, short_printable_text(entry.company) or ""), entry)
 
 
 def product_leading(text: str) -> Product | None:
@@ -117,13 +117,13 @@ def _is_third_party(entry: Entry) -> bool:
 
 def _component_name(entry: Entry) -> str:
     """Return the company of a library, which may load dozens. A driver keeps its own name, as in a list of filters."""
-    if entry.trace == NameKind.LIBRARY and (company := plain_words(entry.company)):
+    if entry.trace == NameKind.LIBRARY and (company := short_printable_text(entry.company)):
         return company
-    return plain_words(entry.name) or ""
+    return short_printable_text(entry.name) or ""
 
 
-def _component_facts(component: ResolvedComponent, entry: Entry) -> Iterable[Observation | Hint]:
-    source = entry.source._replace(place=f"{entry.trace} {plain_words(entry.name) or component.item}")
+def _component_facts(component: ResolvedComponent, entry: Entry) -> Iterable[Observation | ConditionalObservation]:
+    source = entry.source._replace(place=f"{entry.trace} {short_printable_text(entry.name) or component.item}")
     if not entry.is_running:
         return only_installed(component, source)
     return loaded(component, source) if entry.trace == NameKind.DRIVER else in_use(component, source)

@@ -10,9 +10,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.naming.signs import Named, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, shown_by
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.evidence.readers.windows.service_lists import service_state
 from supportable.evidence.readers.windows.windows_software import Entry, product_of, shown_by_services, software_in
 from supportable.facts.component_tables import NameKind
@@ -28,7 +28,7 @@ _SIGNED = "nodes.storage_drivers_signed"
 _EXCHANGE = ("exchange-server",)
 
 
-def software(services: Sequence[PowerShellObject], drivers: Sequence[PowerShellObject]) -> Iterator[Observation | Hint]:
+def software(services: Sequence[PowerShellObject], drivers: Sequence[PowerShellObject]) -> Iterator[Observation | ConditionalObservation]:
     """Yield the components and the signs among the services and drivers of one output."""
     entries = [_make_software_entry(NameKind.SERVICE, service) for service in services]
     # The two WMI classes have the same properties, so a selection of them may be either.
@@ -44,11 +44,11 @@ def software(services: Sequence[PowerShellObject], drivers: Sequence[PowerShellO
     yield from shown_by("driver", [(entry.name, entry.source) for entry in driver_entries if entry.is_running])
 
 
-def features(feature_objects: Sequence[PowerShellObject]) -> Iterator[Observation | Hint]:
+def features(feature_objects: Sequence[PowerShellObject]) -> Iterator[Observation | ConditionalObservation]:
     """Yield what the features show by their signs. Each has the parameter `state`."""
     states = ((feature, feature.word("InstallState")) for feature in feature_objects)
     named_features = (
-        Named(feature.word("Name"), _source(feature), {"state": _INSTALL_STATES.get(state, state)}) for feature, state in states
+        NamedResource(feature.word("Name"), _source(feature), {"state": _INSTALL_STATES.get(state, state)}) for feature, state in states
     )
     return shown_by("feature", named_features)
 
@@ -81,7 +81,7 @@ def _cluster_parts(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]
             return
 
 
-def _hint_at_forefront(services: Sequence[PowerShellObject]) -> Iterator[Hint]:
+def _hint_at_forefront(services: Sequence[PowerShellObject]) -> Iterator[ConditionalObservation]:
     """Yield whether Forefront runs, as a hint that counts only on an Exchange cluster.
 
     "No" needs our collector's unfiltered list. It has the lowest rank, so that a node which has Forefront overrules it.
@@ -90,10 +90,10 @@ def _hint_at_forefront(services: Sequence[PowerShellObject]) -> Iterator[Hint]:
     if _FOREFRONT_SERVICE in by_name:
         controller = by_name[_FOREFRONT_SERVICE]
         if service_state(controller) == "Running":
-            yield Hint(_FOREFRONT, True, _source(controller), applications=_EXCHANGE)
+            yield ConditionalObservation(_FOREFRONT, True, _source(controller), applications=_EXCHANGE)
     elif services and "" not in by_name and services[0].is_collected_as("Get-Service"):
         source = Source(services[0].file, services[0].line, "no FSCController in Get-Service")
-        yield Hint(_FOREFRONT, False, source, rank=INSTALLED, applications=_EXCHANGE, from_absence=True)
+        yield ConditionalObservation(_FOREFRONT, False, source, rank=INSTALLED, applications=_EXCHANGE, from_absence=True)
 
 
 def _name(ps_object: PowerShellObject) -> str:
@@ -118,6 +118,6 @@ def _make_software_entry(trace: NameKind, ps_object: PowerShellObject) -> Entry:
     )
 
 
-def _named_service(service: PowerShellObject) -> Named:
+def _named_service(service: PowerShellObject) -> NamedResource:
     start = service.word("StartType") or service.word("StartMode")
-    return Named(_name(service), _source(service), {"state": service_state(service), "start": _START_TYPES.get(start, start)})
+    return NamedResource(_name(service), _source(service), {"state": service_state(service), "start": _START_TYPES.get(start, start)})

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
-from supportable.evidence.readers.reader import INSTALLED, Hint
+from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 _BUSES = {"6": "fibre channel", "9": "iscsi", "10": "sas", "11": "sata", "17": "nvme", "18": "scm"}
@@ -82,7 +82,7 @@ def _bus(disk: PowerShellObject) -> str:
     return _BUSES.get(bus, bus)
 
 
-def application_storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | Hint]:
+def application_storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
     """Yield how an application's program and databases are stored, from the objects that our collector makes for each file or folder.
 
     One database file with `Compressed: True` shows that data is compressed. The opposite needs `False` on every file.
@@ -97,7 +97,7 @@ def application_storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> It
     elif file_system := _common_file_system(files):
         # The field is the whole cluster's, so this is only a hint, which FAT on another node overrules.
         source = Source(files[0].file, files[0].line, "volumes of the databases")
-        yield Hint("workload.file_system", file_system, source, rank=INSTALLED, from_absence=True)
+        yield ConditionalObservation("workload.file_system", file_system, source, rank=INSTALLED, from_absence=True)
     for flag, field in _FLAGS.items():
         values = [file.word(flag) for file in files]
         place = f"database files, {flag}"
