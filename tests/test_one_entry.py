@@ -7,9 +7,9 @@ import pytest
 from evidence_samples import SYSTEMINFO
 from supportable.authoring.checks.date_flaws import copies_in
 from supportable.evidence.names import full_name_of
-from supportable.evidence.readers.naming.linux_releases import release_of
-from supportable.evidence.readers.naming.other_systems import read_system_name
-from supportable.evidence.readers.naming.windows_releases import release_in
+from supportable.evidence.readers.naming.linux_releases import observe_linux_id
+from supportable.evidence.readers.naming.other_systems import read_os_name
+from supportable.evidence.readers.naming.windows_releases import windows_release_in
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.shown_releases import ShownBy, shown_releases
@@ -86,11 +86,11 @@ def test_every_system_with_imported_dates_is_read_from_evidence():
     identities = [family.text for family in shown_releases(ShownBy.OS_RELEASE)]
     for release in {entry.value for entry in dated_releases() if entry.field == OS_RELEASE and entry.as_of}:
         version = release.rpartition("-")[2]
-        read = [found.value for identity in identities for found in release_of(identity, version, Source("os-release"), "a")]
+        read = [found.value for identity in identities for found in observe_linux_id(identity, version, Source("os-release"), "a")]
         caption = full_name_of(OS_RELEASE, release)
-        read += [found.value for found in read_system_name(caption, Source("uname"), machine="a") if isinstance(found, Observation)]
+        read += [found.value for found in read_os_name(caption, Source("uname"), machine="a") if isinstance(found, Observation)]
 
-        assert release in (*read, release_in(caption))
+        assert release in (*read, windows_release_in(caption))
 
 
 @pytest.mark.parametrize("line", ['- {nodes.os.release: windows-server-2019, until: "2029-01-09"}', "fix: Upgrade by 9 January 2029."])

@@ -13,7 +13,7 @@ from evidence_samples import SAMPLES
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence
 from supportable.evidence.readers import open_reader
-from supportable.evidence.readers.formats import FORMATS, SECTIONS
+from supportable.evidence.readers.formats import FORMATS, PARAGRAPH_READERS
 
 pytestmark = pytest.mark.system("a sweep")
 
@@ -104,7 +104,7 @@ def list_sentence_cases() -> Iterator[Case]:
 def can_be_told_apart(upper: Sample, lower: Sample) -> bool:
     """Without a prompt, `pcs stonith config` below `pcs config` is a section of it, and adds nothing."""
     above, below = (open_reader(sample.module).READER.name for sample in (upper, lower))
-    return below not in SECTIONS.get(above, ())
+    return below not in PARAGRAPH_READERS.get(above, ())
 
 
 def list_pair_cases() -> Iterator[Case]:

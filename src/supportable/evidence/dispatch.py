@@ -39,7 +39,7 @@ from supportable.evidence.readers.reader import CUT_CHARACTER, Evidence, Reader,
 from supportable.facts.fact import NameList
 
 if TYPE_CHECKING:
-    from supportable.evidence.readers.parsing.parts import Part
+    from supportable.evidence.readers.parsing.parts import EmbeddedFile
 
 
 # These formats are never split: hand-written files can quote a command in a comment, and generated documents contain no other output.
@@ -125,9 +125,9 @@ def is_written_by_user(evidence: Evidence) -> bool:
 
 def _read_once(evidence: Evidence) -> FileResult:
     if "#==[ " in evidence.head:
-        from supportable.evidence.readers.parsing.parts import parts
+        from supportable.evidence.readers.parsing.parts import split_supportconfig
 
-        sections = parts(evidence)
+        sections = split_supportconfig(evidence)
         if sections is not None:
             return _read_sections(evidence.name, sections)
     stripped = without_times(evidence)
@@ -138,7 +138,7 @@ def _read_once(evidence: Evidence) -> FileResult:
     return with_timestamps if len(with_timestamps.records) > len(without_timestamps.records) else without_timestamps
 
 
-def _read_sections(file: str, sections: Sequence[Part]) -> FileResult:
+def _read_sections(file: str, sections: Sequence[EmbeddedFile]) -> FileResult:
     reader_names: list[str] = []
     all_records: list[ReaderOutput] = []
     reasons: list[str] = []
@@ -223,10 +223,10 @@ def _has_other_paragraphs(evidence: Evidence, *, is_recognised: bool) -> bool:
     from supportable.evidence.pasted.paragraphs import find_spans
 
     if not is_recognised:
-        from supportable.evidence.readers.not_evidence import not_evidence
+        from supportable.evidence.readers.not_evidence import explain_non_evidence
 
         # `_read_later_output` looks below a log.
-        if lines_of_log(evidence.text.lstrip()) or not_evidence(evidence):
+        if lines_of_log(evidence.text.lstrip()) or explain_non_evidence(evidence):
             return False
     return bool(find_spans(evidence, find_paragraph_reader))
 
@@ -241,9 +241,9 @@ def _explain_unknown_format(evidence: Evidence) -> str:
         return "the file is empty"
     from supportable.evidence.pasted.sessions import CommandOutput
     from supportable.evidence.pasted.wrapped_outputs import why_unread
-    from supportable.evidence.readers.not_evidence import not_evidence
+    from supportable.evidence.readers.not_evidence import explain_non_evidence
 
-    if reason := not_evidence(evidence):
+    if reason := explain_non_evidence(evidence):
         return reason
     cause = why_unread(CommandOutput(evidence.name, evidence.head, 0))
     return "the file format was not recognised" + (f"; {cause}" if cause else "")

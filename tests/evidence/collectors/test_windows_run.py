@@ -42,7 +42,7 @@ from supportable.evidence.collectors.collect import windows_script
 from supportable.evidence.read import read_evidence
 from supportable.evidence.readers.databases.sql_server_results import COLUMNS
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
-from supportable.evidence.readers.parsing.result_tables import title_of
+from supportable.evidence.readers.parsing.result_tables import normalise_title
 from supportable.facts.fact import ABSENT, Known
 from supportable.facts.signs import signs_named
 from supportable.facts.vocabulary import table
@@ -375,7 +375,7 @@ def test_every_saved_item_and_property_is_read(collected: Path, asked):
 
     assert {file.name for file in items} <= {Path(file).name for reading in readings for file, _ in reading.read}
     assert [(file, name) for file, name in saved - asked if name not in of_signs] == []
-    assert {title_of(column) for header in headers for column in re.findall(r"\w+", header)} <= COLUMNS.keys()
+    assert {normalise_title(column) for header in headers for column in re.findall(r"\w+", header)} <= COLUMNS.keys()
 
 
 def test_missing_cmdlets_are_named_with_their_remedy(collected: Path, command):

@@ -7,7 +7,7 @@ import pytest
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.read import read_files
-from supportable.evidence.readers.naming.signs import shown_by
+from supportable.evidence.readers.naming.signs import read_signs
 from supportable.facts.assembly import assemble
 from supportable.facts.fact import Source, Unknown
 
@@ -91,7 +91,7 @@ def test_a_file_server_is_the_application_only_if_no_other_runs():
 
     def of(*types: str) -> tuple[object, ...]:
         return application(
-            assemble("a", resolve_hints(EvidenceRecords(shown_by("resource_type", [(name, Source("a")) for name in types]))))
+            assemble("a", resolve_hints(EvidenceRecords(read_signs("resource_type", [(name, Source("a")) for name in types]))))
         )
 
     assert of("File Server", "sql server") == ("sql-server", "failover-cluster-instance", None)

@@ -8,8 +8,8 @@ import pytest
 
 from supportable import read_files
 from supportable.ask.deployments.reading import parse, stated_facts
-from supportable.evidence.readers.naming.linux_releases import release_in_words
-from supportable.evidence.readers.naming.windows_releases import release_in
+from supportable.evidence.readers.naming.linux_releases import observe_linux_name
+from supportable.evidence.readers.naming.windows_releases import windows_release_in
 from supportable.facts.fact import Source
 from supportable.facts.field_names import (
     HYPERVISOR,
@@ -43,9 +43,9 @@ def list_differences(text, field, meant):
 
 
 def read_as_evidence(text):
-    if windows := release_in(text):
+    if windows := windows_release_in(text):
         return {OS_RELEASE: windows}
-    observed = release_in_words(text, Source("release", 1), "a", with_pack=True)
+    observed = observe_linux_name(text, Source("release", 1), "a", with_pack=True)
     return {fact.field: fact.value for fact in observed if fact.field in (OS_RELEASE, OS_MINOR_RELEASE, OS_SERVICE_PACK)}
 
 

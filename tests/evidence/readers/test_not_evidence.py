@@ -6,7 +6,7 @@ import pytest
 
 from supportable.evidence.file_text import text_of
 from supportable.evidence.read import read_unmerged
-from supportable.evidence.readers.not_evidence import not_evidence
+from supportable.evidence.readers.not_evidence import explain_non_evidence
 from supportable.evidence.readers.reader import Evidence
 
 PRODUCT = "---\ntitle: A product\neolColumn: true\n\nreleases:\n  # the last first\n\n  - releaseCycle: '2'\n    eol: 2030-01-01\n---\n"
@@ -30,8 +30,8 @@ def test_product_dates_are_reported_with_the_command_that_imports_them(text: str
 @pytest.mark.parametrize("text", ["", "---\ntitle: notes\n---\n", "releases: 3", "[]", '[{"name": "a"}]', "releases:\n" + "\n" * 8000])
 def test_other_files_are_not_mistaken_for_dates(text: str):
     """A file that only resembles them is left with the plain reason; many empty lines cost nothing."""
-    assert not_evidence(Evidence("x.md", text)) is None
-    assert not_evidence(Evidence("x.md", text_of(b"---\nreleases:\n" + text.encode()))) is None
+    assert explain_non_evidence(Evidence("x.md", text)) is None
+    assert explain_non_evidence(Evidence("x.md", text_of(b"---\nreleases:\n" + text.encode()))) is None
 
 
 @pytest.mark.parametrize("newline", ["\n", "\r\n"])
@@ -44,7 +44,7 @@ def test_the_state_of_proxmox_ha_is_answered_with_what_to_provide(newline, tmp_p
     (unread,) = read_unmerged([file]).unread
 
     assert "`pveversion -v`" in unread.reason and "`pvecm status`" in unread.reason
-    assert not_evidence(Evidence("x", text_of(file.read_bytes() + b"We run Proxmox VE 7.4."))) is None
+    assert explain_non_evidence(Evidence("x", text_of(file.read_bytes() + b"We run Proxmox VE 7.4."))) is None
 
 
 def test_every_real_file_of_dates_is_identified(evidence_folder):

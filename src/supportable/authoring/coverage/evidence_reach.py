@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.evidence.readers.yielded import YIELDED
+from supportable.evidence.readers.yielded import YIELDED_FIELDS
 from supportable.facts import derived
 from supportable.facts.component_tables import NameKind, products
 from supportable.facts.conditions import (
@@ -113,7 +113,7 @@ def showable() -> Showable:
     the third-party products that leave a known trace.
     """
     signs = table("signs")
-    open_fields = {*YIELDED, *(sign.version_in for sign in signs if sign.version_in)}
+    open_fields = {*YIELDED_FIELDS, *(sign.version_in for sign in signs if sign.version_in)}
     open_fields |= {field for sign in signs for field, _ in sign.numbers}
     open_fields |= {f"{THIRD_PARTY}.{key}" for key in ("kind", "product", "maker", "loaded")}
     facts = {fact for sign in signs for fact in sign.shows}

@@ -29,9 +29,9 @@ def compare_servers(records: EvidenceRecords, outsiders: Sequence[Observation]) 
 
 def _apply_signs(name: str, source: Source, **settings: str) -> Iterable[ReaderOutput]:
     # Imported lazily for fast startup: most evidence has nothing to compare.
-    from supportable.evidence.readers.naming.signs import NamedResource, shown_by
+    from supportable.evidence.readers.naming.signs import NamedResource, read_signs
 
-    return shown_by("settings", [NamedResource(name, source, settings)])
+    return read_signs("settings", [NamedResource(name, source, settings)])
 
 
 def _find_differing_build(records: EvidenceRecords) -> Observation | None:

@@ -18,7 +18,7 @@ from typing import NamedTuple
 from supportable.evidence.concluding.exchange_groups import ExchangeGroup, choose_groups, list_nodes
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
-from supportable.evidence.readers.marks import OF_ONLY_SERVER, OF_SERVER
+from supportable.evidence.readers.marks import ONLY_SERVER_LABEL, SERVER_LABEL
 from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_RELEASE
@@ -37,7 +37,7 @@ class Servers(NamedTuple):
 
 def list_servers(records: EvidenceRecords) -> Servers:
     """Return the servers that the hints among the records name."""
-    return Servers(*(_read_marks(records, field) for field in (OF_SERVER, OF_ONLY_SERVER, _MEANT)))
+    return Servers(*(_read_marks(records, field) for field in (SERVER_LABEL, ONLY_SERVER_LABEL, _MEANT)))
 
 
 def _read_marks(records: EvidenceRecords, field: str) -> dict[Source, str]:
@@ -53,7 +53,7 @@ def mark_as_meant(server: str, source: Source) -> ConditionalObservation:
 
 def without_marks(records: EvidenceRecords) -> EvidenceRecords:
     """Drop the hints that only name servers."""
-    return records.without(hint for hint in records.of(ConditionalObservation) if hint.field in (OF_SERVER, OF_ONLY_SERVER, _MEANT))
+    return records.without(hint for hint in records.of(ConditionalObservation) if hint.field in (SERVER_LABEL, ONLY_SERVER_LABEL, _MEANT))
 
 
 def find_meant_servers(records: EvidenceRecords, servers: Mapping[Source, str]) -> list[str]:

@@ -2,7 +2,7 @@
 
 The last value of an option counts. `!includedir` reads a folder at that line, in alphabetical order (MariaDB, "Configuring MariaDB with
 Option Files"). So an option in an included file overrides one above that line in the main file, but not one below it.
-The vendors' rule packs then say which facts follow from the final values (`shown_by_settings`).
+The vendors' rule packs then say which facts follow from the final values (`read_setting_signs`).
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from enum import IntEnum
 
 from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.readers.naming.signs import shown_by_settings
+from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.reader import OptionFile, ReaderOutput, ServerOption
 from supportable.facts.fact import Source
 
@@ -55,7 +55,7 @@ def _conclude(files: Sequence[OptionFile]) -> Iterator[ReaderOutput]:
         line = (file.source.line or 1) + option.offset
         settings[option.name] = (option.value, line)
         sources[option.name] = Source(file.source.file, line, option.name)
-    for entry in shown_by_settings("mysqld", settings, files[0].source.file):
+    for entry in read_setting_signs("mysqld", settings, files[0].source.file):
         yield entry._replace(source=sources.get(entry.source.place or "", entry.source))
 
 

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_member, find_unlisted
-from supportable.evidence.readers.marks import OF_AGENT
+from supportable.evidence.readers.marks import AGENT_LABEL
 from supportable.evidence.readers.reader import ConditionalObservation, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, CollectedBy, NameList, NodeReport, Observation, ReportUse, Source, SourceKind
 
@@ -74,13 +74,13 @@ def _list_files(agents: Iterable[_Agent]) -> list[str]:
 
 def _split_by_agent(records: EvidenceRecords) -> tuple[list[_Agent], EvidenceRecords]:
     """Return the agents, and the records of other readers. Before each record of an agent stands a mark: a hint with the agent's id."""
-    if not records.about(OF_AGENT, ConditionalObservation):
+    if not records.about(AGENT_LABEL, ConditionalObservation):
         return [], records
     by_id: dict[object, list[ReaderOutput]] = {}
     others: list[ReaderOutput] = []
     mark: ConditionalObservation | None = None
     for entry in records:
-        if isinstance(entry, ConditionalObservation) and entry.field == OF_AGENT:
+        if isinstance(entry, ConditionalObservation) and entry.field == AGENT_LABEL:
             mark = entry
         elif mark is not None and mark.value and mark.source == entry.source:
             by_id.setdefault(mark.value, []).append(entry)

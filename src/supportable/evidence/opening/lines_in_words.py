@@ -102,9 +102,9 @@ def _may_have_remarks(evidence: Evidence, result: FileResult) -> bool:
         # Our own formats, such as a deployment file, have no remarks.
         return set(result.reader_names).isdisjoint(WHOLE_FILE_READERS)
     # Imported lazily for fast startup: most files are known.
-    from supportable.evidence.readers.not_evidence import not_evidence
+    from supportable.evidence.readers.not_evidence import explain_non_evidence
 
-    return not_evidence(evidence) is None
+    return explain_non_evidence(evidence) is None
 
 
 @per_catalogue

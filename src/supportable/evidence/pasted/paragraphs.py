@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.evidence.pasted.output_starts import output_starts
 from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, find_document_end, unwrap_text
-from supportable.evidence.readers.formats import FIRST_LINES, FIRST_ROWS, HEADINGS, SECTIONS, WITH_SENTENCES
+from supportable.evidence.readers.formats import HEADINGS, PARAGRAPH_READERS, POSSIBLE_FIRST_LINES, POSSIBLE_FIRST_ROWS, SENTENCE_READERS
 from supportable.evidence.readers.reader import Evidence, Reader
 
 _PARAGRAPHS_MAX = 200
@@ -145,10 +145,10 @@ class _ParagraphSplitter:
             line.startswith("--") for line in self._stripped_lines[max(index - 20, 0) : index - 1]
         )
         # Each of these may be the first line of an output, unless the line above shows that the same output goes on.
-        if text.startswith(FIRST_LINES):
+        if text.startswith(POSSIBLE_FIRST_LINES):
             return text[:4] != above[:4] and not is_below_titles
-        if row := FIRST_ROWS.match(text):
-            row_above = FIRST_ROWS.match(above)
+        if row := POSSIBLE_FIRST_ROWS.match(text):
+            row_above = POSSIBLE_FIRST_ROWS.match(above)
             return not is_below_titles and (row_above is None or row_above.lastgroup != row.lastgroup)
         if text.startswith(("<", "{", "[{")):  # XML or JSON
             return not above.endswith((">", ",", "[")) and not above.startswith("{")
@@ -208,7 +208,7 @@ class _ParagraphSplitter:
                 current_reader = reader
             elif current_reader.name == "pcs-stonith" and self._continues_configuration(borders[-1], start):
                 current_reader = reader
-            elif reader is not current_reader and reader.name not in SECTIONS.get(current_reader.name, ()):
+            elif reader is not current_reader and reader.name not in PARAGRAPH_READERS.get(current_reader.name, ()):
                 borders.append(start)
                 current_reader = reader
         return borders
@@ -223,7 +223,7 @@ class _ParagraphSplitter:
         """Yield the output in these lines, and the text above and below it as spans of their own."""
         paragraphs = [index for index in self._starts if start <= index < end]
         recognised = [index for index in paragraphs if index in readers]
-        if any(readers[index].name in WITH_SENTENCES for index in recognised):
+        if any(readers[index].name in SENTENCE_READERS for index in recognised):
             # This format has sentences of its own, which cannot be told from a person's.
             yield Span(start, end)
             return

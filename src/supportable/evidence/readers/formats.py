@@ -423,7 +423,7 @@ FORMATS = (
 )  # fmt: skip
 
 _OF_STATUS = ("pcs-status", "crm-report", "pcs-stonith")
-SECTIONS = {
+PARAGRAPH_READERS = {
     "pcs-status": _OF_STATUS,
     "crm-report": _OF_STATUS,
     "pcs-config": ("pcs-stonith", "pcs-quorum-config", "pacemaker-option-lines"),
@@ -438,19 +438,19 @@ HEADINGS = (
 )  # fmt: skip
 """These begin a section of a common output, so no reader needs to be loaded to tell."""
 
-FIRST_LINES = (
+POSSIBLE_FIRST_LINES = (
     "Microsoft SQL Server 20", "Oracle Database ", "postgres (PostgreSQL)", "psql (", "HDB version info", "patronictl version ", "1> ",
     "Desired=Unknown/", "SBD_", "[galera]", "[mysqld]", "[rhel-", "scope: ", 'include "', "nodelist.", "config.version", ".encoding = ",
     "session = ", "Manufacturer:  ", "Options:", " Resource: ", "Resource: ", "#TYPE ", "Hostname:  ",
     "Exchange Health Checker ", "Listing status for ", "name=",
 )  # fmt: skip
 """Lines that may begin an output, or stand inside another. Unlike at an `Opening`, the readers are asked whether a new one begins."""
-FIRST_ROWS = re.compile(
+POSSIBLE_FIRST_ROWS = re.compile(
     r"\S{1,255}(?:(?P<olsnodes>\t(?:Active|Inactive)\t)|(?P<drbd> role:)|(?P<ansible> \| SUCCESS => ))"
     r"|(?P<ip_address>[0-9]{1,4}: \S{1,60}: <)|(?P<property> *stonith-enabled[=:])|(?P<format_list>Name {1,60}: )"
     r"|(?P<service>Running  |Stopped  )"
 )
 """The same for outputs that begin with a row."""
 
-WITH_SENTENCES = ("validation-result", "sql-server-version", "sp-blitz")
+SENTENCE_READERS = ("validation-result", "sql-server-version", "sp-blitz")
 """These readers read a program's sentences, and skip a person's."""

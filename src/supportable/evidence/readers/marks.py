@@ -11,24 +11,24 @@ from collections.abc import Iterable, Iterator
 from supportable.evidence.readers.reader import ConditionalObservation, ReaderOutput
 from supportable.facts.fact import Observation
 
-OF_SERVER = "server"
+SERVER_LABEL = "server"
 """The records with this hint's source are about one of several servers, which its value names."""
-OF_ONLY_SERVER = "only server"
+ONLY_SERVER_LABEL = "only server"
 """The records with this hint's source are about the server that was asked for. That selects its Exchange group, but makes it no node."""
-OF_AGENT = "agent"
+AGENT_LABEL = "agent"
 """The next record was reported by the agent with this id."""
 
 
-def of_server(name: str, observations: Iterable[Observation]) -> Iterator[Observation | ConditionalObservation]:
+def label_with_server(name: str, observations: Iterable[Observation]) -> Iterator[Observation | ConditionalObservation]:
     """Yield observations about the application on one of several servers, which may not be a member."""
     for observation in observations:
         yield observation
         if name:
-            yield ConditionalObservation(OF_SERVER, name, observation.source)
+            yield ConditionalObservation(SERVER_LABEL, name, observation.source)
 
 
-def of_agent(agent: str, records: Iterable[ReaderOutput]) -> Iterator[ReaderOutput]:
+def label_with_agent(agent: str, records: Iterable[ReaderOutput]) -> Iterator[ReaderOutput]:
     """Yield what a Trento agent has reported, each entry after a label with the agent's id."""
     for entry in records:
-        yield ConditionalObservation(OF_AGENT, agent, entry.source)
+        yield ConditionalObservation(AGENT_LABEL, agent, entry.source)
         yield entry

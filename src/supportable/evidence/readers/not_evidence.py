@@ -59,12 +59,12 @@ _INFRASTRUCTURE_ADVICE = (
 )
 
 
-def not_evidence(evidence: Evidence) -> str | None:
+def explain_non_evidence(evidence: Evidence) -> str | None:
     """Return why this file is not evidence, or `None` if it is not one of the known kinds.
 
-    >>> not_evidence(Evidence("a.md", "---\\ntitle: A\\nreleases:\\n  - releaseCycle: '1'\\n")).partition(":")[0]
+    >>> explain_non_evidence(Evidence("a.md", "---\\ntitle: A\\nreleases:\\n  - releaseCycle: '1'\\n")).partition(":")[0]
     'it contains product life-cycle dates, not evidence'
-    >>> not_evidence(Evidence("a", "param size string\\n")).partition(",")[0]
+    >>> explain_non_evidence(Evidence("a", "param size string\\n")).partition(",")[0]
     'it is a Bicep file'
     """
     if any(pattern.search(evidence.head) for pattern in _LIFE_CYCLE_DATES):

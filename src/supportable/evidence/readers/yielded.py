@@ -5,7 +5,7 @@ It tells whether a command's output could answer a question. Fields that only a 
 
 from __future__ import annotations
 
-YIELDED = (
+YIELDED_FIELDS = (
     "cluster.bonding_mode",
     "cluster.configuration_includes",
     "cluster.dac_mode",

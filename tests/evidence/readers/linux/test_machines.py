@@ -209,13 +209,13 @@ def test_a_workgroup_is_not_a_domain():
 
 def test_the_windows_export_reader_classifies_machines_the_same_way():
     """Manufacturer and model in a CLIXML export go through the same table."""
-    from supportable.evidence.readers.naming.hypervisors import machine_kind
+    from supportable.evidence.readers.naming.hypervisors import observe_platform
     from supportable.evidence.readers.parsing.texts import SourcedText
     from supportable.facts.fact import Source
 
     source = Source("a", 1)
     kinds = [
-        table(machine_kind(SourcedText(vendor, source), SourcedText(model, source), "n"))
+        table(observe_platform(SourcedText(vendor, source), SourcedText(model, source), "n"))
         for vendor, model in (("QEMU", "KVM"), ("HP", "DL380"))
     ]
 

@@ -2,7 +2,7 @@
 
 import yaml
 
-from supportable.evidence.readers.naming.names import _FOLDER, observed_by_name
+from supportable.evidence.readers.naming.names import _FOLDER, observe_by_name
 from supportable.facts.fact import Source
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.mapping.load import load_names
@@ -15,7 +15,7 @@ def test_each_name_in_the_table_cites_a_source():
     assert all(source["title"] and source["confidence"] for source in table["sources"].values())
     assert len({entry["name"].casefold() for entry in table["entries"]}) == len(table["entries"])
     for entry in table["entries"]:
-        told = list(observed_by_name("evidence/virtualisation", entry["name"], Source("a", 1), "n"))
+        told = list(observe_by_name("evidence/virtualisation", entry["name"], Source("a", 1), "n"))
         assert {fact.field for fact in told} == entry.keys() - {"name", "source", "place"}
         assert all(FIELDS[fact.field].parse(str(entry[fact.field]).lower()) == fact.value for fact in told)
         citation = f"names/evidence/virtualisation.yaml: {table['sources'][entry['source']]['title']}, {entry['place']}"
@@ -30,4 +30,4 @@ def test_words_of_commands_are_not_offered_to_inventories():
 
 def test_an_unlisted_word_gives_no_value():
     """A word is never guessed."""
-    assert list(observed_by_name("evidence/virtualisation", "docker", Source("a", 1), "n")) == []
+    assert list(observe_by_name("evidence/virtualisation", "docker", Source("a", 1), "n")) == []

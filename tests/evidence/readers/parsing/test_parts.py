@@ -3,7 +3,7 @@
 from evidence_samples import HOSTNAMECTL, OS_RELEASE, PCS_CONFIG, PCS_STATUS, RPM
 from supportable import read_evidence
 from supportable.evidence.file_text import text_of
-from supportable.evidence.readers.parsing.parts import parts
+from supportable.evidence.readers.parsing.parts import split_supportconfig
 from supportable.evidence.readers.reader import Evidence
 
 LINE = b"#==[ %s ]===================================#\n"
@@ -63,8 +63,8 @@ def test_a_supportconfig_without_a_known_part_says_so(tmp_path):
 
 def test_other_text_is_one_piece():
     """A text with the marks of a section in its middle is not taken apart."""
-    assert parts(Evidence("a", text_of(b"x" * 500 + b"\n#==[ Command ]=====#\n# ls\n"))) is None
-    assert parts(Evidence("a", "")) is None
+    assert split_supportconfig(Evidence("a", text_of(b"x" * 500 + b"\n#==[ Command ]=====#\n# ls\n"))) is None
+    assert split_supportconfig(Evidence("a", "")) is None
 
 
 def test_the_directory_of_a_sos_report_is_read_file_by_file(tmp_path):

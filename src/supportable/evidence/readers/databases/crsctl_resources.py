@@ -18,7 +18,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from supportable.evidence.readers.parsing.completeness import nodes_named
+from supportable.evidence.readers.parsing.completeness import observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import ConditionalObservation, Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Observation, Source
@@ -64,7 +64,7 @@ def _cluster_facts(rows: list[_InstanceRow]) -> Iterator[ReaderOutput]:
     if cluster_rows:
         yield Observation("cluster.service", "oracle-clusterware", cluster_rows[0].source)
         for server in sorted(first_mentions):
-            yield from nodes_named([server], first_mentions[server], whole=False)
+            yield from observe_nodes([server], first_mentions[server], whole=False)
 
 
 def _database_facts(rows: list[_InstanceRow]) -> Iterator[ReaderOutput]:

@@ -18,8 +18,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.parsing.completeness import nodes_named
-from supportable.evidence.readers.parsing.result_tables import Cell, Result, Row, title_of
+from supportable.evidence.readers.parsing.completeness import observe_nodes
+from supportable.evidence.readers.parsing.result_tables import Cell, QueryResult, Row, normalise_title
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, OptionFile, Reader, ReaderOutput, ServerOption
 from supportable.facts.fact import NameList, Observation, Source
@@ -89,7 +89,7 @@ def _configured_nodes(row: Row, file: str) -> Iterator[Observation | NameList]:
     has_this_node = any(host.partition(":")[0] in local_names for host in hosts)
     probably_has_this_node = "wsrepnodeaddress" not in row and len(hosts) > 2
     whole = len(set(hosts)) == len(hosts) > 1 and (has_this_node or probably_has_this_node)
-    yield from nodes_named(hosts, Source(file, cell.line, "wsrep_cluster_address"), whole=whole)
+    yield from observe_nodes(hosts, Source(file, cell.line, "wsrep_cluster_address"), whole=whole)
 
 
 def _live_nodes(row: Row, file: str, *, has_member_table: bool) -> Iterator[Observation | NameList]:
@@ -107,10 +107,10 @@ def _live_nodes(row: Row, file: str, *, has_member_table: bool) -> Iterator[Obse
     if whole and (has_size or "" in addresses[:-1]):
         yield Observation("cluster.quorum_devices", len(addresses) - len(hosts), source)
     if not has_member_table:
-        yield from nodes_named(hosts, source, whole=whole and len(set(hosts)) == len(hosts))
+        yield from observe_nodes(hosts, source, whole=whole and len(set(hosts)) == len(hosts))
 
 
-def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation | NameList]:
+def galera_facts(results: Sequence[QueryResult], file: str) -> Iterator[Observation | NameList]:
     """Yield the facts from the results of `SHOW STATUS`, `SHOW VARIABLES` and `mysql.wsrep_cluster_members`.
 
     The nodes come from the first of these that the text has: the table of members, the live addresses, the configured addresses.
@@ -132,15 +132,15 @@ def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation |
             yield from _configured_nodes(row, file)
 
 
-def _member_table_facts(table: Result, file: str) -> Iterator[Observation | NameList]:
+def _member_table_facts(table: QueryResult, file: str) -> Iterator[Observation | NameList]:
     source = Source(file, min(cell.line for cell in table.rows[0].values()), "wsrep_cluster_members")
     yield Observation("workload.topology", "galera-cluster", source)
     members = [row for row in table.rows if "nodeincomingaddress" in row]
     names = [machine_name(row["nodename"].text) if "nodename" in row else "" for row in members]
-    yield from nodes_named(names, source, whole=table.whole and len(set(names)) == len(names))
+    yield from observe_nodes(names, source, whole=table.whole and len(set(names)) == len(names))
 
 
-def _variables_by_server(results: Sequence[Result]) -> list[Row]:
+def _variables_by_server(results: Sequence[QueryResult]) -> list[Row]:
     """Gather each server's variables, which can span several results. A repeated one belongs to another server or another time."""
     servers: list[Row] = [{}]
     for result in results:
@@ -194,7 +194,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the cluster that the server's sections configure, and the options that signs read."""
     lines = list(lines_of(evidence, "copy the file from the server again"))
     options = _read_options(lines, starts_in_server_section=True)
-    row: Row = {title_of(option.name): Cell(option.value, option.offset + 1) for option in options}
+    row: Row = {normalise_title(option.name): Cell(option.value, option.offset + 1) for option in options}
     if _is_off(row):
         return
     address = row.get("wsrepclusteraddress")

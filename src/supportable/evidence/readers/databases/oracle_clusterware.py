@@ -17,7 +17,7 @@ from collections.abc import Iterator
 from supportable.evidence.readers.databases.database_servers import server_facts
 from supportable.evidence.readers.databases.database_versions import servers_in
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named, numbered
+from supportable.evidence.readers.parsing.completeness import LineChecker, numbered, observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import NameList, Observation, Source
@@ -76,9 +76,9 @@ def read(evidence: Evidence) -> Iterator[Observation | NameList]:
         yield Observation("cluster.name", short_printable_text(nodes[0][1]) or "", source)
         return
     checker = LineChecker(evidence.name, _AGAIN)
-    whole = checker.of(numbered(map(_single_spaced, lines)), node_pattern, _VERSION.match) and "l" not in option_letters
-    yield from nodes_named([machine_name(name) for _, name in nodes], source, whole=whole and len(nodes) > 1)
-    checker.settle()
+    whole = checker.all_match(numbered(map(_single_spaced, lines)), node_pattern, _VERSION.match) and "l" not in option_letters
+    yield from observe_nodes([machine_name(name) for _, name in nodes], source, whole=whole and len(nodes) > 1)
+    checker.raise_if_unrecognised()
 
 
 READER = Reader(name="oracle-clusterware", reads="`crsctl query crs activeversion`, `olsnodes`", recognises=recognises, read=read)

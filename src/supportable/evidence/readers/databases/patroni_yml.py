@@ -18,7 +18,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.databases.patronictl import patroni
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.naming.signs import release_numbered, shown_by_settings
+from supportable.evidence.readers.naming.signs import read_setting_signs, release_for_version
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import ConditionalObservation, Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
@@ -39,7 +39,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the configuration."""
     yield from patroni(Source(evidence.name, 1, "Patroni configuration"))
     lines = lines_of(evidence, "collect `patroni.yml` again")
-    yield from shown_by_settings("patroni", _section_settings(lines), evidence.name)
+    yield from read_setting_signs("patroni", _section_settings(lines), evidence.name)
     for number, line in enumerate(lines, 1):
         if (setting := _SETTING.fullmatch(line)) is None:
             continue
@@ -50,7 +50,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         elif key == "name" and (name := machine_name(value)):
             yield ConditionalObservation("nodes", name, source, THIS_MACHINE)
         elif key == "bin_dir" and (match := _RELEASE_IN_PATH.search(value)):
-            if release := release_numbered("postgresql-*", match[1]):
+            if release := release_for_version("postgresql-*", match[1]):
                 yield Observation("workload.release", release, source, written=value)
 
 

@@ -21,8 +21,8 @@ from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.naming.signs import release_numbered, shown_by_package, shown_by_settings
-from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
+from supportable.evidence.readers.naming.signs import read_package_signs, read_setting_signs, release_for_version
+from supportable.evidence.readers.parsing.completeness import LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Observation, Source
@@ -63,14 +63,14 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     headers = [index for index, line in enumerate(lines) if _COLUMNS.issubset(_split_cells(line))]
     for start, end in zip(headers, [*headers[1:], None], strict=False):
         yield from _table_facts(lines[start:end], Source(file, start + 1, "patronictl list"), checker)
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 def _versions_and_titles(lines: list[str], file: str) -> Iterator[ReaderOutput]:
     for number, line in enumerate(lines, 1):
         source = Source(file, number, "Patroni version")
         if version := _VERSION.fullmatch(line):
-            yield from shown_by_package("patroni", version[1], source)
+            yield from read_package_signs("patroni", version[1], source)
         elif member := _MEMBER_VERSIONS.fullmatch(line):
             yield from _member_versions(member, source)
         elif title := _TITLE.fullmatch(line):
@@ -86,7 +86,7 @@ def _member_versions(line: re.Match[str], source: Source) -> Iterator[Observatio
     yield from patroni(source)
     yield Observation("nodes", name, source, name)
     yield Observation("cluster.version", patroni_version, source)
-    if release := release_numbered("postgresql-*", postgresql_version):
+    if release := release_for_version("postgresql-*", postgresql_version):
         yield Observation("workload.release", release, source)
         yield Observation("nodes.workload_release", release, source, name)
 
@@ -122,7 +122,7 @@ def _table_facts(lines: list[str], source: Source, checker: LineChecker) -> Iter
             break
         elif line:
             is_closed = False
-            checker.doubt(number)
+            checker.mark_unrecognised(number)
             break
     # With tags, text cut between two members also ends in a border and cannot be distinguished from a complete table.
     yield from _member_facts(members, source, whole=is_closed)
@@ -146,10 +146,10 @@ def _member_facts(members: list[_Member], source: Source, *, whole: bool) -> Ite
     # `patronictl topology` draws a tree before the names.
     names = [machine_name(name.removeprefix("+ ")) for name in column("Member")]
     is_one_whole_cluster = whole and len(column("Group")) < 2  # Citus has several groups.
-    yield from nodes_named(names, source, whole=is_one_whole_cluster)
+    yield from observe_nodes(names, source, whole=is_one_whole_cluster)
     if is_one_whole_cluster:
         replicas = sum(not str(member.get("Role", "")).endswith("Leader") for member in members)
-        yield from shown_by_settings("patroni-members", {"replicas": (str(replicas), source.line or 1)}, source.file)
+        yield from read_setting_signs("patroni-members", {"replicas": (str(replicas), source.line or 1)}, source.file)
 
 
 READER = Reader(name="patronictl", reads="`patronictl list` and `version`, `patroni --version`", recognises=recognises, read=read)

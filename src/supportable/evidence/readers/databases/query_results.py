@@ -24,9 +24,9 @@ from supportable.evidence.readers.databases import (
     sql_server_version,
 )
 from supportable.evidence.readers.databases.database_servers import Server, product_facts, server_facts, server_of
-from supportable.evidence.readers.naming.names import observed_by_name
+from supportable.evidence.readers.naming.names import observe_by_name
 from supportable.evidence.readers.parsing.completeness import LineChecker
-from supportable.evidence.readers.parsing.result_tables import Columns, Result, Row, results_in
+from supportable.evidence.readers.parsing.result_tables import KnownColumns, QueryResult, Row, results_in
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import NameList, Observation, Source
@@ -46,7 +46,7 @@ _VALUE_PATTERNS = {
     "versionfull": r"[0-9]{2}(?:\.[0-9]{1,2}){4}",
     "clusterdatabase": "(?i:true|false)",
 }
-_COLUMNS = Columns({title: re.compile(form) for title, form in _VALUE_PATTERNS.items()}, sql_server_results.PHRASES)
+_COLUMNS = KnownColumns({title: re.compile(form) for title, form in _VALUE_PATTERNS.items()}, sql_server_results.PHRASES)
 # Programs that stream the log without being a standby, and typical subscription names.
 _NO_STANDBY = re.compile(r"pg_(?:basebackup|receive|recvlogical)|barman|debezium|(?:.*_|my)?sub(?:scription)?(?:[_0-9]|$)", re.IGNORECASE)
 # MySQL's `Server version:` normalises to the same title. A key of YAML or JSON, as LXD has it, is no result of a query.
@@ -83,7 +83,7 @@ def _row_facts(row: Row, file: str) -> Iterator[Observation]:
         if not is_backup and not is_other_program:
             yield Observation("workload.topology", "streaming-replication", source)
     if cell := row.get("clusterdatabase"):
-        yield from observed_by_name("evidence/query-results", f"cluster_database {cell.text}", Source(file, cell.line, "v$parameter"), None)
+        yield from observe_by_name("evidence/query-results", f"cluster_database {cell.text}", Source(file, cell.line, "v$parameter"), None)
 
 
 def _row_servers(rows: Sequence[Row], file: str, *, postgresql: bool) -> Iterator[Server]:
@@ -94,7 +94,7 @@ def _row_servers(rows: Sequence[Row], file: str, *, postgresql: bool) -> Iterato
             yield server_of(database_versions.oracle_version(cell.text, Source(file, cell.line, "version_full")))
 
 
-def _read_results(lines: Sequence[str], file: str) -> tuple[list[Server], list[Observation | NameList], list[Result]]:
+def _read_results(lines: Sequence[str], file: str) -> tuple[list[Server], list[Observation | NameList], list[QueryResult]]:
     """Return the servers, the other facts, and the parsed results."""
     results = results_in(lines[:_LINES_MAX], _COLUMNS)
     for result in results:
@@ -133,9 +133,9 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     # A line that is no row may hide a node, so it is reported if its result lists nodes.
     checker = LineChecker(evidence.name, _AGAIN)
     for result in results:
-        if result.stray and _NODE_LIST_COLUMNS.intersection(result.titles):
-            checker.doubt(result.stray)
-    checker.settle()
+        if result.stray_line and _NODE_LIST_COLUMNS.intersection(result.titles):
+            checker.mark_unrecognised(result.stray_line)
+    checker.raise_if_unrecognised()
 
 
 READER = Reader(

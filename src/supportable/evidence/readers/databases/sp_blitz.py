@@ -20,10 +20,10 @@ from itertools import accumulate
 from supportable.evidence.readers.databases.database_servers import server_facts, server_of
 from supportable.evidence.readers.databases.sql_server_results import property_facts, refuse_managed_service
 from supportable.evidence.readers.databases.sql_server_version import machine_of
-from supportable.evidence.readers.naming.linux_releases import release_in_words
-from supportable.evidence.readers.naming.windows_releases import windows_named
-from supportable.evidence.readers.parsing.completeness import nodes_named
-from supportable.evidence.readers.parsing.result_tables import Cell, Result, Row
+from supportable.evidence.readers.naming.linux_releases import observe_linux_name
+from supportable.evidence.readers.naming.windows_releases import observe_caption
+from supportable.evidence.readers.parsing.completeness import observe_nodes
+from supportable.evidence.readers.parsing.result_tables import Cell, QueryResult, Row
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.evidence.readers.windows.windows_software import library, software_in
@@ -66,15 +66,15 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         return [(match, Source(evidence.name, bisect(line_ends, match.start()) + 1, "sp_Blitz")) for match in form.finditer(text)]
 
     rows = [_property_row(match, source) for match, source in findings(_VERSION_FINDING)]
-    refuse_managed_service([Result([], rows)], evidence.name)
+    refuse_managed_service([QueryResult([], rows)], evidence.name)
     servers = [list(property_facts(row, evidence.name, "sp_Blitz")) for row in rows]
     clusters = findings(_CLUSTER) if len(servers) < 2 else []
     machine = THIS_MACHINE
     if len(servers) == 1:
         for match, source in findings(_WINDOWS):
-            servers[0] += windows_named(match[1], source, THIS_MACHINE)
+            servers[0] += observe_caption(match[1], source, THIS_MACHINE)
         for match, source in findings(_LINUX):
-            servers[0] += release_in_words(f"{match[1]} {match[2]}", source, THIS_MACHINE, with_pack=True)
+            servers[0] += observe_linux_name(f"{match[1]} {match[2]}", source, THIS_MACHINE, with_pack=True)
         # The name of a failover cluster instance is not that of a node.
         solutions = [match["solution"] for match, _ in clusters]
         if solutions and solutions[0] == "Availability":
@@ -99,7 +99,7 @@ def _cluster_facts(match: re.Match[str], source: Source) -> Iterator[ReaderOutpu
     if match["solution"] in _TOPOLOGIES:
         yield Observation("workload.topology", _TOPOLOGIES[match["solution"]], source)
         instances = [node.partition("=")[2].strip() for node in match["nodes"].split(",")]
-        yield from nodes_named(map(machine_of, instances), source, whole=False)
+        yield from observe_nodes(map(machine_of, instances), source, whole=False)
 
 
 READER = Reader(name="sp-blitz", reads="the server information of `sp_Blitz`", recognises=recognises, read=read)

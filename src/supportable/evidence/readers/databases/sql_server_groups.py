@@ -16,10 +16,10 @@ from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.databases.sql_server_results import GROUP_COLUMNS, GROUP_FLAGS, first_line, is_flag_set
 from supportable.evidence.readers.databases.sql_server_version import machine_of
-from supportable.evidence.readers.naming.names import observed_by_name
-from supportable.evidence.readers.naming.signs import shown_by_settings
-from supportable.evidence.readers.parsing.completeness import nodes_named
-from supportable.evidence.readers.parsing.result_tables import Result, Row, title_of
+from supportable.evidence.readers.naming.names import observe_by_name
+from supportable.evidence.readers.naming.signs import read_setting_signs
+from supportable.evidence.readers.parsing.completeness import observe_nodes
+from supportable.evidence.readers.parsing.result_tables import QueryResult, Row, normalise_title
 from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.facts.fact import ABSENT, NameList, Observation, Source
 
@@ -29,7 +29,7 @@ _GROUP_KIND_COLUMNS = {*GROUP_FLAGS, "clustertypedesc"}
 _HEALTH_COLUMNS = {"synchronizationhealthdesc", "primaryrecoveryhealthdesc"}
 
 
-def cluster_facts(results: Sequence[Result], file: str) -> Iterator[Observation | NameList]:
+def cluster_facts(results: Sequence[QueryResult], file: str) -> Iterator[Observation | NameList]:
     """Yield the facts about the cluster and its groups. Replicas name the nodes only if no result lists the cluster's members."""
     has_member_list = False
     for result in results:
@@ -44,16 +44,16 @@ def cluster_facts(results: Sequence[Result], file: str) -> Iterator[Observation 
         yield from _group_states(result, file, with_nodes=not has_member_list)
 
 
-def replica_signs(results: Sequence[Result], file: str) -> Iterator[Observation | ConditionalObservation]:
+def replica_signs(results: Sequence[QueryResult], file: str) -> Iterator[Observation | ConditionalObservation]:
     """Look up each replica's settings in the packs' table of signs, which says what a setting shows about a system."""
     for result in results:
         for row in result.rows:
             if "availabilitymodedesc" in row:
-                settings = {column: row[title_of(column)] for column in _REPLICA_SETTINGS if title_of(column) in row}
-                yield from shown_by_settings("availability_replicas", settings, file)
+                settings = {column: row[normalise_title(column)] for column in _REPLICA_SETTINGS if normalise_title(column) in row}
+                yield from read_setting_signs("availability_replicas", settings, file)
 
 
-def _member_facts(result: Result, file: str) -> Iterator[Observation | NameList]:
+def _member_facts(result: QueryResult, file: str) -> Iterator[Observation | NameList]:
     """Yield the nodes and the witness from `sys.dm_hadr_cluster_members`, which has a row for each."""
     members = [row for row in result.rows if "membertypedesc" in row]
     source = Source(file, first_line(members[0]), "dm_hadr_cluster_members")
@@ -61,10 +61,10 @@ def _member_facts(result: Result, file: str) -> Iterator[Observation | NameList]
     yield Observation("workload.product", "sql-server", source)
     nodes = [row for row in members if row["membertypedesc"].text == "CLUSTER_NODE"]
     names = [machine_of(row["membername"].text) if "membername" in row else "" for row in nodes]
-    yield from nodes_named(names, source, whole=whole)
+    yield from observe_nodes(names, source, whole=whole)
     for row in members:
         kind = row["membertypedesc"]
-        yield from observed_by_name("evidence/query-results", f"member_type_desc {kind.text}", source._replace(line=kind.line), None)
+        yield from observe_by_name("evidence/query-results", f"member_type_desc {kind.text}", source._replace(line=kind.line), None)
     if whole and len(nodes) == len(members):
         yield Observation("cluster.witness.kind", ABSENT, source)
 
@@ -96,10 +96,10 @@ def _cluster_types(rows: Sequence[Row], file: str) -> Iterator[Observation]:
         source = Source(file, group["clustertypedesc"].line, "availability_groups")
         yield Observation("workload.topology", "availability-group", source)
         if cluster_type != "none" or len(groups_by_type) == 1:
-            yield from observed_by_name("evidence/query-results", f"cluster_type_desc {cluster_type}", source, None)
+            yield from observe_by_name("evidence/query-results", f"cluster_type_desc {cluster_type}", source, None)
 
 
-def _group_states(result: Result, file: str, *, with_nodes: bool) -> Iterator[Observation | NameList]:
+def _group_states(result: QueryResult, file: str, *, with_nodes: bool) -> Iterator[Observation | NameList]:
     """Yield the topology from `sys.dm_hadr_availability_group_states`, and the primary replica as a node.
 
     All groups must have the same primary, because the primary of a distributed group is another group, not a machine.
@@ -113,10 +113,10 @@ def _group_states(result: Result, file: str, *, with_nodes: bool) -> Iterator[Ob
     primaries = {row["primaryreplica"].text for row in groups}
     has_one_primary = len(primaries) == 1 and primaries != {"NULL"}
     if with_nodes and result.whole and has_one_primary:
-        yield from nodes_named(map(machine_of, primaries), source, whole=False)
+        yield from observe_nodes(map(machine_of, primaries), source, whole=False)
 
 
-def _replica_facts(result: Result, file: str, *, with_nodes: bool) -> Iterator[Observation | NameList]:
+def _replica_facts(result: QueryResult, file: str, *, with_nodes: bool) -> Iterator[Observation | NameList]:
     """Yield the number of replicas in the largest group. Their machines are some of the nodes: a cluster may have others."""
     # The replicas of a distributed group are groups.
     rows = [row for row in result.rows if not is_flag_set(row, "isdistributed")]
@@ -129,7 +129,7 @@ def _replica_facts(result: Result, file: str, *, with_nodes: bool) -> Iterator[O
     source = Source(file, first_line(cited_rows[0]), "availability_replicas")
     yield Observation("workload.topology", "availability-group", source)
     if with_nodes:
-        yield from nodes_named([machine_of(row["replicaservername"].text) for row in named_replicas], source, whole=False)
+        yield from observe_nodes([machine_of(row["replicaservername"].text) for row in named_replicas], source, whole=False)
 
     group_title = next((title for title in GROUP_COLUMNS if title in result.titles), "")
     modes: dict[tuple[str, str], str] = {}  # By group and server.
@@ -152,7 +152,7 @@ def _replica_facts(result: Result, file: str, *, with_nodes: bool) -> Iterator[O
         yield Observation("workload.synchronous_replicas", max(synchronous.values(), default=0), source)
 
 
-def _is_from_secondary(result: Result, replicas: Sequence[Row]) -> bool:
+def _is_from_secondary(result: QueryResult, replicas: Sequence[Row]) -> bool:
     """Whether the result has roles but no primary. A secondary replica knows only its own state, so others may be missing."""
     if "roledesc" not in result.titles:
         return False

@@ -11,13 +11,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.parsing.result_tables import Columns, filled_lines, results_in
+from supportable.evidence.readers.parsing.result_tables import KnownColumns, filled_lines, results_in
 from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.evidence.readers.windows.windows_software import Entry, library, software_in
 from supportable.facts.fact import Observation, Source
 
 _PATH = r"\b[A-Za-z]:\\[^\t\"|:*?<>]{0,260}?\.(?i:dll|exe|rll)\b"
-_COLUMNS = Columns({"name": re.compile(_PATH), "company": re.compile(r"\S.{0,255}"), "description": re.compile(r"\S.{0,255}")}, _PATH)
+_COLUMNS = KnownColumns({"name": re.compile(_PATH), "company": re.compile(r"\S.{0,255}"), "description": re.compile(r"\S.{0,255}")}, _PATH)
 _VIEW = "dm_os_loaded_modules"
 
 
@@ -35,7 +35,7 @@ def modules_in(lines: Sequence[str], file: str) -> list[Entry]:
     if not rows and not _names_view(lines):
         return []
     # A wrapped line may have lost its company, or a part of it. Its file can then only be looked up by name.
-    is_damaged = len(rows) < len(all_rows) or any(result.stray for result in results)
+    is_damaged = len(rows) < len(all_rows) or any(result.stray_line for result in results)
     companies = {row["name"].line: row["company"].text for row in rows if "company" in row}
     entries = []
     for number, path in paths.items():

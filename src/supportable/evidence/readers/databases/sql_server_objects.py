@@ -16,7 +16,7 @@ from supportable.evidence.readers.databases.database_servers import product_fact
 from supportable.evidence.readers.databases.sql_server_version import edition_of
 from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.naming.signs import no_application
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.evidence.readers.windows.clixml_windows import named_machine
 from supportable.facts.fact import Observation, Source
@@ -115,8 +115,8 @@ def _topology_hints(clustered: Sequence[PowerShellObject]) -> Iterator[Condition
 
 
 def _product_and_topology(cited: PowerShellObject, command: str) -> Iterator[Observation]:
-    yield observed("workload.product", "sql-server", cited, command)
-    yield observed("workload.topology", "availability-group", cited, command)
+    yield observe_at("workload.product", "sql-server", cited, command)
+    yield observe_at("workload.topology", "availability-group", cited, command)
 
 
 def _group_facts(group: PowerShellObject) -> Iterator[Observation]:
@@ -124,18 +124,18 @@ def _group_facts(group: PowerShellObject) -> Iterator[Observation]:
     yield from _product_and_topology(group, command)
     service = _CLUSTER_TYPES.get(group.word("ClusterType").casefold())
     if service is not None:
-        yield observed("cluster.service", service, group.get("ClusterType") or group, f"{command} ClusterType")
+        yield observe_at("cluster.service", service, group.get("ClusterType") or group, f"{command} ClusterType")
     for field, name in (
         ("workload.basic_availability_group", "BasicAvailabilityGroup"),
         ("workload.distributed_availability_group", "IsDistributedAvailabilityGroup"),
     ):
         if (flag := group.get(name)) is not None and flag.truth:
-            yield observed(field, True, flag, f"{command} {name}")
+            yield observe_at(field, True, flag, f"{command} {name}")
     replicas = group.get("AvailabilityReplicas")
     names, whole = replicas.members() if replicas is not None else ([], False)
     # The replicas of a distributed group are groups.
     if replicas is not None and whole and group.word("IsDistributedAvailabilityGroup") != "true":
-        yield observed("workload.replicas", len(names), replicas, f"{command} AvailabilityReplicas")
+        yield observe_at("workload.replicas", len(names), replicas, f"{command} AvailabilityReplicas")
 
 
 def _replica_facts(replicas: Sequence[PowerShellObject]) -> Iterator[Observation]:
@@ -150,11 +150,11 @@ def _replica_facts(replicas: Sequence[PowerShellObject]) -> Iterator[Observation
         first = next(iter(members.values()))
         modes = [member.word("AvailabilityMode") for member in members.values()]
         if "ConfigurationOnly" in modes:
-            yield observed("workload.configuration_only_replica", True, first, f"{command} AvailabilityMode")
+            yield observe_at("workload.configuration_only_replica", True, first, f"{command} AvailabilityMode")
         # Without the name of the group, a second primary shows a second group.
         primaries = [member for member in members.values() if member.word("Role") == "Primary"]
         has_unnamed_replica = "" in members
         if len(members) > 1 and not has_unnamed_replica and len(primaries) == 1:
-            yield observed("workload.replicas", len(members), first, command)
+            yield observe_at("workload.replicas", len(members), first, command)
             if all(mode.endswith(("Commit", "Only")) for mode in modes):
-                yield observed("workload.synchronous_replicas", modes.count("SynchronousCommit"), first, f"{command} AvailabilityMode")
+                yield observe_at("workload.synchronous_replicas", modes.count("SynchronousCommit"), first, f"{command} AvailabilityMode")

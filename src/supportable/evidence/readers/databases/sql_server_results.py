@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.databases.database_servers import Server, product_facts, server_of
 from supportable.evidence.readers.databases.sql_server_version import EDITION, edition_of, machine_of, update_facts
-from supportable.evidence.readers.parsing.result_tables import Cell, Columns, Result, Row, filled_lines, separator_of, split
+from supportable.evidence.readers.parsing.result_tables import Cell, KnownColumns, QueryResult, Row, filled_lines, separator_of, split_cells
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 _INSTANCE = r"[\w.-]{1,255}(?:\\[\w$#]{1,16})?(?:,[0-9]{1,5})?"
@@ -69,7 +69,7 @@ _KEYWORD = re.compile(r"PRIMARY|SECONDARY|RESOLVING|AUTOMATIC|MANUAL|EXTERNAL|(?
 _DISTINCTIVE_VALUE = re.compile(r"RTM|SP[1-4]| Edition|SQL Azure|_COMMIT|_ONLY|_NODE|_WITNESS")
 
 
-def identify_cells_by_value(lines: Sequence[str], columns: Columns, results: Sequence[Result]) -> list[Result]:
+def identify_cells_by_value(lines: Sequence[str], columns: KnownColumns, results: Sequence[QueryResult]) -> list[QueryResult]:
     """Find cells whose title is missing or aliased: `SP3` can only be a `ProductLevel`.
 
     A cell on the line of a known row is added to that row, so this changes `results`. The other lines become the rows of one new,
@@ -77,13 +77,13 @@ def identify_cells_by_value(lines: Sequence[str], columns: Columns, results: Seq
     """
     known_rows = [row for result in results for row in result.rows]
     rows_by_line = {cell.line: row for row in known_rows for cell in row.values()}
-    untitled_result = Result([], whole=False)
+    untitled_result = QueryResult([], whole=False)
     names_before_mode: dict[int, str] = {}
     for number, line in filled_lines(lines):
         if not _DISTINCTIVE_VALUE.search(line):
             continue
         separator = separator_of(line)
-        texts = split(line, separator) if separator else columns.words(line)
+        texts = split_cells(line, separator) if separator else columns.words(line)
         cells: Row = {}
         for text in texts:
             for title, pattern in _SELF_EVIDENT_COLUMNS.items():
@@ -131,7 +131,7 @@ def _machine_named_in(row: Row) -> str:
     return THIS_MACHINE
 
 
-def machines_by_line(results: Sequence[Result]) -> dict[int, str]:
+def machines_by_line(results: Sequence[QueryResult]) -> dict[int, str]:
     """Return the machine that each row names, by the lines of the row."""
     machines: dict[int, str] = {}
     for result in results:
@@ -142,7 +142,7 @@ def machines_by_line(results: Sequence[Result]) -> dict[int, str]:
     return machines
 
 
-def refuse_managed_service(results: Sequence[Result], file: str) -> None:
+def refuse_managed_service(results: Sequence[QueryResult], file: str) -> None:
     """Raise `UnreadableEvidence` if a result is from Azure SQL."""
     for row in (row for result in results for row in result.rows):
         for title, values in (("edition", (_AZURE_EDITION,)), ("engineedition", _AZURE_ENGINES)):
@@ -150,7 +150,7 @@ def refuse_managed_service(results: Sequence[Result], file: str) -> None:
                 raise UnreadableEvidence(_MANAGED_SERVICE, Place(file, row[title].line), "provide the output of a server that you operate")
 
 
-def property_servers(results: Sequence[Result], file: str, *, queried: bool) -> Iterator[Server]:
+def property_servers(results: Sequence[QueryResult], file: str, *, queried: bool) -> Iterator[Server]:
     """Yield a server for each row of properties.
 
     Files also have a `ProductVersion`, so on its own it counts only if the text mentions `SERVERPROPERTY` (`queried`).

@@ -18,8 +18,8 @@ from supportable.evidence.readers.databases.database_servers import product_fact
 from supportable.evidence.readers.databases.sql_server_objects import reported_version
 from supportable.evidence.readers.databases.sql_server_version import edition_of
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.naming.windows_releases import windows_named
-from supportable.evidence.readers.parsing.completeness import Line, rejoined
+from supportable.evidence.readers.naming.windows_releases import observe_caption
+from supportable.evidence.readers.parsing.completeness import Line, rejoin_rows
 from supportable.evidence.readers.parsing.result_tables import filled_lines
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
@@ -58,7 +58,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     texts = {label: value.text for label, value in values.items()}
     machine, action = machine_name(texts.get("Machine name")), texts.get("Requested action")
     if "OS version" in values and (os_match := _OS_VERSION.match(_unwrap_os_version(lines))):
-        yield from (fact._replace(item=machine) for fact in windows_named(os_match[1], values["OS version"].source, machine))
+        yield from (fact._replace(item=machine) for fact in observe_caption(os_match[1], values["OS version"].source, machine))
     if texts.get("OS clustered") == "Yes":
         yield Observation("cluster.service", "mscs", values["OS clustered"].source)
     if action in _ACTIONS_THAT_KEEP:
@@ -88,7 +88,7 @@ def _find_engine_rows(lines: Sequence[Line]) -> list[tuple[re.Match[str], int]]:
         return []
     has_end = _AFTER_TABLE in texts
     table = lines[texts.index(_TABLE) : texts.index(_AFTER_TABLE) if has_end else None]
-    rows = rejoined(table, _ROW_START.match, longest=_ROW_MAX)
+    rows = rejoin_rows(table, _ROW_START.match, longest=_ROW_MAX)
     engines = []
     for number, row in rows:
         if engine := _ENGINE.match(row):

@@ -15,11 +15,11 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.databases.database_servers import Server, server_facts, server_of
-from supportable.evidence.readers.naming.hypervisors import machine_kind
-from supportable.evidence.readers.naming.linux_releases import release_in_words
+from supportable.evidence.readers.naming.hypervisors import observe_platform
+from supportable.evidence.readers.naming.linux_releases import observe_linux_name
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.naming.signs import shown_by_settings
-from supportable.evidence.readers.naming.windows_releases import server_builds, windows_named
+from supportable.evidence.readers.naming.signs import read_setting_signs
+from supportable.evidence.readers.naming.windows_releases import observe_caption, server_builds
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
@@ -77,7 +77,7 @@ def system_signs(lines: Sequence[str], file: str) -> Iterator[ReaderOutput]:
     if len({system[0] for system, _ in systems}) == 1:
         first, number = systems[0]
         name, build = first.groups()
-        yield from shown_by_settings("@@VERSION", {"system": (name, number), "build": (build, number)}, file)
+        yield from read_setting_signs("@@VERSION", {"system": (name, number), "build": (build, number)}, file)
 
 
 def servers_in(lines: Sequence[str], file: str, machines: Mapping[int, str]) -> list[Server]:
@@ -160,9 +160,9 @@ def _edition_and_os(line: str, source: Source, version: str) -> Iterator[Observa
     if os_match is None:
         yield from _release_from_build(line, source, version)
     elif os_match["linux"]:
-        yield from release_in_words(os_match["linux"], source, THIS_MACHINE, with_pack=True)
+        yield from observe_linux_name(os_match["linux"], source, THIS_MACHINE, with_pack=True)
     else:
-        yield from windows_named(os_match["windows"], source, THIS_MACHINE)
+        yield from observe_caption(os_match["windows"], source, THIS_MACHINE)
 
 
 def _release_from_build(line: str, source: Source, version: str) -> Iterator[Observation]:
@@ -189,7 +189,7 @@ def _error_log_facts(text: str, start: Source) -> Iterator[Observation]:
     if " on Linux " in text[:1000]:
         return
     if firmware := _FIRMWARE.search(text):
-        yield from machine_kind(SourcedText(firmware[1], source(firmware)), SourcedText(firmware[2], source(firmware)), THIS_MACHINE)
+        yield from observe_platform(SourcedText(firmware[1], source(firmware)), SourcedText(firmware[2], source(firmware)), THIS_MACHINE)
     if node := _CLUSTER_NODE.search(text):
         yield Observation("cluster.service", "mscs", source(node))
     if replica := _REPLICA.search(text):

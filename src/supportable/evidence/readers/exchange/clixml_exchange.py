@@ -14,8 +14,8 @@ from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild, exchange_build
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
-from supportable.evidence.readers.parsing.completeness import nodes_named
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
+from supportable.evidence.readers.parsing.completeness import observe_nodes
 from supportable.evidence.readers.reader import ConditionalObservation, ExchangeGroupRecord
 from supportable.evidence.readers.windows.windows_settings import settings_of
 from supportable.facts.fact import ABSENT, NameList, Observation, Source, SourceKind
@@ -44,7 +44,7 @@ def exchange_server(server: PowerShellObject, command: str, machine: str | None)
     yield from _version_facts(server, f"{command}.AdminDisplayVersion")
     edition = server.get("Edition")
     if edition is not None and edition.text in EDITIONS:
-        yield observed("workload.edition", EDITIONS[edition.text], edition, f"{command}.Edition")
+        yield observe_at("workload.edition", EDITIONS[edition.text], edition, f"{command}.Edition")
     if machine is not None:
         yield from _node_facts(server, command, machine)
 
@@ -55,18 +55,18 @@ def _node_facts(server: PowerShellObject, command: str, machine: str) -> Iterato
     if role is not None:
         roles = {name.strip() for name in (role.text or "").split(",")} - {"", "None"}
         if roles and all(name.isalpha() for name in roles):
-            yield observed("nodes.only_mailbox_role", roles == {"Mailbox"}, role, f"{command}.ServerRole", machine)
+            yield observe_at("nodes.only_mailbox_role", roles == {"Mailbox"}, role, f"{command}.ServerRole", machine)
     # Since 2013, ServerRole shows only `Mailbox` for a server that also has this role, so the dedicated property is needed.
     messaging = server.get("IsUnifiedMessagingServer")
     if messaging is not None and messaging.truth is not None:
-        yield observed("nodes.unified_messaging", messaging.truth, messaging, f"{command}.IsUnifiedMessagingServer", machine)
+        yield observe_at("nodes.unified_messaging", messaging.truth, messaging, f"{command}.IsUnifiedMessagingServer", machine)
     version = server.get("AdminDisplayVersion")
     build = _build_of(version) if version is not None else None
     if version is not None and build is not None and build.release is not None:
-        yield observed("nodes.workload_release", build.release, version, f"{command}.AdminDisplayVersion", machine)
+        yield observe_at("nodes.workload_release", build.release, version, f"{command}.AdminDisplayVersion", machine)
     site = server.at("Site", "Name")
     if site is not None and (site_name := short_printable_text(site.text)):
-        yield observed("nodes.ad_site", site_name, site, f"{command}.Site.Name", machine)
+        yield observe_at("nodes.ad_site", site_name, site, f"{command}.Site.Name", machine)
 
 
 def mailbox_server(server: PowerShellObject, command: str) -> Iterator[Observation]:
@@ -77,9 +77,9 @@ def mailbox_server(server: PowerShellObject, command: str) -> Iterator[Observati
         return
     place = f"{command}.DatabaseAvailabilityGroup"
     if group.is_nil:
-        yield observed("workload.topology", ABSENT, group, place)
+        yield observe_at("workload.topology", ABSENT, group, place)
     elif (group.text or "").strip():
-        yield observed("workload.topology", "database-availability-group", group, place)
+        yield observe_at("workload.topology", "database-availability-group", group, place)
 
 
 def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observation | NameList | ExchangeGroupRecord]:
@@ -102,13 +102,13 @@ def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observat
 
 def _group_facts(group: PowerShellObject) -> Iterator[Observation | NameList]:
     command = "Get-DatabaseAvailabilityGroup"
-    yield observed("workload.topology", "database-availability-group", group, command)
+    yield observe_at("workload.topology", "database-availability-group", group, command)
     mode = group.get("DatacenterActivationMode")
     if mode is not None and mode.text in _ACTIVATION_MODES:
-        yield observed("cluster.dac_mode", _ACTIVATION_MODES[mode.text], mode, f"{command}.DatacenterActivationMode")
+        yield observe_at("cluster.dac_mode", _ACTIVATION_MODES[mode.text], mode, f"{command}.DatacenterActivationMode")
     names, whole = _member_names(group)
     servers = _get_servers(group) or group
-    yield from nodes_named(names, Source(servers.file, servers.line, SourceKind.DAG_MEMBERS.value), whole=whole)
+    yield from observe_nodes(names, Source(servers.file, servers.line, SourceKind.DAG_MEMBERS.value), whole=whole)
     witness = group.get("WitnessServer")
     if witness is None:
         return
@@ -116,7 +116,7 @@ def _group_facts(group: PowerShellObject) -> Iterator[Observation | NameList]:
     is_member = witness_host in {member.partition(".")[0].casefold() for member in names}
     # Only a complete list shows that the witness is no member.
     if witness_host and (is_member or whole):
-        yield observed("cluster.witness.is_member", is_member, witness, f"{command}.WitnessServer")
+        yield observe_at("cluster.witness.is_member", is_member, witness, f"{command}.WitnessServer")
 
 
 def _get_servers(group: PowerShellObject) -> PowerShellObject | None:
@@ -149,10 +149,10 @@ def setup_file(file: PowerShellObject, command: str, machine: str) -> Iterator[O
     yield from _product_facts(build, version, place)
     yield from _update_facts(build, version, place)
     if file.is_collected_as("ExSetup") and build[:2] >= _WITHOUT_SERVICE_PACKS and build.cumulative_update is not None:
-        yield observed("workload.service_pack", 0, version, place)
-    yield observed("nodes.workload_build", str(build), version, place, machine)
+        yield observe_at("workload.service_pack", 0, version, place)
+    yield observe_at("nodes.workload_build", str(build), version, place, machine)
     if build.release is not None:
-        yield observed("nodes.workload_release", build.release, version, place, machine)
+        yield observe_at("nodes.workload_release", build.release, version, place, machine)
 
 
 def is_setup_file(file: PowerShellObject) -> bool:
@@ -172,10 +172,10 @@ def _version_facts(server: PowerShellObject, place: str) -> Iterator[Observation
     build = _build_of(version) if version is not None else None
     if version is None or build is None:
         # The default table cuts the version short.
-        yield observed("workload.product", "exchange-server", server, place)
+        yield observe_at("workload.product", "exchange-server", server, place)
         return
     yield from _product_facts(build, version, place)
-    yield observed("workload.build", str(build), version, place)
+    yield observe_at("workload.build", str(build), version, place)
     yield from _update_facts(build, version, place)
 
 
@@ -189,9 +189,9 @@ def _build_of(version: PowerShellObject) -> ExchangeBuild | None:
 
 
 def _product_facts(build: ExchangeBuild, cited: PowerShellObject, place: str) -> Iterator[Observation]:
-    yield observed("workload.product", "exchange-server", cited, place)
+    yield observe_at("workload.product", "exchange-server", cited, place)
     if build.release is not None:
-        yield observed("workload.release", build.release, cited, place)
+        yield observe_at("workload.release", build.release, cited, place)
 
 
 def _update_facts(build: ExchangeBuild, cited: PowerShellObject, place: str) -> Iterator[Observation]:
@@ -202,4 +202,4 @@ def _update_facts(build: ExchangeBuild, cited: PowerShellObject, place: str) -> 
         ("workload.update_rollup", build.update_rollup),
     ):
         if number is not None:
-            yield observed(field, number, cited, place)
+            yield observe_at(field, number, cited, place)

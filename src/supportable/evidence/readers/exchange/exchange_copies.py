@@ -18,7 +18,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.evidence.readers.reader import ExchangeGroupRecord
 from supportable.facts.fact import Observation
 
@@ -46,7 +46,7 @@ def database_copies(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observat
     if not copies:
         return
     first_copy = copies[0].seen
-    yield observed("workload.product", "exchange-server", first_copy, _COMMAND)
+    yield observe_at("workload.product", "exchange-server", first_copy, _COMMAND)
     has_several_databases = len({copy.database for copy in copies}) > 1
     asked_for_all = first_copy.file.rpartition("/")[2].startswith(_ALL_DATABASES)
     has_all_databases = None not in parsed_copies and (has_several_databases or asked_for_all)
@@ -67,12 +67,12 @@ def _observe_group(copies: Sequence[_Copy], *, has_all_databases: bool) -> Itera
     # Single, active copies also exist on a server that is in no group.
     if max(counts.values()) == 1 and not any(copy.status in _PASSIVE for copy in copies):
         return
-    yield observed("workload.topology", "database-availability-group", first_copy, _COMMAND)
+    yield observe_at("workload.topology", "database-availability-group", first_copy, _COMMAND)
     servers: dict[str, list[_Copy]] = {}
     for copy in copies:
         servers.setdefault(copy.server.casefold(), []).append(copy)
     yield from (
-        observed("nodes", server_copies[0].server, server_copies[0].seen, _COMMAND, server_copies[0].server)
+        observe_at("nodes", server_copies[0].server, server_copies[0].seen, _COMMAND, server_copies[0].server)
         for server_copies in servers.values()
     )
     if not has_all_databases:
@@ -80,12 +80,12 @@ def _observe_group(copies: Sequence[_Copy], *, has_all_databases: bool) -> Itera
     # A database without its active copy shows that some servers were left out.
     with_active_copy = {copy.database for copy in copies if copy.status in _ACTIVE}
     if len(servers) > 1 and with_active_copy == counts.keys():
-        yield observed("workload.database_copies", max(counts.values()), first_copy, _COMMAND)
-        yield observed("workload.fewest_database_copies", min(counts.values()), first_copy, _COMMAND)
+        yield observe_at("workload.database_copies", max(counts.values()), first_copy, _COMMAND)
+        yield observe_at("workload.fewest_database_copies", min(counts.values()), first_copy, _COMMAND)
     for server_copies in servers.values():
         if all(copy.status in (*_MOUNTED, "Dismounted") for copy in server_copies):
             mounted = sum(copy.status in _MOUNTED for copy in server_copies)
-            yield observed("nodes.mounted_databases", mounted, server_copies[0].seen, _COMMAND, server_copies[0].server)
+            yield observe_at("nodes.mounted_databases", mounted, server_copies[0].seen, _COMMAND, server_copies[0].server)
 
 
 def _parse_copy(ps_object: PowerShellObject) -> _Copy | None:

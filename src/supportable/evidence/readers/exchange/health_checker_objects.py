@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from supportable.evidence.readers.exchange.clixml_exchange import exchange_server, mailbox_server, server_name, setup_file
 from supportable.evidence.readers.exchange.health_checker_memory import compare_counter
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.evidence.readers.reader import ReaderOutput
 from supportable.evidence.readers.windows.clixml_windows import computer_system, operating_system
 from supportable.evidence.readers.windows.windows_settings import settings_of
@@ -45,7 +45,7 @@ def _exchange_facts(result: PowerShellObject, machine: str) -> Iterator[ReaderOu
     update = result.at(*build.split("."), "CU")
     if update is not None:
         if number := re.fullmatch(r"CU([0-9]{1,2})", update.text or ""):
-            yield observed("workload.cumulative_update", int(number[1]), update, f"{build}.CU")
+            yield observe_at("workload.cumulative_update", int(number[1]), update, f"{build}.CU")
 
 
 def _machine_facts(result: PowerShellObject, machine: str) -> Iterator[ReaderOutput]:
@@ -65,11 +65,11 @@ def _machine_facts(result: PowerShellObject, machine: str) -> Iterator[ReaderOut
     place = "OSInformation.BuildInformation.FriendlyName"
     caption = result.at(*place.split("."))
     if caption is not None and SERVER_CORE in (caption.text or ""):
-        yield observed("nodes.os.server_core", True, caption, place, machine)
+        yield observe_at("nodes.os.server_core", True, caption, place, machine)
     place = "OSInformation.NETFramework.FriendlyName"
     framework = result.at(*place.split("."))
     if framework is not None and re.fullmatch(r"[0-9](\.[0-9]{1,2}){1,2}", framework.text or ""):
-        yield observed("nodes.dotnet", framework.text or "", framework, place, machine)
+        yield observe_at("nodes.dotnet", framework.text or "", framework, place, machine)
 
 
 def _credential_guard(result: PowerShellObject, machine: str) -> Iterator[ReaderOutput]:
@@ -78,11 +78,11 @@ def _credential_guard(result: PowerShellObject, machine: str) -> Iterator[Reader
     registry_value = result.at("OSInformation", "RegistryValues", "CredentialGuard")
     running_services = result.at("OSInformation", "CredentialGuardCimInstance")
     if script_result is not None and script_result.truth is not None:
-        yield observed("nodes.credential_guard", script_result.truth, script_result, "OSInformation.CredentialGuardEnabled", machine)
+        yield observe_at("nodes.credential_guard", script_result.truth, script_result, "OSInformation.CredentialGuardEnabled", machine)
     elif registry_value is not None and registry_value.number:
-        yield observed("nodes.credential_guard", True, registry_value, "OSInformation.RegistryValues.CredentialGuard", machine)
+        yield observe_at("nodes.credential_guard", True, registry_value, "OSInformation.RegistryValues.CredentialGuard", machine)
     elif running_services is not None:
         # One number or a list of them, in which 1 stands for Credential Guard.
         services = [service.number for service in running_services.items()] or [running_services.number]
         if None not in services:
-            yield observed("nodes.credential_guard", 1 in services, running_services, "OSInformation.CredentialGuardCimInstance", machine)
+            yield observe_at("nodes.credential_guard", 1 in services, running_services, "OSInformation.CredentialGuardCimInstance", machine)

@@ -21,10 +21,10 @@ from itertools import pairwise
 from supportable.evidence.readers.exchange.clixml_exchange import EDITIONS, setup_file
 from supportable.evidence.readers.exchange.health_checker_memory import observe_dynamic_memory
 from supportable.evidence.readers.exchange.health_checker_objects import SERVER_CORE
-from supportable.evidence.readers.naming.hypervisors import machine_kind
+from supportable.evidence.readers.naming.hypervisors import observe_platform
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.naming.signs import shown_by_settings
-from supportable.evidence.readers.naming.windows_releases import release_in, windows_named
+from supportable.evidence.readers.naming.signs import read_setting_signs
+from supportable.evidence.readers.naming.windows_releases import observe_caption, windows_release_in
 from supportable.evidence.readers.parsing.clixml_objects import printed_object
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
@@ -111,7 +111,7 @@ def _hardware_facts(values: _Values, machine: str) -> Iterator[ReaderOutput]:
         facts += [Observation(field, value, kind.source, machine) for field, value in _SERVER_TYPES.get(kind.text.casefold(), ())]
     vendor, model = values.get((_HARDWARE, "Manufacturer")), values.get((_HARDWARE, "Model"))
     if vendor is not None and model is not None:
-        facts += machine_kind(vendor, model, machine)
+        facts += observe_platform(vendor, model, machine)
     yield from facts
 
     is_virtual = any(fact.field == "nodes.virtual" and fact.value is True for fact in facts)
@@ -132,15 +132,15 @@ def _memory_facts(values: _Values, file: str) -> Iterator[ReaderOutput]:
         settings["@memory-gb"] = (size[1], memory.source.line or 1)
     if page_file is not None and page_file.text.startswith("System is set to automatically manage"):
         settings["AutomaticManagedPagefile"] = ("true", page_file.source.line or 1)
-    return shown_by_settings("Win32_ComputerSystem", settings, file)
+    return read_setting_signs("Win32_ComputerSystem", settings, file)
 
 
 def _os_facts(values: _Values, machine: str) -> Iterator[Observation]:
     # `Version` named the system before `Product Name` did.
     for title in ("Product Name", "Version"):
         os_name = values.get((_OS_SECTION, title))
-        if os_name is not None and release_in(os_name.text):
-            yield from windows_named(os_name.text, os_name.source, machine)
+        if os_name is not None and windows_release_in(os_name.text):
+            yield from observe_caption(os_name.text, os_name.source, machine)
             if SERVER_CORE in os_name.text:
                 yield Observation("nodes.os.server_core", True, os_name.source, machine)
             break

@@ -16,21 +16,21 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind
-from supportable.evidence.readers.naming.kernel_releases import running_kernel
-from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, DISTRIBUTIONS, release_of
+from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, observe_platform
+from supportable.evidence.readers.naming.kernel_releases import observe_kernel
+from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, DISTRIBUTIONS, observe_linux_id
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.naming.names import observed_by_name
-from supportable.evidence.readers.naming.other_systems import or_other_system
+from supportable.evidence.readers.naming.names import observe_by_name
+from supportable.evidence.readers.naming.other_systems import release_or_unknown_os
 from supportable.evidence.readers.naming.windows_releases import (
     DOMAIN_ROLE_WORDS,
     IS_SERVER_CORE,
     architecture_of,
-    release_in,
-    windows_named,
+    observe_caption,
+    windows_release_in,
 )
-from supportable.evidence.readers.parsing.json_files import at, opens_object, read_json, scalar, with_source
-from supportable.evidence.readers.parsing.texts import SourcedText, observe_listed
+from supportable.evidence.readers.parsing.json_files import node_at, opens_object, read_json, scalar_at, with_source
+from supportable.evidence.readers.parsing.texts import SourcedText, observe_by_table
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, UnclearInput
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
@@ -65,7 +65,7 @@ def read(evidence: Evidence) -> Iterator[Observation | UnclearInput]:
             if isinstance(entry, UnclearInput) or entry.value is not ABSENT:
                 yield entry
         raise
-    yield from _host_facts(at(tree, "ansible_facts") or tree)
+    yield from _host_facts(node_at(tree, "ansible_facts") or tree)
 
 
 def _intact_facts(document: Evidence) -> YamlMapping:
@@ -90,7 +90,7 @@ def _host_facts(facts: YamlNode) -> Iterator[Observation | UnclearInput]:
     os_facts = _windows_facts(facts, machine) if is_windows else _linux_facts(facts, machine)
     distribution, version = _read_fact(facts, "ansible_distribution"), _read_fact(facts, "ansible_distribution_version")
     if distribution is not None and version is not None:
-        yield from or_other_system(os_facts, f"{distribution.text} {version.text}", source=distribution.source, machine=machine)
+        yield from release_or_unknown_os(os_facts, f"{distribution.text} {version.text}", source=distribution.source, machine=machine)
     else:
         yield from os_facts
     yield from _hardware_facts(facts, machine)
@@ -101,19 +101,19 @@ def _linux_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     if distribution is not None and version is not None and distribution.text in DISTRIBUTIONS:
         variant = _read_fact(facts, "ansible_distribution_release")
         display_name = f"{distribution.text} {variant.text}" if variant is not None else ""
-        yield from release_of(DISTRIBUTIONS[distribution.text], version.text, version.source, machine, called=display_name)
+        yield from observe_linux_id(DISTRIBUTIONS[distribution.text], version.text, version.source, machine, called=display_name)
     if kernel := _read_fact(facts, "ansible_kernel"):
-        yield from running_kernel(kernel.text, kernel.source, machine)
-    yield from observe_listed("nodes.os.architecture", ARCHITECTURES, _read_fact(facts, "ansible_architecture"), machine)
+        yield from observe_kernel(kernel.text, kernel.source, machine)
+    yield from observe_by_table("nodes.os.architecture", ARCHITECTURES, _read_fact(facts, "ansible_architecture"), machine)
 
 
 def _windows_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     # A caption is the full name, such as `Microsoft Windows Server 2019 Standard`.
     names = (_read_fact(facts, name, cited_as="operating system name") for name in ("ansible_os_name", "ansible_distribution"))
     captions = list(filter(None, names))
-    caption = next((candidate for candidate in captions if release_in(candidate.text)), None)
+    caption = next((candidate for candidate in captions if windows_release_in(candidate.text)), None)
     if caption is not None:
-        yield from windows_named(caption.text, caption.source, machine)
+        yield from observe_caption(caption.text, caption.source, machine)
         kind = _read_fact(facts, "ansible_architecture")
         if kind is not None and (architecture := architecture_of(kind.text, caption.text)):
             yield kind.observe("nodes.os.architecture", architecture, machine)
@@ -148,13 +148,13 @@ def _windows_domain(facts: YamlNode, machine: str) -> Iterator[Observation]:
 def _hardware_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     role, kind = _read_fact(facts, "ansible_virtualization_role"), _read_fact(facts, "ansible_virtualization_type")
     if role is not None and role.text == "guest" and kind is not None:
-        yield from observed_by_name("evidence/virtualisation", kind.text, kind.source, machine)
-    yield from machine_kind(_read_fact(facts, "ansible_system_vendor"), _read_fact(facts, "ansible_product_name"), machine)
+        yield from observe_by_name("evidence/virtualisation", kind.text, kind.source, machine)
+    yield from observe_platform(_read_fact(facts, "ansible_system_vendor"), _read_fact(facts, "ansible_product_name"), machine)
     yield from cloud_of_chassis(_read_fact(facts, "ansible_chassis_asset_tag"), machine)
 
 
 def _read_fact(facts: YamlNode, name: str, *, cited_as: str = "") -> SourcedText | None:
-    return with_source(scalar(facts, name) or scalar(facts, name.removeprefix("ansible_")), cited_as or name)
+    return with_source(scalar_at(facts, name) or scalar_at(facts, name.removeprefix("ansible_")), cited_as or name)
 
 
 READER = Reader(name="ansible-facts", reads="Ansible facts of one host (`ansible -m setup`), as JSON", recognises=recognises, read=read)

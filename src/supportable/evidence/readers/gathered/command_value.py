@@ -11,13 +11,13 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from supportable.evidence.readers.linux.devices import database_file_system, sbd_disk_layers, watchdog_kind
 from supportable.evidence.readers.linux.package_list import not_installed, package_facts
-from supportable.evidence.readers.naming.hypervisors import machine_kind
-from supportable.evidence.readers.naming.kernel_releases import running_kernel
+from supportable.evidence.readers.naming.hypervisors import observe_platform
+from supportable.evidence.readers.naming.kernel_releases import observe_kernel
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES
-from supportable.evidence.readers.naming.other_systems import read_system_name
-from supportable.evidence.readers.naming.signs import shown_by_settings
+from supportable.evidence.readers.naming.other_systems import read_os_name
+from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.naming.windows_releases import functional_levels
-from supportable.evidence.readers.parsing.texts import SourcedText, find_line, lines_of, observe_listed
+from supportable.evidence.readers.parsing.texts import SourcedText, find_line, lines_of, observe_by_table
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.evidence.readers.windows.failover_cluster import WORKGROUP
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Value
@@ -32,7 +32,7 @@ _ENABLED = {"enabled": True, "enabled-runtime": True, "disabled": False, "masked
 def _word_parser(field: str, values: Mapping[str, Value]) -> Callable[[str, Source], Iterable[Observation]]:
     """Return a parser that maps a word to a value of `field`."""
     item = THIS_MACHINE if field.startswith("nodes.") else None
-    return lambda text, source: observe_listed(field, values, SourcedText(text, source), item)
+    return lambda text, source: observe_by_table(field, values, SourcedText(text, source), item)
 
 
 def _functional_level(text: str, source: Source) -> Iterator[Observation]:
@@ -45,7 +45,7 @@ def _firmware_parser(part: str) -> Callable[[str, Source], Iterator[Observation]
         if "\n" in text:
             return
         value = SourcedText(text, source)
-        yield from machine_kind(value if part == "manufacturer" else None, value if part == "product-name" else None, THIS_MACHINE)
+        yield from observe_platform(value if part == "manufacturer" else None, value if part == "product-name" else None, THIS_MACHINE)
 
     return parse
 
@@ -80,14 +80,14 @@ def _hana_version(text: str, source: Source) -> Iterator[Observation]:
 def _aix_level(text: str, source: Source) -> Iterator[ReaderOutput]:
     """Read the release of AIX with its technology level, such as 7200-05-07-2346."""
     if re.fullmatch(r"[0-9]{4}(?:-[0-9]{2,4}){1,3}", text):
-        yield from read_system_name(f"AIX {text}", source, machine=THIS_MACHINE)
+        yield from read_os_name(f"AIX {text}", source, machine=THIS_MACHINE)
 
 
 def _read_taint(text: str, source: Source) -> Iterator[ReaderOutput]:
     """Read `/proc/sys/kernel/tainted`, a number whose higher bits each distribution uses in its own way."""
     if re.fullmatch("[0-9]{1,10}", text):
         bits = {f"bit-{bit}": (str(int(text) >> bit & 1), source.line or 1) for bit in range(32)}
-        yield from shown_by_settings("kernel-taint", bits, source.file)
+        yield from read_setting_signs("kernel-taint", bits, source.file)
 
 
 def _read_lscpu(text: str, source: Source) -> Iterator[Observation]:
@@ -109,7 +109,7 @@ _PARSERS = (
     ("HDB_version", _hana_version),
     ("sapservices", _hana_systems),
     ("uname_-[mpi]", _word_parser("nodes.os.architecture", ARCHITECTURES)),
-    ("uname_-r", running_kernel),
+    ("uname_-r", observe_kernel),
     ("oslevel_-[sr]", _aix_level),
     ("systemctl_is-enabled_sbd(?:[.]service)?", _word_parser("cluster.sbd", _ENABLED)),
     (r"\(Get-Cluster\)\.ClusterFunctionalLevel", _functional_level),

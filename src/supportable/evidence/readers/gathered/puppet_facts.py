@@ -13,20 +13,20 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.hypervisors import machine_kind
-from supportable.evidence.readers.naming.kernel_releases import running_kernel
-from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, DISTRIBUTIONS, release_of
+from supportable.evidence.readers.naming.hypervisors import observe_platform
+from supportable.evidence.readers.naming.kernel_releases import observe_kernel
+from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, DISTRIBUTIONS, observe_linux_id
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.naming.names import observed_by_name
-from supportable.evidence.readers.naming.other_systems import or_other_system
+from supportable.evidence.readers.naming.names import observe_by_name
+from supportable.evidence.readers.naming.other_systems import release_or_unknown_os
 from supportable.evidence.readers.naming.windows_releases import (
     IS_SERVER_CORE,
-    release_in,
+    observe_caption,
     server_builds,
-    windows_named,
+    windows_release_in,
 )
-from supportable.evidence.readers.parsing.json_files import at, opens_object, read_document, scalar, text_at, with_source
-from supportable.evidence.readers.parsing.texts import SourcedText, observe_listed
+from supportable.evidence.readers.parsing.json_files import node_at, opens_object, read_document, scalar_at, text_at, with_source
+from supportable.evidence.readers.parsing.texts import SourcedText, observe_by_table
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation, UnclearInput
 from supportable.files.yaml_nodes import YamlNode
@@ -53,7 +53,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
 
 
 def _host_facts(tree: YamlNode, _file: str) -> Iterator[Observation | UnclearInput]:
-    facts = at(tree, "values") or tree
+    facts = node_at(tree, "values") or tree
     name = _read_fact(facts, "networking.hostname") or _read_fact(facts, "hostname", cited_as="networking.hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
@@ -65,28 +65,28 @@ def _host_facts(tree: YamlNode, _file: str) -> Iterator[Observation | UnclearInp
         release = _windows_facts(facts, machine)
     elif os_name is not None and version is not None and os_name.text in DISTRIBUTIONS:
         display_name = text_at(facts, "os", "distro", "description")
-        release = release_of(DISTRIBUTIONS[os_name.text], version.text, version.source, machine, called=display_name)
+        release = observe_linux_id(DISTRIBUTIONS[os_name.text], version.text, version.source, machine, called=display_name)
     if os_name is not None:
         words = os_name.text if version is None else f"{os_name.text} {version.text}"
-        yield from or_other_system(release, words, source=os_name.source, machine=machine)
+        yield from release_or_unknown_os(release, words, source=os_name.source, machine=machine)
 
     if kernel := _read_fact(facts, "kernelrelease"):
-        yield from running_kernel(kernel.text, kernel.source, machine)
+        yield from observe_kernel(kernel.text, kernel.source, machine)
     kind = _read_fact(facts, "os.hardware") or _read_fact(facts, "os.architecture", cited_as="os.hardware")
-    yield from observe_listed("nodes.os.architecture", ARCHITECTURES, kind, machine)
+    yield from observe_by_table("nodes.os.architecture", ARCHITECTURES, kind, machine)
     yield from _platform_facts(facts, machine)
 
 
 def _windows_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     caption = _read_fact(facts, "os.windows.product_name")
-    release = release_in(caption.text) if caption is not None else None
+    release = windows_release_in(caption.text) if caption is not None else None
     if caption is not None and release is not None:
-        yield from windows_named(caption.text, caption.source, machine)
+        yield from observe_caption(caption.text, caption.source, machine)
     elif full_release := _read_fact(facts, "os.release.full"):
-        release = release_in(f"Windows Server {full_release.text}")
+        release = windows_release_in(f"Windows Server {full_release.text}")
         if release:
             yield full_release.observe("nodes.os.release", release, machine)
-    yield from observe_listed("nodes.os.edition", _EDITIONS, _read_fact(facts, "os.windows.edition_id"), machine)
+    yield from observe_by_table("nodes.os.edition", _EDITIONS, _read_fact(facts, "os.windows.edition_id"), machine)
 
     installation_type = _read_fact(facts, "os.windows.installation_type")
     if installation_type is not None and installation_type.text in IS_SERVER_CORE:
@@ -105,20 +105,20 @@ def _platform_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     if virtual is not None and virtual.text in ("true", "false"):
         yield Observation("nodes.virtual", virtual.text == "true", virtual.source, machine)
     if kind := _read_fact(facts, "virtual"):
-        yield from observed_by_name("evidence/virtualisation", kind.text, kind.source, machine)
-    yield from observe_listed("nodes.cloud", _CLOUDS, _read_fact(facts, "cloud.provider"), machine)
-    yield from observe_listed("nodes.cloud", {_AZURE_DHCP: "azure"}, _read_fact(facts, "networking.dhcp"), machine)
+        yield from observe_by_name("evidence/virtualisation", kind.text, kind.source, machine)
+    yield from observe_by_table("nodes.cloud", _CLOUDS, _read_fact(facts, "cloud.provider"), machine)
+    yield from observe_by_table("nodes.cloud", {_AZURE_DHCP: "azure"}, _read_fact(facts, "networking.dhcp"), machine)
 
     count = _read_fact(facts, "processors.count")
     is_virtual = virtual is not None and virtual.text == "true"
     if is_virtual and count is not None and re.fullmatch("[1-9][0-9]{0,3}", count.text):
         yield Observation("nodes.virtual_processors", int(count.text), count.source, machine)
     if virtual is not None and virtual.text == "false":
-        yield from machine_kind(_read_fact(facts, "dmi.manufacturer"), _read_fact(facts, "dmi.product.name"), machine)
+        yield from observe_platform(_read_fact(facts, "dmi.manufacturer"), _read_fact(facts, "dmi.product.name"), machine)
 
 
 def _read_fact(facts: YamlNode, dotted_name: str, *, cited_as: str = "") -> SourcedText | None:
-    return with_source(scalar(facts, *dotted_name.split(".")), cited_as or dotted_name)
+    return with_source(scalar_at(facts, *dotted_name.split(".")), cited_as or dotted_name)
 
 
 READER = Reader(name="puppet-facts", reads="Puppet facts of one machine (`facter --json`)", recognises=recognises, read=read)

@@ -18,13 +18,22 @@ from collections.abc import Callable, Iterator
 
 from supportable.evidence.readers.gathered.trento_cluster import cluster_facts
 from supportable.evidence.readers.linux.suse_products import status_facts
-from supportable.evidence.readers.marks import of_agent
-from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, release_of
+from supportable.evidence.readers.marks import label_with_agent
+from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, observe_linux_id
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.naming.names import observed_by_name
+from supportable.evidence.readers.naming.names import observe_by_name
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import HANA, TIMINGS
-from supportable.evidence.readers.parsing.json_files import at, line_of, opens_object, read_document, rows, scalar, text_at, with_source
-from supportable.evidence.readers.parsing.texts import observe_listed
+from supportable.evidence.readers.parsing.json_files import (
+    line_of,
+    node_at,
+    objects_in,
+    opens_object,
+    read_document,
+    scalar_at,
+    text_at,
+    with_source,
+)
+from supportable.evidence.readers.parsing.texts import observe_by_table
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, SourceKind
 from supportable.files.yaml_nodes import YamlList, YamlNode
@@ -47,28 +56,28 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
 
 
 def _read_discoveries(tree: YamlNode, file: str) -> Iterator[ReaderOutput]:
-    for discovery in rows(tree):
-        payload, facts_of = at(discovery, "payload"), _READER_BY_TYPE.get(text_at(discovery, "discovery_type"))
+    for discovery in objects_in(tree):
+        payload, facts_of = node_at(discovery, "payload"), _READER_BY_TYPE.get(text_at(discovery, "discovery_type"))
         if payload is not None and facts_of is not None:
-            yield from of_agent(text_at(discovery, "agent_id"), facts_of(payload, file))
+            yield from label_with_agent(text_at(discovery, "agent_id"), facts_of(payload, file))
 
 
 def _read_host(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
-    name, version = scalar(payload, "hostname"), scalar(payload, "os_version")
+    name, version = scalar_at(payload, "hostname"), scalar_at(payload, "os_version")
     machine = machine_name(text_at(payload, "hostname"))
     if name is not None and machine:
         yield Observation("nodes", machine, Source(file, line_of(name), SourceKind.TRENTO_HOST.value), machine)
-    yield from observe_listed("nodes.os.architecture", ARCHITECTURES, with_source(scalar(payload, "arch"), "arch"), machine)
+    yield from observe_by_table("nodes.os.architecture", ARCHITECTURES, with_source(scalar_at(payload, "arch"), "arch"), machine)
     if version is not None and (numbers := _SUSE_VERSION.fullmatch(version.text)):
         # SUSE's desktop writes its version in the same way, but is no node of a cluster.
-        for observation in release_of("sles", f"{numbers[1]}.{numbers[2]}", Source(file, line_of(version), "os_version"), machine):
+        for observation in observe_linux_id("sles", f"{numbers[1]}.{numbers[2]}", Source(file, line_of(version), "os_version"), machine):
             yield ConditionalObservation(*observation[:6], needs=_IN_CLUSTER)
 
 
 def _read_provider(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
-    if (name := scalar(payload, "Provider")) is not None:
+    if (name := scalar_at(payload, "Provider")) is not None:
         source = Source(file, line_of(name), SourceKind.TRENTO_PROVIDER.value)
-        yield from observed_by_name("evidence/trento-providers", name.text, source, THIS_MACHINE)
+        yield from observe_by_name("evidence/trento-providers", name.text, source, THIS_MACHINE)
 
 
 def _read_cluster(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
@@ -77,18 +86,18 @@ def _read_cluster(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
 
 
 def _read_saptune(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
-    if (name := scalar(payload, "status", "result", "virtualization")) is not None:
+    if (name := scalar_at(payload, "status", "result", "virtualization")) is not None:
         source = Source(file, line_of(name), SourceKind.TRENTO_SAPTUNE.value)
-        yield from observed_by_name("evidence/virtualisation", name.text, source, THIS_MACHINE)
+        yield from observe_by_name("evidence/virtualisation", name.text, source, THIS_MACHINE)
 
 
 def _read_sap_systems(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
     """Yield what is installed on the host. The cluster's own resources and attributes outrank it."""
     databases: set[str] = set()
-    for system in rows(payload):
+    for system in objects_in(payload):
         applications = _APPLICATIONS.get(text_at(system, "Type"))
         if applications is not None:
-            source = Source(file, line_of(at(system, "Type") or system), "SAP system")
+            source = Source(file, line_of(node_at(system, "Type") or system), "SAP system")
             yield ConditionalObservation("workload.product", applications[0], source, rank=INSTALLED, applications=applications)
         if applications == HANA:
             databases.add(text_at(system, "SID"))
@@ -100,8 +109,8 @@ def _read_sap_systems(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
 
 def _replication(database: YamlNode, file: str) -> Iterator[ConditionalObservation]:
     """Yield the mode in which this host follows its primary."""
-    for instance in rows(at(database, "Instances")):
-        mode = scalar(instance, "HdbnsutilSRstate", "mode")
+    for instance in objects_in(node_at(database, "Instances")):
+        mode = scalar_at(instance, "HdbnsutilSRstate", "mode")
         if mode is not None and mode.text in TIMINGS:
             source = Source(file, line_of(mode), "HdbnsutilSRstate mode")
             yield ConditionalObservation(

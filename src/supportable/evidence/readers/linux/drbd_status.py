@@ -13,7 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.third_party import component_with, loaded
+from supportable.evidence.readers.naming.third_party import find_component, observe_loaded
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.component_tables import NameKind
@@ -36,9 +36,9 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield that the third-party product DRBD is loaded, and the timing of each protocol that is shown."""
     lines = lines_of(evidence, "run `drbdadm status` again and save its output")
     first = find_line(lines, _OWN_LINE.match)
-    component = component_with(NameKind.MODULE, _MODULE)
+    component = find_component(NameKind.MODULE, _MODULE)
     if first is not None and component is not None:
-        yield from loaded(component, Source(evidence.name, first, "DRBD's status"))
+        yield from observe_loaded(component, Source(evidence.name, first, "DRBD's status"))
     for number, line in enumerate(lines, 1):
         if protocol := _PROTOCOL.match(line[:200].strip()):
             yield Observation("replication.timing", _TIMING[protocol[1]], Source(evidence.name, number, f"protocol {protocol[1]}"))

@@ -13,14 +13,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.hypervisors import machine_kind
-from supportable.evidence.readers.naming.kernel_releases import running_kernel
-from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, release_in_words
+from supportable.evidence.readers.naming.hypervisors import observe_platform
+from supportable.evidence.readers.naming.kernel_releases import observe_kernel
+from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, observe_linux_name
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.naming.names import observed_by_name
-from supportable.evidence.readers.naming.other_systems import or_other_system
-from supportable.evidence.readers.parsing.completeness import unbroken
-from supportable.evidence.readers.parsing.texts import SourcedText, lines_of, observe_listed
+from supportable.evidence.readers.naming.names import observe_by_name
+from supportable.evidence.readers.naming.other_systems import release_or_unknown_os
+from supportable.evidence.readers.parsing.completeness import unwrapped_lines
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of, observe_by_table
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, UnclearInput
 
@@ -34,7 +34,7 @@ _LINE_START = re.compile(r"[ \t]{0,30}[A-Z][A-Za-z .]{1,40}:")
 def read(evidence: Evidence) -> Iterator[Observation | UnclearInput]:
     """Yield the facts about the machine."""
     values: dict[str, SourcedText] = {}
-    for number, line in unbroken(lines_of(evidence, "run `hostnamectl` again and save its output"), _LINE_START):
+    for number, line in unwrapped_lines(lines_of(evidence, "run `hostnamectl` again and save its output"), _LINE_START):
         pair = _PAIR.fullmatch(line)
         if pair is not None:
             values.setdefault(pair[1], SourcedText(pair[2].strip(), Source(evidence.name, number, pair[1])))
@@ -44,15 +44,15 @@ def read(evidence: Evidence) -> Iterator[Observation | UnclearInput]:
         yield Observation(field="nodes", value=machine, source=name.source, item=machine)
     for title, value in values.items():
         if title == "Operating System":
-            release = release_in_words(value.text, value.source, machine, with_pack=True)
-            yield from or_other_system(release, value.text, source=value.source, machine=machine)
+            release = observe_linux_name(value.text, value.source, machine, with_pack=True)
+            yield from release_or_unknown_os(release, value.text, source=value.source, machine=machine)
         elif title == "Kernel":
-            yield from running_kernel(value.text.removeprefix("Linux "), value.source, machine)
+            yield from observe_kernel(value.text.removeprefix("Linux "), value.source, machine)
         elif title == "Virtualization":
-            yield from observed_by_name("evidence/virtualisation", value.text, value.source, machine)
+            yield from observe_by_name("evidence/virtualisation", value.text, value.source, machine)
         elif title == "Architecture":
-            yield from observe_listed("nodes.os.architecture", ARCHITECTURES, value, machine)
-    yield from machine_kind(values.get("Hardware Vendor"), values.get("Hardware Model"), machine)
+            yield from observe_by_table("nodes.os.architecture", ARCHITECTURES, value, machine)
+    yield from observe_platform(values.get("Hardware Vendor"), values.get("Hardware Model"), machine)
 
 
 READER = Reader(name="hostnamectl", reads="the output of `hostnamectl`", recognises=head_has(_TYPICAL_LINE), read=read)

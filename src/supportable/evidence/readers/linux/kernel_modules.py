@@ -16,9 +16,9 @@ from itertools import islice
 from typing import NamedTuple
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.signs import NamedResource, shown_by
-from supportable.evidence.readers.naming.third_party import component_with, loaded, may_be_from_outside
-from supportable.evidence.readers.parsing.listings import Listing, listings_in, module_row, stripped_lines, traced_modules
+from supportable.evidence.readers.naming.signs import NamedResource, read_signs
+from supportable.evidence.readers.naming.third_party import find_component, may_be_from_outside, observe_loaded
+from supportable.evidence.readers.parsing.listings import ListKind, listings_in, module_row, stripped_lines, traced_modules
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.component_tables import NameKind
@@ -39,12 +39,12 @@ class _Module(NamedTuple):
     name: str
     taints: str
     source: Source
-    listing: Listing
+    listing: ListKind
 
 
 def recognises(evidence: Evidence) -> bool:
     """Match text with a list of modules near its start."""
-    return bool(listings_in(stripped_lines(evidence.head), Listing.MODULES, Listing.TRACE))
+    return bool(listings_in(stripped_lines(evidence.head), ListKind.MODULES, ListKind.TRACE))
 
 
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:
@@ -55,11 +55,11 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         raise UnreadableEvidence(message, Place(evidence.name, modules[-1].source.line), f"{_AGAIN}, in one file for each node")
     third_party_modules = []
     for module in modules:
-        if component := component_with(NameKind.MODULE, module.name, foreign=not _THIRD_PARTY_TAINTS.isdisjoint(module.taints)):
-            yield from loaded(component, module.source)
+        if component := find_component(NameKind.MODULE, module.name, foreign=not _THIRD_PARTY_TAINTS.isdisjoint(module.taints)):
+            yield from observe_loaded(component, module.source)
             if may_be_from_outside(component, module.name):
                 third_party_modules.append(module)
-    yield from shown_by("module", [(module.name, module.source) for module in modules])
+    yield from read_signs("module", [(module.name, module.source) for module in modules])
     yield from _weakest_flag(modules, third_party_modules)
 
 
@@ -67,9 +67,9 @@ def _list_modules(evidence: Evidence) -> Iterator[_Module]:
     """Yield each module once: a log repeats its list in every trace."""
     lines = [line.strip() for line in lines_of(evidence, _AGAIN)]
     seen_places = set()
-    for span in listings_in(lines, Listing.MODULES, Listing.TRACE):
+    for span in listings_in(lines, ListKind.MODULES, ListKind.TRACE):
         for number, line in enumerate(lines[span.start : span.end], span.start + 1):
-            rows = traced_modules(line) if span.listing is Listing.TRACE else filter(None, [module_row(line)])
+            rows = traced_modules(line) if span.listing is ListKind.TRACE else filter(None, [module_row(line)])
             for row in rows:
                 taints = re.sub(r"[()]", "", row.groupdict().get("taints") or "")
                 place = f"module {row['name']}" + (f" ({taints})" if taints else "")
@@ -85,13 +85,13 @@ def _weakest_flag(modules: Sequence[_Module], third_party_modules: Sequence[_Mod
     """
     unsupported = [module for module in modules if _UNSUPPORTED in module.taints.upper()]
     if unsupported:
-        yield from shown_by("settings", [NamedResource(_FLAG, module.source, {"letter": _UNSUPPORTED}) for module in unsupported])
+        yield from read_signs("settings", [NamedResource(_FLAG, module.source, {"letter": _UNSUPPORTED}) for module in unsupported])
         return
     # A list without any of the kernel's own modules was filtered, and a trace is often cut short.
-    may_be_whole = any(_THIRD_PARTY_TAINTS.isdisjoint(module.taints) and module.listing is Listing.MODULES for module in modules)
+    may_be_whole = any(_THIRD_PARTY_TAINTS.isdisjoint(module.taints) and module.listing is ListKind.MODULES for module in modules)
     # Some modules of the distribution are marked external too, and say nothing about third-party software.
     if may_be_whole and all(_EXTERNAL in module.taints for module in third_party_modules):
-        for flag in shown_by("settings", [NamedResource(_FLAG, module.source, {"letter": _EXTERNAL}) for module in third_party_modules]):
+        for flag in read_signs("settings", [NamedResource(_FLAG, module.source, {"letter": _EXTERNAL}) for module in third_party_modules]):
             yield flag._replace(from_absence=True)
 
 

@@ -11,8 +11,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.linux_releases import release_in_words
-from supportable.evidence.readers.naming.other_systems import or_other_system
+from supportable.evidence.readers.naming.linux_releases import observe_linux_name
+from supportable.evidence.readers.naming.other_systems import release_or_unknown_os
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Source
@@ -32,8 +32,8 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         name = value.strip()
         if title == "Description" and name:
             source = Source(evidence.name, number, title)
-            release = release_in_words(name, source, THIS_MACHINE, with_pack=True)
-            yield from or_other_system(release, name, source=source, machine=THIS_MACHINE)
+            release = observe_linux_name(name, source, THIS_MACHINE, with_pack=True)
+            yield from release_or_unknown_os(release, name, source=source, machine=THIS_MACHINE)
 
 
 READER = Reader(name="lsb-release", reads="the output of `lsb_release -a`", recognises=recognises, read=read)

@@ -13,13 +13,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind, virtual_machine
-from supportable.evidence.readers.naming.kernel_releases import running_kernel
-from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, release_in_words
+from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, find_hypervisor, observe_platform
+from supportable.evidence.readers.naming.kernel_releases import observe_kernel
+from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, observe_linux_name
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.naming.names import observed_by_name
-from supportable.evidence.readers.naming.other_systems import or_other_system, read_system_name
-from supportable.evidence.readers.naming.signs import shown_by
+from supportable.evidence.readers.naming.names import observe_by_name
+from supportable.evidence.readers.naming.other_systems import read_os_name, release_or_unknown_os
+from supportable.evidence.readers.naming.signs import read_signs
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, SourceKind
@@ -73,23 +73,25 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         yield from _observe_node(name, source)
         yield Observation(field="nodes.os.architecture", value=ARCHITECTURES[uname[2]], source=source, item=name, written=uname[2])
         kernel = uname[0].split()[2]
-        yield from running_kernel(kernel, source, name)
-        yield from shown_by("kernel", [(kernel, source)], machine=name)
+        yield from observe_kernel(kernel, source, name)
+        yield from read_signs("kernel", [(kernel, source)], machine=name)
     elif unix := _match_unix_uname(text):
         source = Source(evidence.name, number, "uname")
         name = machine_name(unix[2])
         yield from _observe_node(name, source)
-        yield from read_system_name(_name_unix(unix[1], release=unix[3], version=unix[4]), source, machine=name)
+        yield from read_os_name(_name_unix(unix[1], release=unix[3], version=unix[4]), source, machine=name)
     elif _RELEASE.fullmatch(text):
         source = Source(evidence.name, number, SourceKind.REDHAT_RELEASE.value if text.startswith("Red Hat") else "release")
-        yield from or_other_system(release_in_words(text, source, THIS_MACHINE, with_pack=True), text, source=source, machine=THIS_MACHINE)
+        yield from release_or_unknown_os(
+            observe_linux_name(text, source, THIS_MACHINE, with_pack=True), text, source=source, machine=THIS_MACHINE
+        )
     elif dmi_file is not None:
         yield from _observe_firmware(dmi_file[1], SourcedText(text, Source(evidence.name, number, dmi_file[1])))
     elif command is not None and command[1] == "hostname":
         yield from _observe_node(machine_name(text), Source(evidence.name, number, "hostname"))
     elif command is not None:
         for line_number, word in lines:
-            yield from observed_by_name("evidence/virtualisation", word, Source(evidence.name, line_number, command[1]), THIS_MACHINE)
+            yield from observe_by_name("evidence/virtualisation", word, Source(evidence.name, line_number, command[1]), THIS_MACHINE)
 
 
 def _match_unix_uname(text: str) -> re.Match[str] | None:
@@ -122,15 +124,15 @@ def _wrapped_uname(lines: list[str]) -> re.Match[str] | None:
 def _observe_firmware(dmi_file: str, value: SourcedText) -> Iterator[Observation]:
     """Yield the facts from one DMI value. Versions are used only if they identify a hypervisor."""
     if dmi_file == "sys_vendor":
-        yield from machine_kind(value, None, THIS_MACHINE)
+        yield from observe_platform(value, None, THIS_MACHINE)
     elif dmi_file == "product_name":
-        yield from machine_kind(None, value, THIS_MACHINE)
+        yield from observe_platform(None, value, THIS_MACHINE)
     elif dmi_file in ("bios_vendor", "board_vendor"):
         # The firmware can come from another product (`Bochs` under KVM), so it shows that the machine is virtual, but not the hypervisor.
-        if virtual_machine(value.text.casefold(), "") is not None:
+        if find_hypervisor(value.text.casefold(), "") is not None:
             yield Observation(field="nodes.virtual", value=True, source=value.source, item=THIS_MACHINE)
     elif dmi_file == "product_version" and value.text.startswith("Hyper-V"):
-        yield from machine_kind(None, value, THIS_MACHINE)
+        yield from observe_platform(None, value, THIS_MACHINE)
     elif dmi_file == "chassis_asset_tag":
         yield from cloud_of_chassis(value, THIS_MACHINE)
 

@@ -15,10 +15,10 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.linux_releases import release_in_words, release_of
+from supportable.evidence.readers.naming.linux_releases import observe_linux_id, observe_linux_name
 from supportable.evidence.readers.naming.machines import short_printable_text
-from supportable.evidence.readers.naming.other_systems import other_system
-from supportable.evidence.readers.naming.signs import shown_by_settings
+from supportable.evidence.readers.naming.other_systems import unknown_os_record
+from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, ParsedPhrase, Source
@@ -52,19 +52,19 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     name = values["NAME"][0] if "NAME" in values else pretty_name
 
     source = Source(evidence.name, version_line or 1, "ID and VERSION_ID")
-    release = list(release_of(identity, version, source, THIS_MACHINE, called=name))
+    release = list(observe_linux_id(identity, version, source, THIS_MACHINE, called=name))
     if not (identity and version) and "PRETTY_NAME" in values:
-        release = list(release_in_words(pretty_name, Source(evidence.name, pretty_line, "PRETTY_NAME"), THIS_MACHINE, with_pack=True))
+        release = list(observe_linux_name(pretty_name, Source(evidence.name, pretty_line, "PRETTY_NAME"), THIS_MACHINE, with_pack=True))
     if release:
         yield from release
-        yield from shown_by_settings("os-release", values, evidence.name)
+        yield from read_setting_signs("os-release", values, evidence.name)
         yield from _warn_of_preview(pretty_name, pretty_line, file=evidence.name)
         return
 
     os_name = f"{identity} {version}".strip() or pretty_name
     reason = "ID and VERSION_ID are missing or empty"
     if os_name:
-        unknown_os = other_system(os_name, Source(evidence.name, identity_line or 1, "ID and VERSION_ID"), machine=THIS_MACHINE)
+        unknown_os = unknown_os_record(os_name, Source(evidence.name, identity_line or 1, "ID and VERSION_ID"), machine=THIS_MACHINE)
         reason = unknown_os.reason
         # The answer names the system as its maker does.
         makers_name = short_printable_text(f"{name} {version}".strip()) if "NAME" in values else None

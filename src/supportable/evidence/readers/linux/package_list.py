@@ -20,10 +20,10 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from supportable.evidence.readers.naming.installed_programs import shown_by_dated_package
-from supportable.evidence.readers.naming.kernel_releases import PACKAGES, only_installed_kernel
-from supportable.evidence.readers.naming.signs import NamedResource, shown_by, shown_by_package
-from supportable.evidence.readers.naming.third_party import installed
+from supportable.evidence.readers.naming.installed_programs import hint_at_dated_package
+from supportable.evidence.readers.naming.kernel_releases import KERNEL_PACKAGES, only_installed_kernel
+from supportable.evidence.readers.naming.signs import NamedResource, read_package_signs, read_signs
+from supportable.evidence.readers.naming.third_party import hint_at_package
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
@@ -114,19 +114,19 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
             source = Source(evidence.name, number, f"package {package.name}")
             sources[package.name.casefold()] = source
             yield from package_facts(package.name, package.version, source)
-            if PACKAGES.fullmatch(package.name):
+            if KERNEL_PACKAGES.fullmatch(package.name):
                 kernels.append((package.name, package.version, package.architecture, source))
     # The rest concludes from missing packages, which a filtered list does not allow.
     if any(sources.keys().isdisjoint(names) for names in _ON_EVERY_LINUX):
         return
     checker = LineChecker(evidence.name, _AGAIN)
-    is_understood = checker.of(other_lines, _NON_PACKAGE_LINE)
+    is_understood = checker.all_match(other_lines, _NON_PACKAGE_LINE)
     if is_understood:
         yield from _observe_combinations(sources, evidence.name)
     # A sorted list that was cut off before `pacemaker` says nothing about it, so some name must sort after all cluster packages.
     is_whole_system = len(sources) > _WHOLE_SYSTEM_OVER and max(sources) > max(FIELDS)
     if is_whole_system:
-        checker.settle()  # Raises `UnreadableEvidence` if a line was not understood.
+        checker.raise_if_unrecognised()  # Raises `UnreadableEvidence` if a line was not understood.
         yield from only_installed_kernel(kernels)
         yield from _missing_versions(sources, evidence.name)
         yield from _cluster_software(sources, evidence.name)
@@ -134,11 +134,11 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
 
 def package_facts(name: str, version: str, source: Source) -> Iterator[ReaderOutput]:
     """Yield what one installed package shows. Whether there is cluster software is said once, of a whole list."""
-    for entry in shown_by_package(name, version, source):
+    for entry in read_package_signs(name, version, source):
         if entry.field != _CLUSTER_SOFTWARE:
             yield entry
-    yield from installed(name, source)
-    yield from shown_by_dated_package(name, version, source)
+    yield from hint_at_package(name, source)
+    yield from hint_at_dated_package(name, version, source)
     if name in FIELDS and version_key(version) is not None:
         yield Observation(FIELDS[name], version.partition(":")[2] or version, source, THIS_MACHINE)
 
@@ -148,7 +148,7 @@ def not_installed(name: str, source: Source) -> Iterator[ReaderOutput]:
     if name in FIELDS:
         yield Observation(FIELDS[name], ABSENT, source, THIS_MACHINE)
     # `rpm` says this of a name in the wrong letter case too. So the name is passed as a parameter's key, which signs compare exactly.
-    yield from shown_by("settings", [NamedResource("package-query", source, {name: "missing"})])
+    yield from read_signs("settings", [NamedResource("package-query", source, {name: "missing"})])
 
 
 def _observe_combinations(sources: Mapping[str, Source], file: str) -> Iterator[ReaderOutput]:
@@ -161,7 +161,7 @@ def _observe_combinations(sources: Mapping[str, Source], file: str) -> Iterator[
                 states[name], lines[name] = "installed", source.line or 1
             elif max(sources) > name.casefold():  # The list goes on beyond the place where it would be.
                 states[name] = "missing"
-    for entry in shown_by("settings", [NamedResource("packages", Source(file, 1), states, lines)]):
+    for entry in read_signs("settings", [NamedResource("packages", Source(file, 1), states, lines)]):
         yield entry._replace(from_absence=True)
 
 

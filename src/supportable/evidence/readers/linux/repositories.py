@@ -12,7 +12,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.signs import NamedResource, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, read_signs
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Source
@@ -32,7 +32,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield what the repositories show. If several give the same field, the first of the packs' rules counts."""
     fields = set()
-    for entry in shown_by("settings", _list_enabled(evidence)):
+    for entry in read_signs("settings", _list_enabled(evidence)):
         if entry.field not in fields:
             fields.add(entry.field)
             yield entry

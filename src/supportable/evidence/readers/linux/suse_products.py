@@ -11,9 +11,9 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from supportable.evidence.readers.naming.linux_releases import release_of
-from supportable.evidence.readers.naming.signs import NamedResource, shown_by
-from supportable.evidence.readers.parsing.json_files import line_of, opens_object, read_document, rows, text_at
+from supportable.evidence.readers.naming.linux_releases import observe_linux_id
+from supportable.evidence.readers.naming.signs import NamedResource, read_signs
+from supportable.evidence.readers.parsing.json_files import line_of, objects_in, opens_object, read_document, text_at
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.parsing.xml import read_xml, root_tag
 from supportable.evidence.readers.reader import ConditionalObservation, Evidence, Reader, ReaderOutput
@@ -62,7 +62,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
 def status_facts(status: YamlNode, file: str) -> Iterator[ReaderOutput]:
     """Yield the facts from the JSON of `SUSEConnect --status`, which lists all products."""
     products = []
-    for row in rows(status):
+    for row in objects_in(status):
         name, source = text_at(row, "identifier"), Source(file, line_of(row))
         products.append(_Product(name, source, text_at(row, "version"), subscription=text_at(row, "subscription_status")))
     return _facts_of_list(products)
@@ -106,9 +106,9 @@ def _product_facts(product: _Product) -> Iterator[Observation | ConditionalObser
     source = product.source._replace(place=f"product {product.name}")
     if product.name in _OS_PRODUCTS:
         version = product.version if "." in product.version else f"{product.version}.0"
-        yield from release_of("sles", version, source, THIS_MACHINE)
+        yield from observe_linux_id("sles", version, source, THIS_MACHINE)
     parameters = {"name": product.name, "base": str(product.is_base), "subscription": product.subscription}
-    yield from shown_by("settings", [NamedResource("suse-product", source, parameters)])
+    yield from read_signs("settings", [NamedResource("suse-product", source, parameters)])
 
 
 READER = Reader(name="suse-products", reads="`SUSEConnect --status`, and `/etc/products.d`", recognises=recognises, read=read)

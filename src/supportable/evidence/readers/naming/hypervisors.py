@@ -2,7 +2,7 @@
 
 >>> from supportable.facts.fact import Source
 >>> source = Source("dmidecode.txt")
->>> facts = machine_kind(SourcedText("VMware, Inc.", source), SourcedText("VMware7,1", source), "db1")
+>>> facts = observe_platform(SourcedText("VMware, Inc.", source), SourcedText("VMware7,1", source), "db1")
 >>> [(fact.field, fact.value) for fact in facts]
 [('nodes.virtual', True), ('nodes.hypervisor', 'vmware')]
 
@@ -81,10 +81,10 @@ _BARE_METAL_SUFFIX = ".metal"
 _MICROSOFT_VM_MODEL = "virtual machine"
 
 
-def machine_kind(vendor: SourcedText | None, model: SourcedText | None, item: str) -> Iterator[Observation]:
+def observe_platform(vendor: SourcedText | None, model: SourcedText | None, item: str) -> Iterator[Observation]:
     """Yield whether the machine `item` is virtual, its hypervisor and cloud, or else its manufacturer and model."""
     vendor_name, model_name = _usable_text(vendor), _usable_text(model)
-    hypervisor = virtual_machine(vendor_name.casefold(), model_name.casefold())
+    hypervisor = find_hypervisor(vendor_name.casefold(), model_name.casefold())
     cloud = _cloud_in(model_name) or _cloud_in(vendor_name)
     cited_text = model if model_name else vendor
     if cloud is not None and cited_text is not None:
@@ -124,10 +124,10 @@ def vsphere_version(version: str) -> str:
     return version if int(version.partition(".")[0]) >= 7 else version.rpartition(".")[0]
 
 
-def virtual_machine(vendor: str, model: str) -> str | None:
+def find_hypervisor(vendor: str, model: str) -> str | None:
     """Return the hypervisor, `""` if it is unknown, or `None` if nothing indicates a virtual machine. Pass lower-case text.
 
-    >>> virtual_machine("qemu", "kvm"), virtual_machine("amazon ec2", "m5.metal")
+    >>> find_hypervisor("qemu", "kvm"), find_hypervisor("amazon ec2", "m5.metal")
     ('kvm', None)
     """
     if model == _MICROSOFT_VM_MODEL:

@@ -17,7 +17,7 @@ from supportable.program_dates.own_dates import known_table
 from supportable.program_dates.records import Origin
 
 
-def shown_by_dated_package(name: str, version: str, source: Source) -> Iterator[ConditionalObservation]:
+def hint_at_dated_package(name: str, version: str, source: Source) -> Iterator[ConditionalObservation]:
     """Yield the program of a package, if it has end dates. For a database that may be the main application, also whose it is."""
     match = known_table().match_package(name, version)
     # Every Linux has its own Python.

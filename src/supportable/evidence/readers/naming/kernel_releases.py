@@ -13,11 +13,11 @@ from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 _FIELD = "nodes.os.kernel"
 _RELEASE = re.compile(r"[0-9]{1,2}\.[0-9]{1,3}\.[0-9]{1,4}-[0-9][\w.+~-]{0,100}")
-PACKAGES = re.compile(r"kernel(?:-(?:default|azure|rt|uek|debug|64k|64kb|lt|ml))?")
+KERNEL_PACKAGES = re.compile(r"kernel(?:-(?:default|azure|rt|uek|debug|64k|64kb|lt|ml))?")
 """The names of RPM packages that hold a kernel to boot."""
 
 
-def running_kernel(release: str, source: Source, machine: str = THIS_MACHINE) -> Iterator[Observation]:
+def observe_kernel(release: str, source: Source, machine: str = THIS_MACHINE) -> Iterator[Observation]:
     """Yield the kernel if `release` has a distribution's build number, and was not cut off after a separator."""
     if _RELEASE.fullmatch(release) and release[-1] not in ".-":
         yield Observation(field=_FIELD, value=release, source=source, item=machine)

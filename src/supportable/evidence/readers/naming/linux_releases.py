@@ -63,14 +63,14 @@ def linux_releases() -> dict[str, LinuxRelease]:
     return releases
 
 
-def release_in_words(words: str, source: Source, item: str, *, with_pack: bool) -> Iterator[Observation]:
+def observe_linux_name(words: str, source: Source, item: str, *, with_pack: bool) -> Iterator[Observation]:
     """Yield the facts in a distribution's full name, for the node `item`.
 
     Without `with_pack`, the service pack or minor release is left out. That is for a name that may come from another service pack.
     """
     if community := _COMMUNITY.fullmatch(words):
         version = community[2] if with_pack else community[2].partition(".")[0]
-        yield from release_of(community[1].lower(), version, source, item, called=words)
+        yield from observe_linux_id(community[1].lower(), version, source, item, called=words)
         return
     suse, red_hat, ubuntu = _SUSE.fullmatch(words), _RED_HAT.fullmatch(words), _UBUNTU.fullmatch(words)
     if oracle := _ORACLE.fullmatch(words):
@@ -95,7 +95,7 @@ def release_in_words(words: str, source: Source, item: str, *, with_pack: bool) 
         yield Observation(field="nodes.os.minor_release", value=int(with_minor[2]), source=source, item=item, written=words)
 
 
-def release_of(identity: str, version: str, source: Source, item: str, *, called: str = "") -> Iterator[Observation]:
+def observe_linux_id(identity: str, version: str, source: Source, item: str, *, called: str = "") -> Iterator[Observation]:
     """Yield the release for an ID and VERSION_ID, with its service pack or minor release.
 
     `called` is the display name. Its first two words distinguish systems with the same ID and version (CentOS Linux and CentOS Stream 8).

@@ -28,7 +28,7 @@ class Name(NamedTuple):
     source: str
 
 
-def observed_by_name(table: str, text: str, source: Source, item: str | None) -> Iterator[Observation]:
+def observe_by_name(table: str, text: str, source: Source, item: str | None) -> Iterator[Observation]:
     """Yield the observations for a name. `item` is ignored for deployment-level fields."""
     entry = _load_table(table).get(fold_name(text))
     if entry is None:
@@ -47,12 +47,12 @@ def observed_by_name(table: str, text: str, source: Source, item: str | None) ->
 @lru_cache(maxsize=8)
 def _load_table(table: str) -> dict[str, Name]:
     # Imported lazily for fast startup: most evidence needs no table.
-    from supportable.evidence.readers.parsing.json_files import at, rows, text_at
+    from supportable.evidence.readers.parsing.json_files import node_at, objects_in, text_at
     from supportable.files.strict_yaml import parse_yaml_tree
 
     tree, _ = parse_yaml_tree((_FOLDER / f"{table}.yaml").read_text("utf-8"), f"names/{table}.yaml")
     names: dict[str, Name] = {}
-    for entry in rows(at(tree, "entries")):
+    for entry in objects_in(node_at(tree, "entries")):
         values = {key.text: _value(key.text, text_at(entry, key.text)) for key, _ in entry.pairs if key.text not in _OWN_KEYS}
         title = text_at(tree, "sources", text_at(entry, "source"), "title")
         names[fold_name(text_at(entry, "name"))] = Name(values, f"names/{table}.yaml: {title}, {text_at(entry, 'place')}")

@@ -16,17 +16,17 @@ from supportable.facts.fact import Observation, Source, UnclearInput, UnclearRea
 from supportable.facts.field_names import OS_RELEASE
 
 
-def read_system_name(words: str, source: Source, *, machine: str) -> list[Observation | UnclearInput]:
+def read_os_name(words: str, source: Source, *, machine: str) -> list[Observation | UnclearInput]:
     """Return the facts in a name that gives one release, and otherwise the record that the release is unknown."""
     value = read_value(short_printable_text(words) or "", OS_RELEASE)
     is_inexact = value.unread or value.has_typo or value.assumption
     if OS_RELEASE not in value.stated or is_inexact:
-        return [other_system(words, source, machine=machine)]
+        return [unknown_os_record(words, source, machine=machine)]
     facts = {field: fact for field, fact in value.stated.items() if field.startswith("nodes.os.")}
     return [Observation(field, fact, source, item=machine, written=words) for field, fact in facts.items()]
 
 
-def other_system(words: str, source: Source, *, machine: str) -> UnclearInput:
+def unknown_os_record(words: str, source: Source, *, machine: str) -> UnclearInput:
     """Return the `UnclearInput` entry for a name that gives no single known release."""
     os_name = short_printable_text(words) or ""
     if newer_release := next(newer_releases_in(os_name), None):
@@ -48,11 +48,11 @@ def other_system(words: str, source: Source, *, machine: str) -> UnclearInput:
     return unknown
 
 
-def or_other_system(
+def release_or_unknown_os(
     release_facts: Iterable[Observation], words: str, *, source: Source, machine: str
 ) -> Iterator[Observation | UnclearInput]:
     """Yield the observations, followed by what the name says if they include no release."""
     observations = list(release_facts)
     yield from observations
     if all(observation.field != OS_RELEASE for observation in observations):
-        yield from read_system_name(words, source, machine=machine)
+        yield from read_os_name(words, source, machine=machine)

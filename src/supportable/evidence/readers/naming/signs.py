@@ -47,7 +47,7 @@ class NamedResource(NamedTuple):
         return numbers
 
 
-def shown_by(
+def read_signs(
     kind: str, resources: Iterable[NamedResource | tuple[str, Source]], *, whole: bool = False, machine: str = THIS_MACHINE
 ) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts that these names indicate. `whole` means that they cover all resources of the cluster.
@@ -98,14 +98,14 @@ def _fits(sign: Sign, entry: NamedResource, signs: Iterable[Sign]) -> bool:
     return True
 
 
-def shown_by_settings(name: str, settings: Mapping[str, tuple[str, int]], file: str) -> Iterator[Observation | ConditionalObservation]:
+def read_setting_signs(name: str, settings: Mapping[str, tuple[str, int]], file: str) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts that the settings of a configuration file indicate, given the value and the line of each."""
     values = {key: text for key, (text, _) in settings.items()}
     lines = {key: line for key, (_, line) in settings.items()}
-    return shown_by("settings", [NamedResource(name, Source(file, min(lines.values(), default=1)), values, lines)])
+    return read_signs("settings", [NamedResource(name, Source(file, min(lines.values(), default=1)), values, lines)])
 
 
-def shown_by_package(name: str, version: str, source: Source) -> Iterator[Observation | ConditionalObservation]:
+def read_package_signs(name: str, version: str, source: Source) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts that an installed package indicates; its version may have an epoch and the number of the packager's release."""
     for sign in signs_named("package", name):
         # `1:2.1.7-5.el9` is version 2.1.7.
@@ -115,15 +115,15 @@ def shown_by_package(name: str, version: str, source: Source) -> Iterator[Observ
         facts = list(sign.shows)
         if sign.version_in and version_key(upstream) is not None:
             facts.append((sign.version_in, upstream))
-        if sign.release and (release := release_numbered(sign.release, upstream)):
+        if sign.release and (release := release_for_version(sign.release, upstream)):
             facts.append(("workload.release", release))
         yield from _records_of_sign(sign, facts, name, source, THIS_MACHINE)
 
 
-def release_numbered(series: str, version: str) -> str | None:
+def release_for_version(series: str, version: str) -> str | None:
     """Return the release that the first two numbers of a version stand for, or the first alone.
 
-    >>> release_numbered("postgresql-*", "9.6.24"), release_numbered("postgresql-*", "13.4"), release_numbered("postgresql-*", "8.4")
+    >>> release_for_version("postgresql-*", "9.6.24"), release_for_version("postgresql-*", "13.4"), release_for_version("postgresql-*", "8.4")
     ('postgresql-9.6', 'postgresql-13', None)
     """
     releases = (series.replace("*", ".".join(version.split(".")[:count])) for count in (2, 1))

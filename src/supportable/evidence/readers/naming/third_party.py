@@ -19,7 +19,7 @@ _IN_KERNEL = "nodes.third_party_kernel_module"
 _UNKNOWN_KIND = "kernel-module"
 
 
-def component_with(trace: NameKind, name: str, *, foreign: bool = False) -> ResolvedComponent | None:
+def find_component(trace: NameKind, name: str, *, foreign: bool = False) -> ResolvedComponent | None:
     """Return the component that has this package, module or driver.
 
     `foreign` says that the name may come from outside the operating system. If no product has it, it is then a component of its own,
@@ -32,19 +32,19 @@ def component_with(trace: NameKind, name: str, *, foreign: bool = False) -> Reso
     return of_kind(kind, name) if kind else None
 
 
-def installed(package: str, source: Source) -> Iterator[ConditionalObservation]:
+def hint_at_package(package: str, source: Source) -> Iterator[ConditionalObservation]:
     """Yield the product that a package belongs to. `evidence/concluding/machine_conflicts.py` decides whether it is only installed."""
-    if component := component_with(NameKind.PACKAGE, package):
-        yield from only_installed(component, source._replace(place=f"package {package}"))
+    if component := find_component(NameKind.PACKAGE, package):
+        yield from hint_at_installed(component, source._replace(place=f"package {package}"))
 
 
-def only_installed(component: ResolvedComponent, source: Source) -> Iterator[ConditionalObservation]:
+def hint_at_installed(component: ResolvedComponent, source: Source) -> Iterator[ConditionalObservation]:
     """Yield a component that this line does not show to be in use."""
     for observation in (*component.observations(source), Observation(LOADED, False, source, component.item)):
         yield ConditionalObservation(*observation[:6], rank=INSTALLED)
 
 
-def loaded(component: ResolvedComponent, source: Source) -> Iterator[Observation]:
+def observe_loaded(component: ResolvedComponent, source: Source) -> Iterator[Observation]:
     """Yield a component whose module or driver is loaded."""
     yield from component.observations(source)
     yield Observation(LOADED, True, source, component.item)

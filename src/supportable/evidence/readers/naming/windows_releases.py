@@ -84,12 +84,12 @@ def dotnet_of(release: int) -> str | None:
     return next((version for least, version in reversed(_DOTNET) if release >= least), None)
 
 
-def release_in(caption: str) -> str | None:
+def windows_release_in(caption: str) -> str | None:
     """Return the server release that a caption names, `None` if it names none.
 
-    >>> release_in("Microsoft(R) Windows(R) Server 2003, Enterprise Edition")
+    >>> windows_release_in("Microsoft(R) Windows(R) Server 2003, Enterprise Edition")
     'windows-server-2003'
-    >>> release_in("Microsoft Windows 10 Pro") is None
+    >>> windows_release_in("Microsoft Windows 10 Pro") is None
     True
     """
     if _AZURE_LOCAL.match(_without_trademarks(caption)):
@@ -109,21 +109,21 @@ def edition_in(caption: str) -> str | None:
     >>> edition_in("Microsoft Windows 2000 Advanced Server")
     'advanced-server'
     """
-    match = _EDITION.search(_without_trademarks(caption)) if release_in(caption) else None
+    match = _EDITION.search(_without_trademarks(caption)) if windows_release_in(caption) else None
     return match[1].casefold().replace(" ", "-") if match else None
 
 
-def evaluation_in(caption: str, source: Source) -> list[Observation]:
+def observe_evaluation(caption: str, source: Source) -> list[Observation]:
     """Return the fact that a caption names an evaluation version of Windows Server, if it does."""
-    if _EVALUATION.search(caption) and release_in(caption) not in (None, AZURE_LOCAL):
+    if _EVALUATION.search(caption) and windows_release_in(caption) not in (None, AZURE_LOCAL):
         return [Observation(WINDOWS_EVALUATION, True, source)]
     return []
 
 
-def windows_named(caption: str, source: Source, machine: str) -> Iterator[Observation]:
+def observe_caption(caption: str, source: Source, machine: str) -> Iterator[Observation]:
     """Yield the release and edition in the caption of a Windows server, and that it is an evaluation version."""
-    yield from evaluation_in(caption, source)
-    for field, value in (("nodes.os.release", release_in(caption)), ("nodes.os.edition", edition_in(caption))):
+    yield from observe_evaluation(caption, source)
+    for field, value in (("nodes.os.release", windows_release_in(caption)), ("nodes.os.edition", edition_in(caption))):
         if value is not None:
             yield Observation(field, value, source, machine, written=caption)
 

@@ -16,7 +16,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
+from supportable.evidence.readers.parsing.completeness import Line, LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Observation, Source
@@ -51,9 +51,9 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     servers = (_SERVER.fullmatch(line) for _, line in server_lines)
     names = [machine_name(server[1]) for server in servers if server]
     checker = LineChecker(evidence.name, _AGAIN)
-    is_complete = has_end and checker.of(server_lines, _SERVER, _HEARTBEAT)
-    yield from nodes_named(names, Source(evidence.name, heading_line, "server"), whole=is_complete)
-    checker.settle()
+    is_complete = has_end and checker.all_match(server_lines, _SERVER, _HEARTBEAT)
+    yield from observe_nodes(names, Source(evidence.name, heading_line, "server"), whole=is_complete)
+    checker.raise_if_unrecognised()
 
 
 READER = Reader(

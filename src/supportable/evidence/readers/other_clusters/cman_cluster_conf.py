@@ -17,8 +17,8 @@ from collections.abc import Iterator
 
 from supportable.evidence.fencing.agents import count_real_devices
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.parsing.completeness import nodes_named
-from supportable.evidence.readers.parsing.xml import Element, read_beginning, root_tag
+from supportable.evidence.readers.parsing.completeness import observe_nodes
+from supportable.evidence.readers.parsing.xml import Element, read_partial_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Observation, Source
 
@@ -30,7 +30,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the configuration. Lists and counts come only from closed sections without placeholder text."""
-    root, unclosed, syntax_error = read_beginning(evidence)
+    root, unclosed, syntax_error = read_partial_xml(evidence)
 
     def source(element: Element) -> Source:
         return Source(evidence.name, element.line, element.tag)
@@ -49,7 +49,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
             yield Observation("cluster.expected_votes", int(votes), source(cman))
     if (nodes := root.child("clusternodes")) is not None:
         names = [machine_name(node.get("name")) for node in nodes.all("clusternode")]
-        yield from nodes_named(names, source(nodes), whole=is_intact(nodes))
+        yield from observe_nodes(names, source(nodes), whole=is_intact(nodes))
     devices, rgmanager = root.child("fencedevices"), root.child("rm")
     agents = [] if devices is None else [device.get("agent") for device in devices.all("fencedevice")]
     if devices is not None and "fence_pcmk" in agents:

@@ -16,7 +16,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
+from supportable.evidence.readers.parsing.completeness import LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import NameList, Observation, Source
@@ -41,10 +41,10 @@ def read(evidence: Evidence) -> Iterator[Observation | NameList]:
         # The first column of the row below `LOCAL TAG ID ...` is the machine that printed it.
         first_row = lines[heading_line].split() if heading_line < len(lines) else []
         if first_row:
-            yield from nodes_named([machine_name(first_row[0])], Source(evidence.name, heading_line + 1, "LOCAL"), whole=False)
+            yield from observe_nodes([machine_name(first_row[0])], Source(evidence.name, heading_line + 1, "LOCAL"), whole=False)
     for number, line in enumerate(lines, 1):
         if path := _PATH.fullmatch(line.strip()):
-            yield from nodes_named([machine_name(path[1])], Source(evidence.name, number, "MACHINE"), whole=False)
+            yield from observe_nodes([machine_name(path[1])], Source(evidence.name, number, "MACHINE"), whole=False)
     if _MACHINES_HEADING in lines:
         yield from _read_known_machines(lines, evidence.name)
 
@@ -60,10 +60,10 @@ def _read_known_machines(lines: list[str], file: str) -> Iterator[Observation | 
             names.append(machine_name(machine[1]))
         elif line.strip():
             # A heading after the machines shows that the list is not truncated.
-            is_complete = checker.of([(number, line)], _NEXT_HEADING)
+            is_complete = checker.all_match([(number, line)], _NEXT_HEADING)
             break
-    yield from nodes_named(names, Source(file, heading_line, "known machines"), whole=is_complete)
-    checker.settle()
+    yield from observe_nodes(names, Source(file, heading_line, "known machines"), whole=is_complete)
+    checker.raise_if_unrecognised()
 
 
 READER = Reader(

@@ -18,7 +18,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named, numbered
+from supportable.evidence.readers.parsing.completeness import LineChecker, numbered, observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import NameList, Observation, Source
@@ -71,9 +71,9 @@ def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     has_end = _find_nodes_of_packages(lines).issubset(status.nodes)
     checker = LineChecker(evidence.name, _AGAIN)
     known_line = _PAIR if is_line_format else _TABLE_LINE
-    is_complete = has_start and has_end and checker.of(numbered(lines), known_line)
-    yield from nodes_named(status.nodes, Source(evidence.name, status.first_line, "nodes"), whole=is_complete)
-    checker.settle()
+    is_complete = has_start and has_end and checker.all_match(numbered(lines), known_line)
+    yield from observe_nodes(status.nodes, Source(evidence.name, status.first_line, "nodes"), whole=is_complete)
+    checker.raise_if_unrecognised()
 
 
 def _find_nodes_of_packages(lines: list[str]) -> set[str]:

@@ -16,7 +16,7 @@ from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
+from supportable.evidence.readers.parsing.completeness import Line, LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import NameList, Observation, Source
@@ -47,11 +47,11 @@ def read(evidence: Evidence) -> Iterator[Observation | NameList]:
         if match is not None:
             names.append(machine_name(match[1]))
     else:  # No other section follows.
-        yield from nodes_named(names, source, whole=False)
+        yield from observe_nodes(names, source, whole=False)
         raise UnreadableEvidence("it ends in the middle of the system states", Place(evidence.name, len(lines)), _AGAIN)
     checker = LineChecker(evidence.name, _AGAIN)
-    yield from nodes_named(names, source, whole=checker.of(system_lines, _SYSTEM, _TITLES))
-    checker.settle()
+    yield from observe_nodes(names, source, whole=checker.all_match(system_lines, _SYSTEM, _TITLES))
+    checker.raise_if_unrecognised()
 
 
 READER = Reader(

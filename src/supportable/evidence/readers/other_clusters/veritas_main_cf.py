@@ -20,7 +20,7 @@ from typing import NamedTuple
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
+from supportable.evidence.readers.parsing.completeness import LineChecker, observe_nodes
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import NameList, Observation, Source
 
@@ -126,11 +126,11 @@ def _read_nodes(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observat
     checker = LineChecker(evidence.name, _HINT)
     lines = ((clause.line, f"{clause.keyword} {clause.name}") for clause in clauses)
     has_both_ends = has_cluster and has_later_group
-    is_complete = includes_only_types and has_both_ends and checker.of(lines, _COMPLETE_CLAUSE)
+    is_complete = includes_only_types and has_both_ends and checker.all_match(lines, _COMPLETE_CLAUSE)
 
     names = [machine_name(system.name) for system in systems]
-    yield from nodes_named(names, Source(evidence.name, systems[0].line, "system"), whole=is_complete)
-    checker.settle()
+    yield from observe_nodes(names, Source(evidence.name, systems[0].line, "system"), whole=is_complete)
+    checker.raise_if_unrecognised()
 
 
 def _facts_from_groups(evidence: Evidence) -> Iterator[Observation]:

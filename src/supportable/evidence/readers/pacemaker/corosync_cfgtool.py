@@ -54,14 +54,14 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
 
     checker = LineChecker(evidence.name, _AGAIN)
     # All links have the same number of lines. If the last has fewer, the text is truncated and links may be missing.
-    if len(set(link_sizes)) == 1 and checker.of(lines, _LINK, _OTHER_LINE):
+    if len(set(link_sizes)) == 1 and checker.all_match(lines, _LINK, _OTHER_LINE):
         source = Source(evidence.name, min(line_of_link.values()), "links")
         yield Observation("cluster.links", len(line_of_link), source)
         matches = (_ADDRESS.fullmatch(line.strip()) for _, line in lines)
         addresses = tuple(match[1] for match in matches if match)
         if len(addresses) == len(line_of_link):
             yield LinkAddresses(addresses, source)
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 READER = Reader(name="corosync-cfgtool", reads="the output of `corosync-cfgtool -s`", recognises=head_has(_TYPICAL_LINE), read=read)

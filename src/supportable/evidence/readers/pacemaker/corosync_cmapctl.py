@@ -16,7 +16,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.naming.signs import shown_by_settings
+from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.pacemaker.corosync_conf import read_name_and_transport, read_number, two_node_mode
 from supportable.evidence.readers.parsing.completeness import LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
@@ -55,7 +55,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     checker = LineChecker(evidence.name, _AGAIN)
     has_first_node = any(key.startswith("nodelist.node.0.") for key in keys)
     has_totem = any(key.startswith("totem.") for key in keys)
-    is_complete = has_first_node and has_totem and checker.of(lines, _KEY)
+    is_complete = has_first_node and has_totem and checker.all_match(lines, _KEY)
     token_key = "totem.token" if "totem.token" in keys else "runtime.config.totem.token"
     yield from read_number(keys, token_key, "cluster.token_timeout_ms", evidence.name)
     yield from _read_quorum(keys, evidence.name, is_complete=is_complete)
@@ -63,8 +63,8 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         yield from _count_links(keys, evidence.name)
     yield from _read_knet_protocols(keys, evidence.name, is_complete=is_complete)
     yield from _read_nodes(keys, evidence.name, is_complete=is_complete)
-    yield from shown_by_settings("corosync", keys, evidence.name)
-    checker.settle()
+    yield from read_setting_signs("corosync", keys, evidence.name)
+    checker.raise_if_unrecognised()
 
 
 def _read_quorum(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Observation]:

@@ -21,9 +21,9 @@ import re
 from collections.abc import Iterator, Mapping
 
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.naming.signs import shown_by_settings
+from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.pacemaker.corosync_sections import Sections, Subsection, parse_sections, unreadable
-from supportable.evidence.readers.parsing.completeness import nodes_named
+from supportable.evidence.readers.parsing.completeness import observe_nodes
 from supportable.evidence.readers.reader import Evidence, NodeIdentity, Reader, ReaderOutput, head_has
 from supportable.facts.addresses import is_address
 from supportable.facts.fact import ABSENT, Observation, Source
@@ -56,12 +56,12 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         yield from two_node_mode(config.values, file, is_whole_pair=is_pair and config.error is None)
     yield from _count_links(config, file)
     yield from _read_knet_protocols(config, file)
-    yield from shown_by_settings("corosync", config.values, file)
+    yield from read_setting_signs("corosync", config.values, file)
     if has_votequorum:
         yield from _read_quorum_device(config, file)
 
     names = [machine_name(node.values.get("name")) for node in nodes]
-    yield from nodes_named(names, Source(file, config.first_lines.get("nodelist"), "nodelist"), whole="nodelist" not in config.damaged)
+    yield from observe_nodes(names, Source(file, config.first_lines.get("nodelist"), "nodelist"), whole="nodelist" not in config.damaged)
     if config.error is not None:
         message, line = config.error
         raise unreadable(message, evidence, line)

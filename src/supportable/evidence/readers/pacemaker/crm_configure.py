@@ -39,7 +39,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
     resource_facts,
     without_resources,
 )
-from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
+from supportable.evidence.readers.parsing.completeness import LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Observation, Source
@@ -100,7 +100,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     stray_count = _count_strays_above_nodes(definitions)
     may_lack_first_node = stray_count > 0 and not definitions[stray_count].text.startswith("node 1: ")
     if may_lack_first_node:
-        checker.doubt(definitions[0].line)
+        checker.mark_unrecognised(definitions[0].line)
     definitions = definitions[stray_count:]
     is_intact = _is_intact(definitions, checker)
 
@@ -113,7 +113,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         options = _read_options(property_set, file)
         attributes += [Attribute(name, text, source) for name, (text, source) in options.items()]
         is_main_set = "cib-bootstrap-options" in property_set.text
-        has_all_options = is_intact and is_main_set and checker.of([(property_set.line, property_set.text)], _INTACT_PROPERTY_SET)
+        has_all_options = is_intact and is_main_set and checker.all_match([(property_set.line, property_set.text)], _INTACT_PROPERTY_SET)
         yield from configured(options, Source(file, property_set.line, "property"), whole=has_all_options)
     yield from attribute_facts(attributes)
 
@@ -123,13 +123,13 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     yield from _read_members(definitions, file, is_intact=is_intact and not may_lack_first_node)
     if definitions and definitions[-1].is_cut_off:
         raise UnreadableEvidence("it ends in the middle of a definition", Place(file, len(lines)), _AGAIN)
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 def _is_intact(definitions: list[Definition], checker: LineChecker) -> bool:
     """Whether every definition is recognised, and none that matters is cut off. The checker notes the first that is not recognised."""
     ordinary_lines = [(definition.line, definition.text) for definition in definitions if definition.element is None]
-    if not checker.of(ordinary_lines, _ANY_DEFINITION):
+    if not checker.all_match(ordinary_lines, _ANY_DEFINITION):
         return False
     if definitions and definitions[-1].is_cut_off:
         # Defaults come after everything that is read here.
@@ -176,7 +176,7 @@ def _read_members(definitions: list[Definition], file: str, *, is_intact: bool) 
         return
     first_line = next(definition.line for definition in definitions if definition.text.startswith("node "))
     has_last_node = not definitions[-1].text.startswith("node ")
-    yield from nodes_named(names, Source(file, first_line, "node"), whole=is_intact and has_last_node and _has_first_node(nodes))
+    yield from observe_nodes(names, Source(file, first_line, "node"), whole=is_intact and has_last_node and _has_first_node(nodes))
 
 
 def _match_nodes(definitions: list[Definition]) -> list[re.Match[str]]:

@@ -30,7 +30,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
     without_resources,
 )
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean, observe_value
-from supportable.evidence.readers.parsing.xml import Element, read_beginning, root_tag
+from supportable.evidence.readers.parsing.xml import Element, read_partial_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import NameList, Observation, Source
 
@@ -53,7 +53,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts. Output without a summary and nodes, such as an error message, has none."""
-    root, _, syntax_error = read_beginning(evidence)
+    root, _, syntax_error = read_partial_xml(evidence)
     yield from _read_document(root, evidence)
     if syntax_error is not None:
         raise syntax_error

@@ -19,9 +19,9 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.kernel_releases import running_kernel
-from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, release_in_words
-from supportable.evidence.readers.naming.other_systems import or_other_system
+from supportable.evidence.readers.naming.kernel_releases import observe_kernel
+from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, observe_linux_name
+from supportable.evidence.readers.naming.other_systems import release_or_unknown_os
 from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_status
 from supportable.evidence.readers.pacemaker.status_fencing import read_listed_devices
 from supportable.evidence.readers.parsing.completeness import LineChecker
@@ -72,11 +72,11 @@ def _read_sysinfo(lines: list[str], file: str) -> Iterator[Observation | Unclear
         if package is not None and package[1] in _VERSION_FIELDS and version_key(package[2]) is not None:
             yield Observation(_VERSION_FIELDS[package[1]], package[2], Source(file, number, f"package {package[1]}"), THIS_MACHINE)
         elif package is not None and package[1] == "glibc" and package[3]:
-            yield from release_in_words(package[3], Source(file, number, "distribution of package glibc"), THIS_MACHINE, with_pack=False)
+            yield from observe_linux_name(package[3], Source(file, number, "distribution of package glibc"), THIS_MACHINE, with_pack=False)
         elif stripped_line.startswith("Distribution: ") and not stripped_line.endswith((" None", " Unknown")):
             yield from _read_distribution(lines[number - 1 : number + _RELEASE_LINES], Source(file, number, "Distribution"))
         elif stripped_line.startswith("Kernel release: "):
-            yield from running_kernel(stripped_line.removeprefix("Kernel release: "), Source(file, number, "Kernel release"))
+            yield from observe_kernel(stripped_line.removeprefix("Kernel release: "), Source(file, number, "Kernel release"))
         elif stripped_line.removeprefix("Architecture: ") in ARCHITECTURES and stripped_line.startswith("Architecture: "):
             architecture = ARCHITECTURES[stripped_line.removeprefix("Architecture: ")]
             yield Observation("nodes.os.architecture", architecture, Source(file, number, "Architecture"), THIS_MACHINE)
@@ -98,9 +98,9 @@ def _read_distribution(lines: list[str], source: Source) -> Iterator[Observation
             text = f"{text.partition(' (')[0]} SP{level[1]}"
         # Another file may not be about this system, such as Ubuntu's `debian_version`.
         names_this_system = pretty_name is not None or path in ("/etc/SuSE-release", "/etc/redhat-release")
-    release = release_in_words(text, source, THIS_MACHINE, with_pack=True)
+    release = observe_linux_name(text, source, THIS_MACHINE, with_pack=True)
     if names_this_system:
-        yield from or_other_system(release, text, source=source, machine=THIS_MACHINE)
+        yield from release_or_unknown_os(release, text, source=source, machine=THIS_MACHINE)
     else:
         yield from release
 

@@ -18,7 +18,7 @@ from collections.abc import Iterator
 from supportable.evidence.readers.databases.database_servers import product_facts, server_facts, server_of
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import HANA_VERSION, TIMINGS, Attribute, replication_timing
-from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
+from supportable.evidence.readers.parsing.completeness import LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.result_tables import filled_lines
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
@@ -72,18 +72,18 @@ def _read_tables(lines: list[str], titles_line: int, file: str) -> Iterator[Read
         elif clone_states and not lines[number - 2].strip():
             break  # Other text after an empty line: the table has ended.
         else:
-            checker.doubt(number)
+            checker.mark_unrecognised(number)
             is_complete = False
     yield from server_facts(servers)
     # Replication needs two hosts, so a table with one is truncated.
-    yield from nodes_named(clone_states.keys(), source, whole=is_complete and len(clone_states) > 1)
+    yield from observe_nodes(clone_states.keys(), source, whole=is_complete and len(clone_states) > 1)
     # Scale-out has worker-only hosts, and scale-up has exactly two hosts.
     if any(_WORKER.search(line) for line in lines[titles_line:]):
         yield Observation("workload.topology", "scale-out-system-replication", source)
     elif is_complete and len(clone_states) == 2 and all(clone_states.values()):
         yield Observation("workload.topology", "scale-up-system-replication", source)
     yield from replication_timing([list(_read_cells(lines, file))])
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 def _read_script_format(lines: list[str], file: str) -> Iterator[ReaderOutput]:
@@ -97,7 +97,7 @@ def _read_script_format(lines: list[str], file: str) -> Iterator[ReaderOutput]:
     source = attributes[0].source._replace(place="SAPHanaSR-showAttr")
     yield Observation("workload.product", "sap-hana", source)
     yield Observation("cluster.service", "pacemaker", source)
-    yield from nodes_named([machine_name(attribute.node) for attribute in attributes], source, whole=False)
+    yield from observe_nodes([machine_name(attribute.node) for attribute in attributes], source, whole=False)
     versions = [entry for entry in attributes if entry.name == "version" and HANA_VERSION.fullmatch(entry.value)]
     yield from server_facts([server_of(product_facts("sap-hana", entry.value, entry.source), entry.node) for entry in versions])
     yield from replication_timing([attributes])

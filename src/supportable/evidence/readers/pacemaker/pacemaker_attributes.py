@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.readers.databases.database_servers import product_facts
-from supportable.evidence.readers.naming.signs import NamedResource, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, read_signs
 from supportable.evidence.readers.reader import INSTALLED, RUNS, ConditionalObservation, ReaderOutput
 from supportable.facts.fact import Source
 
@@ -43,7 +43,7 @@ def _as_named_resource(attribute: Attribute) -> NamedResource:
 
 def attribute_facts(attributes: Sequence[Attribute]) -> Iterator[ReaderOutput]:
     """Yield what all the properties and attributes of one output show together."""
-    yield from shown_by("property", map(_as_named_resource, attributes))
+    yield from read_signs("property", map(_as_named_resource, attributes))
     hana_systems: dict[str, list[Attribute]] = {}
     for attribute in attributes:
         if match := _HANA_ATTRIBUTE.fullmatch(attribute.name.casefold()):

@@ -35,8 +35,8 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
     without_resources,
 )
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
-from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
-from supportable.evidence.readers.parsing.xml import Element, read_beginning, root_tag
+from supportable.evidence.readers.parsing.completeness import Line, LineChecker, observe_nodes
+from supportable.evidence.readers.parsing.xml import Element, read_partial_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import NameList, Observation, Source
 
@@ -64,7 +64,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts. Raise `UnreadableEvidence` afterwards if the XML is malformed or has omissions."""
-    cib, unclosed, syntax_error = read_beginning(evidence)
+    cib, unclosed, syntax_error = read_partial_xml(evidence)
     if syntax_error is not None and not any(next(cib.all(tag), None) for tag in ("nvpair", "node", "primitive")):
         # The file ends before its first entry, so only the damage is reported.
         raise syntax_error
@@ -73,7 +73,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
 
     def is_intact(section: Element) -> bool:
         """Whether the section is closed and has no omission. The checker notes an omission, for the error at the end."""
-        return section not in unclosed and checker.of(_list_stray_text(section))
+        return section not in unclosed and checker.all_match(_list_stray_text(section))
 
     yield Observation("cluster.service", "pacemaker", Source(file, cib.line, "cib"))
     quorum = boolean(cib.get("have-quorum"))
@@ -123,7 +123,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     status = cib.child("status")
     if status is not None and not any(words.strip() for _, words in _list_stray_text(status)):
         yield from faults_in_cib(cib, resources, file)
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 def _list_stray_text(section: Element) -> Iterator[Line]:
@@ -216,7 +216,7 @@ def _read_members(nodes: Element, file: str, *, whole: bool) -> Iterator[Observa
         if kind not in _MEMBERS or not name:
             return
         names.append(name)
-    yield from nodes_named(names, Source(file, nodes.line, "configuration/nodes"), whole=whole)
+    yield from observe_nodes(names, Source(file, nodes.line, "configuration/nodes"), whole=whole)
 
 
 READER = Reader(name="pacemaker-cib", reads="a Pacemaker CIB (`cibadmin --query`, `cib.xml`, `pe-input`)", recognises=recognises, read=read)

@@ -13,7 +13,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.readers.naming.signs import NamedResource, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, read_signs
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource
 from supportable.evidence.readers.parsing.completeness import Line
 from supportable.evidence.readers.parsing.xml import Element
@@ -65,7 +65,7 @@ def constraint_facts(constraints: Iterable[Constraint], resources: Sequence[Reso
             agents.setdefault(name, set()).add(resource.agent)
     # A group of different agents is left out, because a constraint does not say which member it is meant for.
     only_agent = {name: next(iter(agent_names)) for name, agent_names in agents.items() if len(agent_names) == 1}
-    yield from shown_by("settings", [_as_named_resource(constraint, only_agent) for constraint in constraints])
+    yield from read_signs("settings", [_as_named_resource(constraint, only_agent) for constraint in constraints])
 
 
 def _as_named_resource(constraint: Constraint, agents: Mapping[str, str]) -> NamedResource:

@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.fencing.agents import agent_kind, is_real_agent
-from supportable.evidence.readers.naming.signs import NamedResource, no_application, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, no_application, read_signs
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
 from supportable.evidence.readers.reader import ReaderOutput
 from supportable.facts.fact import Observation, Source
@@ -132,7 +132,7 @@ def resource_facts(resources: Sequence[Resource], *, whole: bool = False) -> Ite
     """Yield what the resources show by their signs, and the fence agent. `whole` means that the cluster has no others."""
     # A container may hold anything, and so may a resource with an unknown agent.
     may_hide = any(resource.agent_class in (BUNDLE, "") for resource in resources)
-    yield from shown_by("agent", _add_computed_parameters(resources, whole=whole), whole=whole and not may_hide)
+    yield from read_signs("agent", _add_computed_parameters(resources, whole=whole), whole=whole and not may_hide)
     yield from _observe_fence_agent(resources)
 
 

@@ -16,12 +16,12 @@ from itertools import accumulate
 from typing import NamedTuple
 
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.naming.signs import NamedResource, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, read_signs
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_health import faults_in_text
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, resource_facts, status_resource
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
-from supportable.evidence.readers.parsing.completeness import Line, nodes_named
+from supportable.evidence.readers.parsing.completeness import Line, observe_nodes
 from supportable.evidence.readers.reader import ReaderOutput
 from supportable.facts.fact import NameList, Observation, Source, SourceKind
 
@@ -96,7 +96,7 @@ def cluster_status(lines: list[str], file: str) -> Iterator[ReaderOutput]:
             first_name_line = number
 
     yield from resource_facts(resources)
-    yield from shown_by("settings", clones)
+    yield from read_signs("settings", clones)
     yield from faults_in_text(_logical_lines(lines), file)
     yield from attribute_facts(list(_node_attributes(lines, file)))
     if not names and controller and controller.name:
@@ -110,7 +110,7 @@ def _list_members(names: list[str], source: Source, node_count: _NodeCount | Non
     """Yield a complete list if the names add up to the count, single members if they are fewer, and nothing if they are more."""
     members = tuple(dict.fromkeys(machine_name(name) for name in names))
     if node_count is None or len(members) < node_count.total:
-        yield from nodes_named(members, source, whole=False)
+        yield from observe_nodes(members, source, whole=False)
     elif len(members) == node_count.total and members and all(members):
         yield NameList("nodes", members, node_count.source)
 

@@ -38,7 +38,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
 from supportable.evidence.readers.pacemaker.pcs_quorum_config import quorum_device
 from supportable.evidence.readers.pacemaker.pcs_resources import AGENT, FENCING_DEVICE, VALUES, pcs_resources
-from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
+from supportable.evidence.readers.parsing.completeness import Line, LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Observation, Source
@@ -97,23 +97,23 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     members: list[str] = []
     if nodes := output.by_title.get("Corosync Nodes"):
         members = _member_names(nodes, checker)
-        yield from nodes_named(members, Source(file, nodes.line, nodes.title), whole=output.last_title != nodes.title)
+        yield from observe_nodes(members, Source(file, nodes.line, nodes.title), whole=output.last_title != nodes.title)
     attributes = list(_list_attributes(output.sections, file))
     yield from _read_resources_and_fencing(output, members, attributes, checker)
 
     if properties := output.by_title.get("Cluster Properties"):
         has_end = output.last_title != properties.title or _may_end_with(properties, output.sections)
-        yield from _read_properties(properties, file, whole=has_end and checker.of(properties.lines, _PROPERTY))
+        yield from _read_properties(properties, file, whole=has_end and checker.all_match(properties.lines, _PROPERTY))
     yield from attribute_facts(attributes)
     if quorum := output.by_title.get("Quorum"):
         yield from quorum_device(quorum.lines, file)
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 def _member_names(nodes: _Section, checker: LineChecker) -> list[str]:
     """Return the names, which are all on one line. A second line is either wrapped or unrelated, and then none are returned."""
     first, others = nodes.lines[:1], nodes.lines[1:]
-    if first and checker.of(first, _NAMES) and checker.of(others):
+    if first and checker.all_match(first, _NAMES) and checker.all_match(others):
         _, text = first[0]
         return [machine_name(word) for word in text.split()]
     return []
@@ -194,7 +194,7 @@ def _find_all_devices(sections: list[_Section], file: str, checker: LineChecker)
     titles = [section.title for section in sections]
     if "Stonith Devices" in titles:
         fencing = sections[titles.index("Stonith Devices")]
-        if fencing is not sections[-1] and checker.of(fencing.lines, FENCING_DEVICE, VALUES):
+        if fencing is not sections[-1] and checker.all_match(fencing.lines, FENCING_DEVICE, VALUES):
             return Source(file, fencing.line, "Stonith Devices")
         return None
 
@@ -207,7 +207,7 @@ def _find_all_devices(sections: list[_Section], file: str, checker: LineChecker)
     lines = [line for section in preceding for line in section.lines]
     name_lines = preceding[0].lines[:1]
     resource_lines = lines[len(name_lines) :]
-    if checker.of(name_lines, _NAMES) and checker.of(resource_lines, _NON_FENCING_RESOURCE, VALUES):
+    if checker.all_match(name_lines, _NAMES) and checker.all_match(resource_lines, _NON_FENCING_RESOURCE, VALUES):
         return Source(file, preceding[-1].line, "no Stonith Devices")
     return None
 

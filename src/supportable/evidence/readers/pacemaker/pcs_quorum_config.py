@@ -16,7 +16,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.naming.signs import shown_by_settings
+from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
@@ -39,7 +39,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts about the quorum device. Raise `UnreadableEvidence` if an unrecognised line prevented a conclusion."""
     checker = LineChecker(evidence.name, _AGAIN)
     yield from quorum_device(numbered(lines_of(evidence, _AGAIN)), evidence.name, checker)
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 def quorum_device(lines: Sequence[Line], file: str, checker: LineChecker | None = None) -> Iterator[ReaderOutput]:
@@ -52,7 +52,7 @@ def quorum_device(lines: Sequence[Line], file: str, checker: LineChecker | None 
     for text, number in line_of.items():
         name, _, setting = text.partition(": ")
         options[f"quorum.{name}"] = (setting, number)
-    yield from shown_by_settings("corosync", options, file)
+    yield from read_setting_signs("corosync", options, file)
 
     def has_line(start: str) -> bool:
         return any(text.startswith(start) for text in line_of)
@@ -65,7 +65,7 @@ def quorum_device(lines: Sequence[Line], file: str, checker: LineChecker | None 
         for text, is_on in _HEURISTICS.items():
             if text in line_of:
                 yield Observation("cluster.quorum_device_heuristics", is_on, Source(file, line_of[text], "Heuristics, mode"))
-    elif checker is not None and all(map(has_line, _REQUIRED_OPTIONS)) and checker.of(lines, _PAIR, _TITLE):
+    elif checker is not None and all(map(has_line, _REQUIRED_OPTIONS)) and checker.all_match(lines, _PAIR, _TITLE):
         yield Observation("cluster.quorum_device_heuristics", ABSENT, Source(file, device_line, "Device, no Heuristics"))
 
 

@@ -24,7 +24,7 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_status
 from supportable.evidence.readers.pacemaker.status_fencing import read_listed_devices
-from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named, numbered
+from supportable.evidence.readers.parsing.completeness import Line, LineChecker, numbered, observe_nodes
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import NameList, Observation, Source, SourceKind
@@ -61,7 +61,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     yield from _read_fencing(lines, evidence.name, checker)
     yield from daemon_facts
     yield from _infer_no_sbd(lines, evidence.name)
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 def _is_about(fact: ReaderOutput, field: str) -> bool:
@@ -105,7 +105,9 @@ def _read_daemons(lines: list[str], file: str, checker: LineChecker, status_fact
     status_names = {fact.item for fact in observations if fact.source.kind is SourceKind.NODE_LIST}
     # The list is complete only if another section follows or the same nodes appear above.
     has_end = section != "PCSD Status:" or set(names) == status_names
-    yield from nodes_named(names, Source(file, pcsd_heading_line, "PCSD Status"), whole=checker.of(pcsd_lines, _PCSD_LINE) and has_end)
+    yield from observe_nodes(
+        names, Source(file, pcsd_heading_line, "PCSD Status"), whole=checker.all_match(pcsd_lines, _PCSD_LINE) and has_end
+    )
 
 
 def _infer_no_sbd(lines: list[str], file: str) -> Iterator[ConditionalObservation]:

@@ -50,16 +50,16 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     if FENCING_DEVICE.fullmatch(first_text):
         devices = pcs_resources(indented_lines, evidence.name)
         detail = FencingDetail.DEVICES
-        is_whole = checker.of(lines, FENCING_DEVICE, VALUES, _LEVEL)
+        is_whole = checker.all_match(lines, FENCING_DEVICE, VALUES, _LEVEL)
     else:
         resources = (status_resource(line, Source(evidence.name, number)) for number, line in lines)
         devices = [resource for resource in resources if resource]
         detail = FencingDetail.STATUS
         may_be_excerpt = bool(devices) and "stonith" not in evidence.name.rpartition("/")[2]
-        is_whole = not may_be_excerpt and checker.of(lines, _STATUS, _NO_DEVICES, _LEVEL)
+        is_whole = not may_be_excerpt and checker.all_match(lines, _STATUS, _NO_DEVICES, _LEVEL)
     yield from resource_facts(devices)
     yield from fencing_facts(devices, source, detail if is_whole else FencingDetail.EXCERPT, levels=pcs_levels(lines))
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 READER = Reader(name="pcs-stonith", reads="the output of `pcs stonith status` or `config`", recognises=recognises, read=read)

@@ -71,7 +71,7 @@ def _is_whole(lines: list[str], heading_line: int, checker: LineChecker) -> bool
         stripped_line = line.strip()
         if line[:1].isalpha() and _HEADING.fullmatch(stripped_line):
             if is_full:
-                return checker.of(list_lines, _RESOURCE, _CLONE, _INSTANCES)
+                return checker.all_match(list_lines, _RESOURCE, _CLONE, _INSTANCES)
             break
         if _BUNDLE.match(stripped_line):
             return False

@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.signs import shown_by_settings
+from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import ConditionalObservation, Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Source
@@ -36,7 +36,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
             settings[name] = (text, number)
         if "SBD_DEVICE=" in line and not line.startswith("#"):
             device_line = number
-    yield from shown_by_settings("sbd", settings, evidence.name)
+    yield from read_setting_signs("sbd", settings, evidence.name)
 
     if device_line is None:
         # A missing variable means no disks only in the file itself, not in an excerpt, and only if every line is recognised.

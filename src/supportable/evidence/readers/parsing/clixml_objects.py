@@ -80,7 +80,7 @@ class PowerShellObject(NamedTuple):
             element = element.child("ToString")
         if element is None or element.tag in _OPAQUE:
             return None
-        return unescaped(element.text)
+        return unescape(element.text)
 
     @property
     def number(self) -> int | None:
@@ -205,10 +205,10 @@ def read_clixml(evidence: Evidence) -> tuple[PowerShellObject, ...]:
     return tuple(PowerShellObject(child, document) for child in root.children)
 
 
-def unescaped(text: str) -> str:
+def unescape(text: str) -> str:
     """Return `text` with CLIXML's escapes (`_x000D_`) replaced by the characters they stand for.
 
-    >>> unescaped("a_x000D__x000A_b")
+    >>> unescape("a_x000D__x000A_b")
     'a\\r\\nb'
     """
 
@@ -220,15 +220,15 @@ def unescaped(text: str) -> str:
 
 
 def _type_names(element: Element) -> tuple[str, ...]:
-    return tuple(plain_type(child.text.strip()) for child in element.children if child.tag == "T")
+    return tuple(strip_type_prefixes(child.text.strip()) for child in element.children if child.tag == "T")
 
 
-def plain_type(name: str) -> str:
+def strip_type_prefixes(name: str) -> str:
     """Return a type name without the prefixes added by remoting, `Select-Object` or CSV."""
     return _PREFIX.sub("", name, count=1)
 
 
-def observed(field: str, value: Value | Absence, seen: PowerShellObject, place: str, item: str | None = None) -> Observation:
+def observe_at(field: str, value: Value | Absence, seen: PowerShellObject, place: str, item: str | None = None) -> Observation:
     """Return an observation that cites the line of `seen`."""
     return Observation(field=field, value=value, source=Source(seen.file, seen.line, place), item=item)
 

@@ -1,9 +1,9 @@
 """Tracks unrecognised lines, so that readers draw no conclusions from incomplete text.
 
 >>> checker = LineChecker("nodes.txt", again="run it again")
->>> checker.of(numbered(["n1 Up", "n2 Down"]), re.compile("n[0-9] (Up|Down)"))
+>>> checker.all_match(numbered(["n1 Up", "n2 Down"]), re.compile("n[0-9] (Up|Down)"))
 True
->>> checker.of(numbered(["n1 Up", "(snip)"]), re.compile("n[0-9] (Up|Down)"))
+>>> checker.all_match(numbered(["n1 Up", "(snip)"]), re.compile("n[0-9] (Up|Down)"))
 False
 
 An absence, a count or a complete list depends on what the text does not contain. Readers report these only if every relevant line matches a
@@ -58,27 +58,27 @@ class LineChecker:
         self._hint = again
         self._first_unrecognised: int | None = None
 
-    def of(self, lines: Iterable[Line], *forms: _Form) -> bool:
+    def all_match(self, lines: Iterable[Line], *forms: _Form) -> bool:
         """Return whether every line is empty or matches one of the patterns. Record the first that does not."""
         for number, text in lines:
             words = text.strip()
             if words and not any(form(words) if callable(form) else form.fullmatch(words) for form in forms):
-                self.doubt(number)
+                self.mark_unrecognised(number)
                 return False
         return True
 
-    def doubt(self, number: int) -> None:
+    def mark_unrecognised(self, number: int) -> None:
         """Record an unrecognised line."""
         self._first_unrecognised = min(number, self._first_unrecognised or number)
 
-    def settle(self) -> None:
+    def raise_if_unrecognised(self) -> None:
         """Raise `UnreadableEvidence` for the first unrecognised line, if any. Records yielded earlier are kept."""
         if self._first_unrecognised is not None:
             message = "this line was not recognised, so lists, counts and missing settings are treated as unknown"
             raise UnreadableEvidence(message, Place(self._file, self._first_unrecognised), self._hint)
 
 
-def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterator[Observation | NameList]:
+def observe_nodes(names: Iterable[str], source: Source, *, whole: bool) -> Iterator[Observation | NameList]:
     """Yield a complete node list if it is `whole` and every node has a name. Otherwise yield the named nodes individually."""
     unique = tuple(dict.fromkeys(names))
     if whole and unique and all(unique):
@@ -91,7 +91,7 @@ def valid_for_partial_text(records: Iterable[ReaderOutput]) -> Iterator[ReaderOu
     """Yield the records that remain valid for partial text: no complete lists, counts or absences."""
     for entry in records:
         if isinstance(entry, NameList):
-            yield from nodes_named(entry.names, entry.source, whole=False)
+            yield from observe_nodes(entry.names, entry.source, whole=False)
         elif isinstance(entry, ExchangeGroupRecord):
             valid = valid_for_partial_text([entry.entry])
             yield from (entry._replace(entry=inner) for inner in valid if isinstance(inner, Observation | ConditionalObservation))
@@ -113,10 +113,10 @@ def numbered(lines: Iterable[str]) -> list[Line]:
     return list(enumerate(lines, 1))
 
 
-def rejoined(lines: Iterable[Line], begins: Callable[[str], object], *, longest: int) -> list[Line]:
+def rejoin_rows(lines: Iterable[Line], begins: Callable[[str], object], *, longest: int) -> list[Line]:
     """Return the rows of a wrapped table: each line that `begins` one, with the lines that follow it up to the `longest` length.
 
-    >>> rejoined(numbered(["Titles", "A 1", "2", "B 3"]), str.isupper, longest=80)
+    >>> rejoin_rows(numbered(["Titles", "A 1", "2", "B 3"]), str.isupper, longest=80)
     [(2, 'A 1 2'), (4, 'B 3')]
     """
     rows: list[Line] = []
@@ -128,10 +128,10 @@ def rejoined(lines: Iterable[Line], begins: Callable[[str], object], *, longest:
     return rows
 
 
-def unbroken(lines: Iterable[str], begins: re.Pattern[str]) -> Iterator[Line]:
+def unwrapped_lines(lines: Iterable[str], begins: re.Pattern[str]) -> Iterator[Line]:
     """Yield the lines that are not wrapped, that is, whose next line is empty or matches `begins`.
 
-    >>> list(unbroken(["OS: Windows 2012", "R2", "Host: a"], re.compile("[A-Z][a-zA-Z]+: ")))
+    >>> list(unwrapped_lines(["OS: Windows 2012", "R2", "Host: a"], re.compile("[A-Z][a-zA-Z]+: ")))
     [(2, 'R2'), (3, 'Host: a')]
     """
     previous_line: Line | None = None

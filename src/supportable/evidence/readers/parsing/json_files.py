@@ -83,16 +83,16 @@ def _close_brackets(text: str) -> str:
     return text[:end] + closing_at_end
 
 
-def at(node: YamlNode | None, *path: str) -> YamlNode | None:
+def node_at(node: YamlNode | None, *path: str) -> YamlNode | None:
     """Return the node at this key path, or `None` if a key is missing."""
     for key in path:
         node = node.get(key) if isinstance(node, YamlMapping) else None
     return node
 
 
-def scalar(node: YamlNode | None, *path: str) -> YamlScalar | None:
+def scalar_at(node: YamlNode | None, *path: str) -> YamlScalar | None:
     """Return the scalar at this key path, or `None` for a mapping, a list, `null` or a missing key."""
-    value = at(node, *path)
+    value = node_at(node, *path)
     if isinstance(value, YamlScalar) and (value.quoted or value.text != "null"):
         return value
     return None
@@ -100,7 +100,7 @@ def scalar(node: YamlNode | None, *path: str) -> YamlScalar | None:
 
 def text_at(node: YamlNode | None, *path: str) -> str:
     """Return the text of the scalar at this key path, which is empty if there is none."""
-    value = scalar(node, *path)
+    value = scalar_at(node, *path)
     return "" if value is None else value.text
 
 
@@ -109,7 +109,7 @@ def with_source(value: YamlScalar | None, place: str) -> SourcedText | None:
     return None if value is None else SourcedText(value.text, Source(value.place.file, line_of(value), place))
 
 
-def rows(node: YamlNode | None) -> list[YamlMapping]:
+def objects_in(node: YamlNode | None) -> list[YamlMapping]:
     """Return the objects of a list, or the one object."""
     if isinstance(node, YamlList):
         return [item for item in node.items if isinstance(item, YamlMapping)]

@@ -21,10 +21,10 @@ from supportable.facts.component_tables import NameKind, product_by_trace
 from supportable.facts.signs import signs_named
 
 # What `grep` and `findstr` may put before a line: its file and its number.
-FOUND_AT = r"(?:[\w./-]{1,200}:){0,2}"
+GREP_PREFIX = r"(?:[\w./-]{1,200}:){0,2}"
 
 _MODULE_TITLE = re.compile(r"(?i)Module\s+Size\s+Used\s+by\b.*")
-_MODULE = rf"(?a){FOUND_AT}(?P<name>[\w-]{{1,64}})\s+(?P<size>[0-9]{{1,12}})\s+"
+_MODULE = rf"(?a){GREP_PREFIX}(?P<name>[\w-]{{1,64}})\s+(?P<size>[0-9]{{1,12}})\s+"
 _LSMOD_ROW = re.compile(_MODULE + r"-?[0-9]{1,9}(?:\s+(?![0-9]+$)\S+)?(?: \[permanent\])?")
 _PROC_ROW = re.compile(
     _MODULE + r"(?:-?[0-9]{1,9}|-)\s+\S+\s+(?i:Live|Loading|Unloading)\s+(?i:0x[0-9a-f]{1,16})(?:\s+\((?P<taints>[A-Za-z+-]{1,20})\))?"
@@ -39,7 +39,7 @@ _UNLIKE_A_WORD = re.compile(r"[_(]|[a-z][0-9]")
 # The dashes below the titles of `fltmc` and `fltmc instances`.
 _FILTER_RULE = re.compile(r"-{30}\s+-{13}\s+-{12}\s+-{5}|-{20}\s+-{37}\s+-{12}\s+-{21,22}\s+-{5}[ -]*")
 _ALTITUDE = r"[0-9]{4,6}(?:\.[0-9]{1,12})?"
-_FILTER = rf"(?a){FOUND_AT}(?P<name>[0-9]{{0,4}}[A-Za-z][\w.-]{{0,63}}(?: [A-Za-z][\w.-]{{0,30}}){{0,4}})\s+"
+_FILTER = rf"(?a){GREP_PREFIX}(?P<name>[0-9]{{0,4}}[A-Za-z][\w.-]{{0,63}}(?: [A-Za-z][\w.-]{{0,30}}){{0,4}})\s+"
 _MINIFILTER = rf"[0-9]{{1,5}}\s+{_ALTITUDE}\s+[0-9]{{1,2}}"
 # A legacy filter has no instances, and may have no altitude.
 _LEGACY = rf"(?:{_ALTITUDE}\s+)?<[^<>@ ]{{1,20}}>"
@@ -54,7 +54,7 @@ DRIVER_STATE = "(?i:Running|Stopped)"
 _DRIVER_RULE = re.compile(r"={12,16} (?:={22} ){1,2}={13}[ =]*")
 _GAP = r'[\s",;]{1,16}'
 _DRIVER_ROW = re.compile(
-    rf'{FOUND_AT}"?(?P<name>[\w.$-]{{1,64}}+)[\s",;].{{1,500}}?[\s",;]{DRIVER_TYPE}'
+    rf'{GREP_PREFIX}"?(?P<name>[\w.$-]{{1,64}}+)[\s",;].{{1,500}}?[\s",;]{DRIVER_TYPE}'
     rf'(?:{_GAP}{START_MODE}{_GAP}(?P<state>{DRIVER_STATE})\b.*|{_GAP}[0-9]{{1,4}}[./-][0-9]{{1,2}}[./-].*|(?P<undated>[\s",;]*))'
 )
 _DRIVER_TITLES = re.compile(r'"?Module Name[\s",;]{1,20}Display Name.*')
@@ -65,7 +65,7 @@ _STRAY_LINES_MAX = 4
 """A terminal may wrap a row into this many further lines."""
 
 
-class Listing(Enum):
+class ListKind(Enum):
     """A kind of list."""
 
     MODULES = auto()
@@ -75,20 +75,20 @@ class Listing(Enum):
     QUOTED_DRIVERS = auto()
 
 
-OF_DRIVERS = (Listing.DRIVERS, Listing.QUOTED_DRIVERS)
+DRIVER_LISTS = (ListKind.DRIVERS, ListKind.QUOTED_DRIVERS)
 
 
-class Span(NamedTuple):
+class ListSpan(NamedTuple):
     """The lines of one list, counted from 0, without `end`."""
 
-    listing: Listing
+    listing: ListKind
     start: int
     end: int
     is_certain: bool = False
 
 
 class _Row(NamedTuple):
-    listing: Listing
+    listing: ListKind
     is_certain: bool
     has_title_above: bool = False
     """Whether it is the line of dashes or equals signs below the titles."""
@@ -99,26 +99,26 @@ def stripped_lines(text: str) -> list[str]:
     return [line.strip() for line in text.split("\n")]
 
 
-def listings_in(lines: Sequence[str], *wanted: Listing) -> list[Span]:
+def listings_in(lines: Sequence[str], *wanted: ListKind) -> list[ListSpan]:
     """Return the lists among stripped lines: all, or those of the `wanted` kinds.
 
     >>> [(span.start, span.end) for span in listings_in(["Ours:", "xfs 20480 1", "drbd 643072 2", "Thanks"])]
     [(1, 3)]
     """
-    spans: list[Span] = []
+    spans: list[ListSpan] = []
     stray_lines = 0  # The lines since the last row that are neither rows nor empty.
     for index, line in enumerate(lines):
         if not line:
             continue
         last_span = spans[-1] if spans else None
         below_trace = False
-        if last_span is not None and last_span.listing is Listing.TRACE:
+        if last_span is not None and last_span.listing is ListKind.TRACE:
             below_trace = index - last_span.end <= _STRAY_LINES_MAX and all(map(traced_modules, lines[last_span.end : index]))
         row = _classify_line(line, below_trace=below_trace)
 
         if row is None:
             if last_span is not None and last_span.end == index:
-                is_wrapped_driver = last_span.listing in OF_DRIVERS and _REST_OF_DRIVER.search(line)
+                is_wrapped_driver = last_span.listing in DRIVER_LISTS and _REST_OF_DRIVER.search(line)
                 if is_wrapped_driver:
                     spans[-1] = last_span._replace(end=index + 1)
             stray_lines += 1
@@ -126,14 +126,14 @@ def listings_in(lines: Sequence[str], *wanted: Listing) -> list[Span]:
 
         if last_span is not None and last_span.listing is row.listing and stray_lines <= _STRAY_LINES_MAX:
             # A line of another output, such as a date, may look like a row of modules. It must not join a real list further down.
-            is_certain_module = row.is_certain and row.listing is Listing.MODULES
+            is_certain_module = row.is_certain and row.listing is ListKind.MODULES
             follows_lookalike = is_certain_module and not last_span.is_certain and stray_lines > 0
             if not follows_lookalike:
                 spans[-1] = last_span._replace(end=index + 1, is_certain=last_span.is_certain or row.is_certain)
                 stray_lines = 0
                 continue
         start = index - 1 if row.has_title_above and stray_lines else index
-        spans.append(Span(row.listing, start, end=index + 1, is_certain=row.is_certain))
+        spans.append(ListSpan(row.listing, start, end=index + 1, is_certain=row.is_certain))
         stray_lines = 0
 
     certain = [span for span in spans if span.is_certain]
@@ -165,32 +165,32 @@ def traced_modules(line: str) -> list[re.Match[str]]:
 def _classify_line(line: str, *, below_trace: bool) -> _Row | None:
     """Return the kind of row that a line is, or `None`. The title of a trace goes first, then the tables, then the rest of a trace."""
     if TRACE_TITLE in line:
-        return _Row(Listing.TRACE, is_certain=True)
+        return _Row(ListKind.TRACE, is_certain=True)
     row = _classify_table_row(line) if len(line) <= _ROW_MAX else None
     # Plain words below a trace may be prose, so they count only if the list goes on after them.
     may_continue_trace = row is None and below_trace
     if may_continue_trace and any(_UNLIKE_A_WORD.search(module[0]) for module in traced_modules(line)):
-        return _Row(Listing.TRACE, is_certain=True)
+        return _Row(ListKind.TRACE, is_certain=True)
     return row
 
 
 def _classify_table_row(line: str) -> _Row | None:
     if _MODULE_TITLE.fullmatch(line) or _PROC_ROW.fullmatch(line):
-        return _Row(Listing.MODULES, is_certain=True)
+        return _Row(ListKind.MODULES, is_certain=True)
     if row := _LSMOD_ROW.fullmatch(line):
-        return _Row(Listing.MODULES, is_certain=len(row["size"]) >= _SIZE_DIGITS and _is_known(NameKind.MODULE, row["name"]))
+        return _Row(ListKind.MODULES, is_certain=len(row["size"]) >= _SIZE_DIGITS and _is_known(NameKind.MODULE, row["name"]))
     if _FILTER_RULE.fullmatch(line):
-        return _Row(Listing.FILTERS, is_certain=True, has_title_above=True)
+        return _Row(ListKind.FILTERS, is_certain=True, has_title_above=True)
     if row := FILTER_ROW.fullmatch(line):
-        return _Row(Listing.FILTERS, is_certain=not row["legacy"] and _is_known(NameKind.DRIVER, row["name"]))
+        return _Row(ListKind.FILTERS, is_certain=not row["legacy"] and _is_known(NameKind.DRIVER, row["name"]))
     return _classify_driver_row(line)
 
 
 def _classify_driver_row(line: str) -> _Row | None:
     is_quoted = line.startswith('"')
-    listing = Listing.QUOTED_DRIVERS if is_quoted else Listing.DRIVERS
+    listing = ListKind.QUOTED_DRIVERS if is_quoted else ListKind.DRIVERS
     if _DRIVER_RULE.fullmatch(line):
-        return _Row(Listing.DRIVERS, is_certain=True, has_title_above=True)
+        return _Row(ListKind.DRIVERS, is_certain=True, has_title_above=True)
     if row := _DRIVER_ROW.fullmatch(line):
         # A sentence may end with "kernel", but has no columns.
         has_columns = row["undated"] is None or "  " in line or is_quoted

@@ -25,7 +25,7 @@ _FIRST_HEADING = re.compile(
 _WANTED_FILES = {path.partition(SECTION)[2] for path in SUPPORTCONFIG.paths()}
 
 
-class Part(NamedTuple):
+class EmbeddedFile(NamedTuple):
     """An embedded file or output: a name that helps readers recognise it, its text, and its line offset."""
 
     name: str
@@ -37,7 +37,7 @@ class Part(NamedTuple):
         return self.name.rpartition("/")[2]
 
 
-def parts(evidence: Evidence) -> tuple[Part, ...] | None:
+def split_supportconfig(evidence: Evidence) -> tuple[EmbeddedFile, ...] | None:
     """Return the parts of a file that holds several, `None` for any other."""
     if "#==[ " not in evidence.head or _FIRST_HEADING.match(evidence.head) is None:
         return None
@@ -51,6 +51,6 @@ def parts(evidence: Evidence) -> tuple[Part, ...] | None:
         is_cib = text.startswith("<cib")
         is_copy_of_cib = is_cib and has_cib and section.kind != "Command"
         if text.strip() and not is_copy_of_cib:
-            file_parts.append(Part(f"{evidence.name}/{file_name(section.title)}", text, lines_before))
+            file_parts.append(EmbeddedFile(f"{evidence.name}/{file_name(section.title)}", text, lines_before))
         has_cib |= is_cib
     return tuple(file_parts)

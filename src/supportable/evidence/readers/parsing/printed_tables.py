@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.printed_columns import MAY_BE_EMPTY, NODE_STATES, RESOURCE_STATES, RESOURCE_TYPES, row_pattern
 
-Row = dict[str, tuple[str, int]]
+PrintedRow = dict[str, tuple[str, int]]
 """The text and line number of each property."""
 
 _DOTS = ("...", "…")
@@ -36,7 +36,7 @@ class _Header(NamedTuple):
     starts: list[int]
 
 
-def table_in(lines: list[str], checker: LineChecker, *, one_column: bool) -> tuple[list[Row], bool] | None:
+def table_in(lines: list[str], checker: LineChecker, *, one_column: bool) -> tuple[list[PrintedRow], bool] | None:
     """Return the rows and whether every line was recognised; `None` for text that is not a table.
 
     `one_column` also accepts a table with a single column.
@@ -45,7 +45,7 @@ def table_in(lines: list[str], checker: LineChecker, *, one_column: bool) -> tup
     if header is None:
         return None
     pattern = row_pattern(header.names)
-    rows: list[Row] = []
+    rows: list[PrintedRow] = []
     is_complete = True
     for number, line in enumerate(lines[header.line_count :], header.line_count + 1):
         if not line.strip() or _SECOND_TITLES.fullmatch(line):
@@ -55,7 +55,7 @@ def table_in(lines: list[str], checker: LineChecker, *, one_column: bool) -> tup
         if rows and not lines[number - 2].strip() and not any(cells[1:]):
             cells = []
         if cells:
-            row: Row = {}
+            row: PrintedRow = {}
             for name, cell in zip(header.names, cells, strict=True):
                 text = _complete_type(cell) if name == "ResourceType" else cell
                 if name in _KEPT_IF_CUT or not text.endswith(_DOTS):
@@ -64,7 +64,7 @@ def table_in(lines: list[str], checker: LineChecker, *, one_column: bool) -> tup
         elif rows and _continues_type(rows[-1], line):
             del rows[-1]["ResourceType"]
         if not cells or cells[0].endswith(_DOTS):
-            checker.doubt(number)
+            checker.mark_unrecognised(number)
             is_complete = False
     return rows, is_complete
 
@@ -123,7 +123,7 @@ def _complete_type(cell: str) -> str:
     return cell
 
 
-def _continues_type(row: Row, line: str) -> bool:
+def _continues_type(row: PrintedRow, line: str) -> bool:
     """Whether a line may continue the type in the row above, as wrapped by `-Wrap` or by email: `Agent` below `SQL Server`."""
     kind, _ = row.get("ResourceType", ("", 0))
     next_words = (longer.removeprefix(kind).split()[0] for longer in RESOURCE_TYPES if longer.startswith(f"{kind} "))

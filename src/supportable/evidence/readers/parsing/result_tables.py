@@ -42,21 +42,21 @@ class Cell(NamedTuple):
 
 
 Row = dict[str, Cell]
-"""Cells by the title of their column, as `title_of` gives it."""
+"""Cells by the title of their column, as `normalise_title` gives it."""
 
 
-class Result:
+class QueryResult:
     """The rows of one result. It is `whole` if every line was a row, the query had no filter, and any footer's count matches."""
 
     def __init__(self, titles: list[str], rows: Iterable[Row] = (), *, whole: bool = True) -> None:
         self.titles = titles
         self.rows = list(rows)
         self.whole = whole
-        self.stray: int | None = None
+        self.stray_line: int | None = None
         """The number of the first line among the rows that is not a row."""
 
 
-class Columns(NamedTuple):
+class KnownColumns(NamedTuple):
     """The known columns with the patterns of their values, and a pattern of the values that contain spaces."""
 
     forms: Mapping[str, re.Pattern[str]]
@@ -71,10 +71,10 @@ class Columns(NamedTuple):
         return [word[0] for word in re.finditer(rf"(?:{self.phrases})(?!\S)|\S+", line)]
 
 
-def title_of(text: str) -> str:
+def normalise_title(text: str) -> str:
     """Return a title without case, spaces and underscores.
 
-    >>> title_of("Server Name"), title_of("@@GLOBAL.wsrep_on")
+    >>> normalise_title("Server Name"), normalise_title("@@GLOBAL.wsrep_on")
     ('servername', 'wsrepon')
     """
     title = text.strip().lower()
@@ -84,7 +84,7 @@ def title_of(text: str) -> str:
     return _USUAL_ALIASES.get(title, title)
 
 
-def split(line: str, separator: str) -> list[str]:
+def split_cells(line: str, separator: str) -> list[str]:
     """Return the cells of a line, without the quotes of CSV and the frame of a box."""
     if separator in ",;" or line.startswith('"'):
         try:
@@ -108,11 +108,11 @@ class _Layout(NamedTuple):
     separator: str
     starts: list[int]
 
-    def cells(self, line: str, columns: Columns) -> list[str] | None:
+    def cells(self, line: str, columns: KnownColumns) -> list[str] | None:
         """Return one cell for each title, or `None` if the line cannot be split into so many."""
         count = len(self.titles)
         if self.separator:
-            cells = split(line, self.separator)
+            cells = split_cells(line, self.separator)
             # Tabs at the end of a line are lost in pasting.
             if self.separator == "\t" and 1 < len(cells) < count:
                 cells += [""] * (count - len(cells))
@@ -133,13 +133,13 @@ def _cut(line: str, starts: Sequence[int]) -> list[str]:
     return [line[start:end].strip() for start, end in zip([0, *starts[1:]], [*starts[1:], None], strict=True)]
 
 
-def _parse_header(line: str, below: str, columns: Columns) -> _Layout | None:
+def _parse_header(line: str, below: str, columns: KnownColumns) -> _Layout | None:
     """Return the table layout if this line is a header, or `None`."""
     separator = separator_of(line)
     is_underlined = _RULER_LINE.fullmatch(below) is not None
     starts: list[int] = []
     if separator:
-        names = split(line, separator)
+        names = split_cells(line, separator)
     else:
         names = line.replace('"', "").split()
         if is_underlined and "  " in line:
@@ -150,7 +150,7 @@ def _parse_header(line: str, below: str, columns: Columns) -> _Layout | None:
         elif not is_underlined and "  " in line.strip():
             names = re.split(r"\s{2,}", line.strip())
 
-    titles = [title_of(name) for name in names]
+    titles = [normalise_title(name) for name in names]
     known_names = [name for name, title in zip(names, titles, strict=True) if title in columns.forms]
     if not known_names:
         return None
@@ -166,7 +166,7 @@ def _parse_header(line: str, below: str, columns: Columns) -> _Layout | None:
 def _parse_pair(line: str) -> tuple[str, str]:
     """Return the title and the value of a line such as `size | 3`, or two empty strings."""
     match = _PAIR.fullmatch(line.strip())
-    return (title_of(match[1]), match[2].strip("|│ \t").strip("\"'")) if match else ("", "")
+    return (normalise_title(match[1]), match[2].strip("|│ \t").strip("\"'")) if match else ("", "")
 
 
 class _ResultScanner:
@@ -182,12 +182,12 @@ class _ResultScanner:
     8. Any other line ends the table after an empty line, and otherwise makes it incomplete.
     """
 
-    def __init__(self, columns: Columns) -> None:
-        self.results: list[Result] = []
+    def __init__(self, columns: KnownColumns) -> None:
+        self.results: list[QueryResult] = []
         self._columns = columns
         self._relevant = re.compile("|".join((*columns.forms, *_USUAL_ALIASES, "where", "top", "limit")))
         # The result being read. A table has a layout, and a result of pairs has a record: the row being filled.
-        self._result: Result | None = None
+        self._result: QueryResult | None = None
         self._layout: _Layout | None = None
         self._record: Row | None = None
         self._awaits_bottom_frame = False  # A table in a box is truncated without it.
@@ -237,8 +237,8 @@ class _ResultScanner:
         self._result = self._layout = self._record = None
         self._awaits_bottom_frame = False
 
-    def _start(self, titles: list[str]) -> Result:
-        self._result = Result(titles, whole=not self._is_next_result_filtered)
+    def _start(self, titles: list[str]) -> QueryResult:
+        self._result = QueryResult(titles, whole=not self._is_next_result_filtered)
         self._is_next_result_filtered = False
         self.results.append(self._result)
         return self._result
@@ -255,7 +255,7 @@ class _ResultScanner:
     def _take_other_line(self, number: int, text: str, *, after_gap: bool) -> None:
         if self._layout and self._result and not after_gap:
             self._result.whole = False
-            self._result.stray = self._result.stray or number
+            self._result.stray_line = self._result.stray_line or number
         elif self._layout:
             self.close()
         if _FILTER.match(text):  # A further line of a query.
@@ -266,9 +266,9 @@ class _ResultScanner:
         title, value = _parse_pair(line)
         # `SHOW STATUS\G` prints the name and the value on a line each.
         if ":" in line:
-            names_variable = title == "variablename" or (title == "name" and title_of(value) in self._columns.forms)
+            names_variable = title == "variablename" or (title == "name" and normalise_title(value) in self._columns.forms)
             if names_variable:
-                self._pending_variable = title_of(value)
+                self._pending_variable = normalise_title(value)
                 return True
         if title in ("value", "variablevalue") and self._pending_variable:
             title, self._pending_variable = self._pending_variable, ""
@@ -276,7 +276,7 @@ class _ResultScanner:
             return False
         # If the value has the title of another column, the line is rather a header. A URL may have any word.
         other_titles = self._columns.forms.keys() - {title}
-        if "://" not in value and any(title_of(word) in other_titles for word in re.findall(r"\w+", value)):
+        if "://" not in value and any(normalise_title(word) in other_titles for word in re.findall(r"\w+", value)):
             return False
 
         if self._layout is not None:
@@ -291,10 +291,10 @@ class _ResultScanner:
         return True
 
 
-def results_in(lines: Sequence[str], columns: Columns) -> list[Result]:
+def results_in(lines: Sequence[str], columns: KnownColumns) -> list[QueryResult]:
     """Return the results that have a known column.
 
-    >>> known = Columns({"size": re.compile("[0-9]+")}, "a ")
+    >>> known = KnownColumns({"size": re.compile("[0-9]+")}, "a ")
     >>> [(result.rows, result.whole) for result in results_in(["x | size", "--+--", "a | 3", "(2 rows)"], known)]
     [([{'size': Cell(text='3', line=3)}], False)]
     """

@@ -21,7 +21,7 @@ class SourcedText(NamedTuple):
         return Observation(field, value, self.source, item, written=self.text)
 
 
-def observe_listed(field: str, values: Mapping[str, Value], shown: SourcedText | None, item: str | None) -> list[Observation]:
+def observe_by_table(field: str, values: Mapping[str, Value], shown: SourcedText | None, item: str | None) -> list[Observation]:
     """Return the observation of the value that a table has for a text; none if the text is missing or not in the table."""
     if shown is None or shown.text not in values:
         return []

@@ -84,13 +84,13 @@ def root_tag(head: str) -> str | None:
 
 def read_xml(evidence: Evidence) -> Element:
     """Return the document element; raise `UnreadableEvidence` with the line for anything that is not plain, bounded XML."""
-    root, _, fault = read_beginning(evidence)
+    root, _, fault = read_partial_xml(evidence)
     if fault is not None:
         raise fault
     return root
 
 
-def read_beginning(evidence: Evidence) -> tuple[Element, list[Element], UnreadableEvidence | None]:
+def read_partial_xml(evidence: Evidence) -> tuple[Element, list[Element], UnreadableEvidence | None]:
     """Return the well-formed start of a document, its unclosed elements, and the syntax error if any. Other errors are raised."""
     # Given text, the parser ignores the encoding that the document declares.
     parser = expat.ParserCreate()

@@ -15,8 +15,8 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind
-from supportable.evidence.readers.parsing.completeness import unbroken
+from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, observe_platform
+from supportable.evidence.readers.parsing.completeness import unwrapped_lines
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
@@ -37,7 +37,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     section = ""
     values: dict[tuple[str, str], SourcedText] = {}
     lines = lines_of(evidence, _AGAIN)
-    for number, line in unbroken(lines, _LINE_START):
+    for number, line in unwrapped_lines(lines, _LINE_START):
         if line and not line[0].isspace() and ":" not in line:
             section = line.strip()
         pair = _PAIR.fullmatch(line)
@@ -50,7 +50,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     is_xen = vendor is not None and vendor.text == "Xen"
     if is_xen and version is not None and version.text.endswith(".amazon"):
         yield version.observe("nodes.cloud", "aws", THIS_MACHINE)._replace(named_by=_AWS_CITATION)
-    yield from machine_kind(vendor, model, THIS_MACHINE)
+    yield from observe_platform(vendor, model, THIS_MACHINE)
 
 
 READER = Reader(name="dmidecode", reads="the output of `dmidecode`", recognises=head_has(_TYPICAL_LINE), read=read)

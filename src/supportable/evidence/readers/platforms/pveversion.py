@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.signs import shown_by_package
+from supportable.evidence.readers.naming.signs import read_package_signs
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
 from supportable.facts.fact import Source
@@ -25,7 +25,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts that each package indicates."""
     for number, line in enumerate(lines_of(evidence, "run `pveversion` again and save its output"), 1):
         if package := _PACKAGE.fullmatch(line.strip()):
-            yield from shown_by_package(package[1], package[2], Source(evidence.name, number))
+            yield from read_package_signs(package[1], package[2], Source(evidence.name, number))
 
 
 READER = Reader(name="pveversion", reads="the output of `pveversion`, with or without `-v`", recognises=head_has(_TYPICAL_LINE), read=read)

@@ -10,8 +10,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.names import observed_by_name
-from supportable.evidence.readers.parsing.json_files import opens_object, read_json, scalar, with_source
+from supportable.evidence.readers.naming.names import observe_by_name
+from supportable.evidence.readers.parsing.json_files import opens_object, read_json, scalar_at, with_source
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation
 
@@ -27,8 +27,8 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the virtualization facts; raise `UnreadableEvidence` for invalid JSON."""
     tree = read_json(evidence, "run `saptune --format json status` again and save its output")
-    if value := with_source(scalar(tree, "result", "virtualization"), "result.virtualization"):
-        yield from observed_by_name("evidence/virtualisation", value.text, value.source, THIS_MACHINE)
+    if value := with_source(scalar_at(tree, "result", "virtualization"), "result.virtualization"):
+        yield from observe_by_name("evidence/virtualisation", value.text, value.source, THIS_MACHINE)
 
 
 READER = Reader(name="saptune-status", reads="the output of `saptune --format json status`", recognises=recognises, read=read)

@@ -17,9 +17,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.hypervisors import machine_kind
-from supportable.evidence.readers.naming.names import observed_by_name
-from supportable.evidence.readers.parsing.completeness import unbroken
+from supportable.evidence.readers.naming.hypervisors import observe_platform
+from supportable.evidence.readers.naming.names import observe_by_name
+from supportable.evidence.readers.parsing.completeness import unwrapped_lines
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
@@ -32,18 +32,18 @@ _HOST = "Virtual Machine Server"
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the facts from the section."""
-    lines = unbroken(lines_of(evidence, "run supportconfig again"), _PAIR)
+    lines = unwrapped_lines(lines_of(evidence, "run supportconfig again"), _PAIR)
     values: dict[str, SourcedText] = {}
     for number, line in lines:
         if pair := _PAIR.fullmatch(line):
             values[pair[1]] = SourcedText(pair[2], Source(evidence.name, number, pair[1]))
-    facts = list(machine_kind(values["Manufacturer"], values.get("Hardware"), THIS_MACHINE)) if "Manufacturer" in values else []
+    facts = list(observe_platform(values["Manufacturer"], values.get("Hardware"), THIS_MACHINE)) if "Manufacturer" in values else []
     identity, hypervisor = values.get("Identity"), values.get("Hypervisor")
     if identity is not None and identity.text.startswith("Virtual Machine") and not identity.text.startswith(_HOST):
         # A guest has no hardware of its own. The hardware's vendor and model are the facts without an item.
         facts = [observation for observation in facts if observation.item is not None]
         if hypervisor is not None and all(observation.field != "nodes.hypervisor" for observation in facts):
-            facts += observed_by_name("evidence/virtualisation", hypervisor.text.split()[0], hypervisor.source, THIS_MACHINE)
+            facts += observe_by_name("evidence/virtualisation", hypervisor.text.split()[0], hypervisor.source, THIS_MACHINE)
         facts.append(Observation("nodes.virtual", True, identity.source, THIS_MACHINE))
     yield from facts
 

@@ -51,7 +51,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             devices.setdefault(device, {})[setting] = (match[2].lower(), source)
             first_source = first_source or source
         elif line.strip() and not line.lstrip().startswith("#"):
-            checker.doubt(number)
+            checker.mark_unrecognised(number)
             is_understood = False
     if first_source is not None:
         yield Observation("nodes.hypervisor", "vmware", first_source._replace(place="a .vmx file"), THIS_MACHINE)
@@ -60,7 +60,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         present_devices = {name: settings for name, settings in devices.items() if _value(settings, "present") != "false"}
         # Disks on one controller repeat its facts.
         yield from dict.fromkeys(_shared_disk_facts(present_devices))
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 def _shared_disk_facts(devices: Mapping[str, _Device]) -> Iterator[Observation]:

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.naming.hypervisors import vsphere_version
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.facts.fact import THIS_MACHINE, Observation
 
 
@@ -17,13 +17,13 @@ def vsphere_hosts(hosts: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield the guests' hypervisor, and its version if all hosts have the same one."""
     if not hosts:
         return
-    yield observed("nodes.hypervisor", "vmware", hosts[0], "Get-VMHost", THIS_MACHINE)
+    yield observe_at("nodes.hypervisor", "vmware", hosts[0], "Get-VMHost", THIS_MACHINE)
     versions = {host.word("Version") for host in hosts}
     if len(versions) > 1:
         return
     [version] = versions
     if re.fullmatch(r"[0-9]{1,2}(?:\.[0-9]{1,2}){2}", version):
-        yield observed("nodes.hypervisor_version", vsphere_version(version), hosts[0], "Get-VMHost Version", THIS_MACHINE)
+        yield observe_at("nodes.hypervisor_version", vsphere_version(version), hosts[0], "Get-VMHost Version", THIS_MACHINE)
 
 
 def guest_memory(memory: PowerShellObject) -> Iterator[Observation]:
@@ -34,9 +34,9 @@ def guest_memory(memory: PowerShellObject) -> Iterator[Observation]:
     """
     total = memory.get("TotalPhysicalMemory")
     if _parse_bytes(memory.word("balloon")):
-        yield observed("nodes.dynamic_memory", True, memory, "VMware Tools, stat balloon", THIS_MACHINE)
+        yield observe_at("nodes.dynamic_memory", True, memory, "VMware Tools, stat balloon", THIS_MACHINE)
     elif total is not None and 0 < (total.number or 0) <= _parse_bytes(memory.word("memres")):
-        yield observed("nodes.dynamic_memory", False, memory, "VMware Tools, stat memres", THIS_MACHINE)
+        yield observe_at("nodes.dynamic_memory", False, memory, "VMware Tools, stat memres", THIS_MACHINE)
 
 
 def _parse_bytes(text: str) -> int:

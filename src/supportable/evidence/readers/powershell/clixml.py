@@ -10,8 +10,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from supportable.evidence.readers.naming.windows_releases import IS_SERVER_CORE, edition_in, release_in
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed, read_clixml
+from supportable.evidence.readers.naming.windows_releases import IS_SERVER_CORE, edition_in, windows_release_in
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at, read_clixml
 from supportable.evidence.readers.parsing.xml import root_tag
 from supportable.evidence.readers.powershell.powershell_facts import observed_objects
 from supportable.evidence.readers.powershell.powershell_kinds import kind_of_properties, kind_of_type
@@ -68,11 +68,11 @@ def _registry_value(value: PowerShellObject) -> Iterator[Observation]:
     """Yield the facts from an exported string that exactly matches a Windows registry value."""
     text = value.text or ""
     if text in IS_SERVER_CORE:
-        yield observed("nodes.os.server_core", IS_SERVER_CORE[text], value, "registry value InstallationType", THIS_MACHINE)
+        yield observe_at("nodes.os.server_core", IS_SERVER_CORE[text], value, "registry value InstallationType", THIS_MACHINE)
     elif _PRODUCT_NAME.fullmatch(text):
-        for field, field_value in (("nodes.os.release", release_in(text)), ("nodes.os.edition", edition_in(text))):
+        for field, field_value in (("nodes.os.release", windows_release_in(text)), ("nodes.os.edition", edition_in(text))):
             if field_value is not None:
-                yield observed(field, field_value, value, "registry value ProductName", THIS_MACHINE)
+                yield observe_at(field, field_value, value, "registry value ProductName", THIS_MACHINE)
 
 
 READER = Reader(

@@ -17,7 +17,7 @@ import re
 from collections.abc import Iterator
 from itertools import pairwise
 
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, plain_type, printed_object
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, printed_object, strip_type_prefixes
 from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.powershell.powershell_kinds import kind_of_output, kind_of_properties, kind_of_type
@@ -42,7 +42,7 @@ def _find_header(evidence: Evidence) -> tuple[str, str, int] | None:
     kind_by_type: str | None = None
     for lines_above, (line, below) in enumerate(pairwise(lines)):
         if (match := _TYPE.match(line)) is not None:
-            kind_by_type = kind_of_type(plain_type(match[1]))
+            kind_by_type = kind_of_type(strip_type_prefixes(match[1]))
         elif (match := _TITLES.fullmatch(line)) is not None and not below.lstrip().startswith("--"):
             separator = match[1]
             titles = _property_names(line.split(separator))
@@ -91,14 +91,14 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
                 if not row.keys() >= name_columns:
                     is_whole = False  # This object has lost its name.
             else:
-                checker.doubt(number)
+                checker.mark_unrecognised(number)
                 is_whole = False
             number = lines_above + table.line_num + 1
     except csv.Error:
-        checker.doubt(min(number, len(lines)))
+        checker.mark_unrecognised(min(number, len(lines)))
         is_whole = False
     yield from observed_rows(ps_objects, whole=is_whole)
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 def _is_value(cell: str) -> bool:

@@ -15,9 +15,9 @@ from supportable.evidence.readers.databases.sql_server_objects import sql_server
 from supportable.evidence.readers.exchange import clixml_exchange as exchange
 from supportable.evidence.readers.exchange.exchange_copies import database_copies
 from supportable.evidence.readers.exchange.health_checker_objects import health_checker
-from supportable.evidence.readers.marks import OF_ONLY_SERVER, of_server
+from supportable.evidence.readers.marks import ONLY_SERVER_LABEL, label_with_server
 from supportable.evidence.readers.naming.installed_programs import list_windows_programs
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 from supportable.evidence.readers.platforms.vsphere import guest_memory, vsphere_hosts
 from supportable.evidence.readers.reader import ConditionalObservation, GroupName, ReaderOutput
@@ -75,7 +75,7 @@ def observed_rows(ps_objects: Sequence[tuple[str, PowerShellObject]], *, whole: 
     if len(servers) == 1 and (name := exchange.server_name(servers[0])):
         # Mark the server's facts, so that a later step can pick its availability group among several.
         server_facts = exchange.exchange_server(servers[0], f"Get-ExchangeServer {name}", None)
-        yield from (ConditionalObservation(OF_ONLY_SERVER, name, entry.source) for entry in server_facts)
+        yield from (ConditionalObservation(ONLY_SERVER_LABEL, name, entry.source) for entry in server_facts)
     facts = observed_objects(ps_objects)
     if servers:
         facts = (entry for entry in facts if not isinstance(entry, Observation) or entry.item is None)
@@ -102,16 +102,16 @@ def _exchange_facts(objects: Objects) -> Iterator[ReaderOutput]:
     for server in servers:
         name = exchange.server_name(server)
         facts = exchange.exchange_server(server, f"Get-ExchangeServer {name}".rstrip(), name if len(servers) == 1 else None)
-        yield from facts if len(servers) == 1 else of_server(name, facts)
+        yield from facts if len(servers) == 1 else label_with_server(name, facts)
     for server in objects["mailbox-server"]:
         name = exchange.server_name(server)
         facts = exchange.mailbox_server(server, f"Get-MailboxServer {name}".rstrip())
-        yield from facts if len(objects["mailbox-server"]) == 1 else of_server(name, facts)
+        yield from facts if len(objects["mailbox-server"]) == 1 else label_with_server(name, facts)
     yield from exchange.availability_groups(objects["availability-group"])
     yield from database_copies(objects["database-copy"])
     for health in objects["service-health"][:1]:
         # One object for each role that the server has.
-        yield observed("workload.product", "exchange-server", health, "Test-ServiceHealth")
+        yield observe_at("workload.product", "exchange-server", health, "Test-ServiceHealth")
     for setup in filter(exchange.is_setup_file, objects["file-version"]):
         yield from exchange.setup_file(setup, "ExSetup.exe", THIS_MACHINE)
 

@@ -19,7 +19,7 @@ from collections.abc import Iterator
 from supportable.evidence.readers.parsing.clixml_objects import printed_object
 from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.printed_columns import NODE_STATES
-from supportable.evidence.readers.parsing.printed_tables import Row, table_in
+from supportable.evidence.readers.parsing.printed_tables import PrintedRow, table_in
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.powershell.powershell_kinds import is_known_command, kind_of_output, kind_of_properties
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
@@ -52,14 +52,14 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
             kind = row_kind or kind
             ps_objects.append((kind, printed_object(evidence.name, row)))
         yield from observed_rows(ps_objects, whole=whole)
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
-def _kind_of(name: str, row: Row) -> str | None:
+def _kind_of(name: str, row: PrintedRow) -> str | None:
     return kind_of_output(name, row) or _kind_of_table(row)
 
 
-def _kind_of_table(row: Row) -> str | None:
+def _kind_of_table(row: PrintedRow) -> str | None:
     """Identify a default table by its values, because its column names are too common."""
     if list(row) == ["Name", "State", "Node"] and row["State"][0] in ("Online", "Offline", "Failed"):
         return "shared-volume"
@@ -70,7 +70,7 @@ def _kind_of_table(row: Row) -> str | None:
     return None
 
 
-def _parse_rows(lines: list[str], name: str, checker: LineChecker) -> tuple[list[Row], bool]:
+def _parse_rows(lines: list[str], name: str, checker: LineChecker) -> tuple[list[PrintedRow], bool]:
     """Return the objects of a table or of lists, and whether every line was recognised."""
     # Accept a one-column table only after a known command, or any underlined title would match.
     table = table_in(lines, checker, one_column=is_known_command(name))
@@ -86,9 +86,9 @@ def _parse_rows(lines: list[str], name: str, checker: LineChecker) -> tuple[list
     return known_rows_above + rows, whole
 
 
-def _parse_lists(lines: list[str], checker: LineChecker) -> tuple[list[Row], bool]:
+def _parse_lists(lines: list[str], checker: LineChecker) -> tuple[list[PrintedRow], bool]:
     """Return the objects of `Format-List`, and whether every line was recognised. A repeated property starts the next object."""
-    rows: list[Row] = [{}]
+    rows: list[PrintedRow] = [{}]
     open_property = ""  # The property whose value the next line may continue, if any.
     whole = True
     for number, line in enumerate(lines, 1):
@@ -109,10 +109,10 @@ def _parse_lists(lines: list[str], checker: LineChecker) -> tuple[list[Row], boo
             rows[-1][open_property] = (text + line.strip(), first_number)
         else:
             # This may be the rest of a wrapped value, so drop that value.
-            checker.doubt(number)
+            checker.mark_unrecognised(number)
             rows[-1].pop(open_property, None)
             open_property, whole = "", False
-    without_cut_values: list[Row] = []
+    without_cut_values: list[PrintedRow] = []
     for row in filter(None, rows):
         without_cut_values.append({name: cell for name, cell in row.items() if not cell[0].endswith(("...", "…"))})
     return without_cut_values, whole

@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind
+from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, observe_platform
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.windows_releases import (
     AZURE_LOCAL,
@@ -23,11 +23,11 @@ from supportable.evidence.readers.naming.windows_releases import (
     architecture_of,
     dotnet_of,
     edition_in,
-    evaluation_in,
-    release_in,
+    observe_evaluation,
     server_builds,
+    windows_release_in,
 )
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed, text_of
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at, text_of
 from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.facts.fact import ABSENT, Observation, Source
 from supportable.facts.fields import FIELDS
@@ -45,18 +45,18 @@ def operating_system(system: PowerShellObject, command: str, machine: str) -> It
         yield from _release_facts(system, command, machine)
         yield from _edition_facts(system, command, machine)
     if product_type is not None and product_type.number == DOMAIN_CONTROLLER:
-        yield observed("nodes.domain_role", "domain-controller", product_type, f"{command}.ProductType", machine)
+        yield observe_at("nodes.domain_role", "domain-controller", product_type, f"{command}.ProductType", machine)
     version = system.get("Version")
     if version is not None and re.fullmatch(r"[0-9]{1,3}(\.[0-9]{1,6}){2,3}", version.text or ""):
-        yield observed("nodes.os.build", _with_revision(version.text or "", system), version, f"{command}.Version", machine)
+        yield observe_at("nodes.os.build", _with_revision(version.text or "", system), version, f"{command}.Version", machine)
     service_pack = system.get("ServicePackMajorVersion")
     if service_pack is not None and service_pack.number is not None and 0 <= service_pack.number < 100:
-        yield observed("nodes.os.service_pack", service_pack.number, service_pack, f"{command}.ServicePackMajorVersion", machine)
+        yield observe_at("nodes.os.service_pack", service_pack.number, service_pack, f"{command}.ServicePackMajorVersion", machine)
     bits = system.get("OSArchitecture")
     if bits is not None:
         architecture = architecture_of(bits.text or "", text_of(system.get("Caption")))
         if architecture is not None:
-            yield observed("nodes.os.architecture", architecture, bits, f"{command}.OSArchitecture", machine)
+            yield observe_at("nodes.os.architecture", architecture, bits, f"{command}.OSArchitecture", machine)
 
 
 def _with_revision(version: str, system: PowerShellObject) -> str:
@@ -65,19 +65,19 @@ def _with_revision(version: str, system: PowerShellObject) -> str:
     Elsewhere no rule reads it, and the build would contradict the three numbers that other commands print.
     """
     revision = system.word("UBR")
-    is_needed = release_in(system.word("Caption")) == AZURE_LOCAL and version.count(".") == 2
+    is_needed = windows_release_in(system.word("Caption")) == AZURE_LOCAL and version.count(".") == 2
     return f"{version}.{revision}" if is_needed and re.fullmatch("[0-9]{1,6}", revision) else version
 
 
 def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the release. If the caption and the build number disagree, yield both so that the conflict is reported."""
     caption = system.get("Caption")
-    by_caption = release_in(text_of(caption))
+    by_caption = windows_release_in(text_of(caption))
     if by_caption == "windows-server-2003":
         by_caption = _release_of_2003(system)
     if caption is not None and by_caption is not None:
-        yield observed("nodes.os.release", by_caption, caption, f"{command}.Caption", machine)
-        yield from evaluation_in(text_of(caption), Source(caption.file, caption.line, f"{command}.Caption"))
+        yield observe_at("nodes.os.release", by_caption, caption, f"{command}.Caption", machine)
+        yield from observe_evaluation(text_of(caption), Source(caption.file, caption.line, f"{command}.Caption"))
 
     build = system.get("BuildNumber")
     if build is None or by_caption == AZURE_LOCAL:
@@ -92,7 +92,7 @@ def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iter
         product_type = system.get("ProductType")
         is_server = product_type is not None and product_type.number in (DOMAIN_CONTROLLER, SERVER)
     if is_server:
-        yield observed("nodes.os.release", by_build.release, build, f"{command}.BuildNumber", machine)
+        yield observe_at("nodes.os.release", by_build.release, build, f"{command}.BuildNumber", machine)
 
 
 def _edition_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
@@ -101,9 +101,9 @@ def _edition_facts(system: PowerShellObject, command: str, machine: str) -> Iter
     by_sku = EDITIONS_BY_SKU.get(sku.number or 0) if sku is not None else None
     by_caption = edition_in(text_of(caption))
     if sku is not None and by_sku is not None:
-        yield observed("nodes.os.edition", by_sku, sku, f"{command}.OperatingSystemSKU", machine)
+        yield observe_at("nodes.os.edition", by_sku, sku, f"{command}.OperatingSystemSKU", machine)
     if caption is not None and by_caption is not None and by_caption != by_sku:
-        yield observed("nodes.os.edition", by_caption, caption, f"{command}.Caption", machine)
+        yield observe_at("nodes.os.edition", by_caption, caption, f"{command}.Caption", machine)
 
 
 def _release_of_2003(system: PowerShellObject) -> str | None:
@@ -118,17 +118,17 @@ def computer_system(system: PowerShellObject, command: str, machine: str) -> Ite
     """Yield the facts from one Win32_ComputerSystem object."""
     role = system.get("DomainRole")
     if role is not None and role.number in DOMAIN_ROLES:
-        yield observed("nodes.domain_role", DOMAIN_ROLES[role.number], role, f"{command}.DomainRole", machine)
+        yield observe_at("nodes.domain_role", DOMAIN_ROLES[role.number], role, f"{command}.DomainRole", machine)
     member = system.get("PartOfDomain")
     if member is not None and member.truth is False:
         # Domain then holds the name of a workgroup.
-        yield observed("nodes.domain", ABSENT, member, f"{command}.PartOfDomain", machine)
+        yield observe_at("nodes.domain", ABSENT, member, f"{command}.PartOfDomain", machine)
     elif member is not None and member.truth is True:
         domain = system.get("Domain")
         name = short_printable_text(domain.text) if domain is not None else None
         if domain is not None and name:
             # Domain names are case-insensitive (RFC 4343), and tools capitalise them differently.
-            yield observed("nodes.domain", name.casefold(), domain, f"{command}.Domain", machine)
+            yield observe_at("nodes.domain", name.casefold(), domain, f"{command}.Domain", machine)
     yield from _hardware_facts(system, command, machine)
 
 
@@ -139,14 +139,14 @@ def _hardware_facts(system: PowerShellObject, command: str, machine: str) -> Ite
         return
     vendor_name = SourcedText(text_of(vendor), Source(vendor.file, vendor.line, f"{command}.Manufacturer"))
     model_name = SourcedText(text_of(model), Source(model.file, model.line, f"{command}.Model"))
-    facts = list(machine_kind(vendor_name, model_name, machine))
+    facts = list(observe_platform(vendor_name, model_name, machine))
     yield from facts
     is_virtual = any(fact.field == "nodes.virtual" and fact.value is True for fact in facts)
     count = system.get("NumberOfLogicalProcessors")
     if count is None or count.number is None:
         return
     if is_virtual and 0 < count.number < 10_000:
-        yield observed("nodes.virtual_processors", count.number, count, f"{command}.NumberOfLogicalProcessors", machine)
+        yield observe_at("nodes.virtual_processors", count.number, count, f"{command}.NumberOfLogicalProcessors", machine)
 
 
 def enclosure(chassis: PowerShellObject) -> Iterator[Observation]:
@@ -163,7 +163,7 @@ def windows_feature(feature: PowerShellObject) -> Iterator[Observation]:
     installed = {"Installed": True, "Available": False}.get(state.text or "")
     if installed is not None:
         place = "Get-WindowsFeature Failover-Clustering.InstallState"
-        yield observed("nodes.failover_clustering_installed", installed, state, place, _queried_server(feature))
+        yield observe_at("nodes.failover_clustering_installed", installed, state, place, _queried_server(feature))
 
 
 def device_guard(guard: PowerShellObject) -> Iterator[Observation]:
@@ -179,7 +179,7 @@ def device_guard(guard: PowerShellObject) -> Iterator[Observation]:
         numbers = [str(value.number) for value in running.items()]
     if all(number.isdigit() for number in numbers):
         machine = named_machine(guard)
-        yield observed("nodes.credential_guard", "1" in numbers, running, "Win32_DeviceGuard.SecurityServicesRunning", machine)
+        yield observe_at("nodes.credential_guard", "1" in numbers, running, "Win32_DeviceGuard.SecurityServicesRunning", machine)
 
 
 def forest(settings: PowerShellObject) -> Iterator[Observation]:
@@ -190,7 +190,7 @@ def forest(settings: PowerShellObject) -> Iterator[Observation]:
         return
     release = f"windows-server-{match[1]}{'-r2' if match[2] else ''}"
     if mode is not None and release in FIELDS["directory.forest_functional_level"].values:
-        yield observed("directory.forest_functional_level", release, mode, "Get-ADForest.ForestMode")
+        yield observe_at("directory.forest_functional_level", release, mode, "Get-ADForest.ForestMode")
 
 
 def dotnet(key: PowerShellObject) -> Iterator[Observation]:
@@ -199,7 +199,7 @@ def dotnet(key: PowerShellObject) -> Iterator[Observation]:
     if release is None or key.word("PSChildName").casefold() != "full":
         return
     if version := dotnet_of(release.number or 0):
-        yield observed("nodes.dotnet", version, release, "registry value Release", named_machine(key))
+        yield observe_at("nodes.dotnet", version, release, "registry value Release", named_machine(key))
 
 
 def _queried_server(feature: PowerShellObject) -> str:

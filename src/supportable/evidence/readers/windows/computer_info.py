@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.windows_releases import IS_SERVER_CORE
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed, printed_object
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at, printed_object
 from supportable.facts.fact import Observation
 
 # If two properties map to the same name, the later one wins.
@@ -53,8 +53,8 @@ def observe_other_properties(info: PowerShellObject) -> Iterator[Observation]:
     installation = info.get("WindowsInstallationType")
     if installation is not None and installation.text in IS_SERVER_CORE:
         place = "Get-ComputerInfo WindowsInstallationType"
-        yield observed("nodes.os.server_core", IS_SERVER_CORE[installation.text], installation, place, machine)
+        yield observe_at("nodes.os.server_core", IS_SERVER_CORE[installation.text], installation, place, machine)
     running = info.get("DeviceGuardSecurityServicesRunning")
     # JSON has the number of the service.
     if running is not None and {"CredentialGuard", "1"}.intersection(running.members()[0]):
-        yield observed("nodes.credential_guard", True, running, "Get-ComputerInfo DeviceGuardSecurityServicesRunning", machine)
+        yield observe_at("nodes.credential_guard", True, running, "Get-ComputerInfo DeviceGuardSecurityServicesRunning", machine)

@@ -14,17 +14,17 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.parsing.completeness import Line, numbered, rejoined
+from supportable.evidence.readers.parsing.completeness import Line, numbered, rejoin_rows
 from supportable.evidence.readers.parsing.listings import (
+    DRIVER_LISTS,
     DRIVER_STATE,
     DRIVER_TYPE,
-    FOUND_AT,
-    OF_DRIVERS,
+    GREP_PREFIX,
     START_MODE,
     listings_in,
     stripped_lines,
 )
-from supportable.evidence.readers.parsing.result_tables import split
+from supportable.evidence.readers.parsing.result_tables import split_cells
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.evidence.readers.windows.windows_software import Entry, software_in
@@ -35,7 +35,7 @@ _TITLES = re.compile(r'"?Module Name"?(?:(?P<separator>[,;\t])| {1,20})"?Display
 _QUOTED = re.compile(r'"\w')
 _PAIR = re.compile(r"(Module Name|Display Name|State|Path): {1,40}(.{0,400})")
 _LABELLED = re.compile(r"[^:]{1,40}:(?:\s+(.*))?")
-_ROW = re.compile(FOUND_AT + r"(?P<name>[\w.$-]{1,64}) {1,12}(?P<title>\S.{0,21})", re.ASCII)
+_ROW = re.compile(GREP_PREFIX + r"(?P<name>[\w.$-]{1,64}) {1,12}(?P<title>\S.{0,21})", re.ASCII)
 _TYPE = re.compile(r" (?:Kernel|File System)\b")
 _TYPE_CELL = re.compile(rf'(?P<separator>[,;\t])"?{DRIVER_TYPE} ?"?(?P=separator)')
 _STATE = re.compile(rf" {START_MODE} {{1,10}}({DRIVER_STATE})\b")
@@ -51,7 +51,7 @@ _AGAIN = "run `driverquery /v /fo csv` again and save its output"
 def recognises(evidence: Evidence) -> bool:
     """Match text with the titles or rows of the table, or with a driver of the list."""
     lines = [line[:_LINE_MAX] for line in stripped_lines(evidence.head)]
-    if listings_in(lines, *OF_DRIVERS) or any(map(_TITLES.match, lines)) or _is_english_list(lines):
+    if listings_in(lines, *DRIVER_LISTS) or any(map(_TITLES.match, lines)) or _is_english_list(lines):
         return True
     if evidence.name.rpartition("/")[2].casefold().startswith("driverquery"):
         return bool(_read_drivers(lines, evidence.name))
@@ -116,7 +116,7 @@ def _is_running(state: re.Match[str] | None) -> bool:
 def _read_any_csv(lines: Sequence[str], file: str) -> Iterator[Entry]:
     for number, line in numbered(lines):
         if cell := _TYPE_CELL.search(line):
-            yield from _find_driver_by_position([(number, text) for text in split(line, cell["separator"])], file)
+            yield from _find_driver_by_position([(number, text) for text in split_cells(line, cell["separator"])], file)
 
 
 def _read_any_list(lines: Sequence[str], file: str) -> Iterator[Entry]:
@@ -135,10 +135,10 @@ def _make_driver(values: dict[str, str], source: Source) -> Entry:
 
 
 def _read_titled_csv(lines: Sequence[str], separator: str, file: str, *, is_quoted: bool) -> Iterator[Entry]:
-    rows = rejoined(numbered(lines), _QUOTED.match if is_quoted else bool, longest=_LINE_MAX)
-    titles = next((split(line, separator) for _, line in rows if _TITLES.match(line)), [])
+    rows = rejoin_rows(numbered(lines), _QUOTED.match if is_quoted else bool, longest=_LINE_MAX)
+    titles = next((split_cells(line, separator) for _, line in rows if _TITLES.match(line)), [])
     for number, line in rows:
-        yield _make_driver(dict(zip(titles, split(line, separator), strict=False)), Source(file, number))
+        yield _make_driver(dict(zip(titles, split_cells(line, separator), strict=False)), Source(file, number))
 
 
 def _read_english_list(lines: Sequence[str], file: str) -> list[Entry]:
@@ -154,7 +154,7 @@ def _read_english_list(lines: Sequence[str], file: str) -> list[Entry]:
 
 def _read_table(lines: Sequence[str], file: str) -> Iterator[Entry]:
     is_verbose = any(map(_STATE.search, lines)) or any("Description" in line for line in lines[:6])
-    for number, line in rejoined(numbered(lines), _TYPE.search, longest=_LINE_MAX):
+    for number, line in rejoin_rows(numbered(lines), _TYPE.search, longest=_LINE_MAX):
         row, state, path = _ROW.match(line), _STATE.search(line), _PATH.search(line)
         if row and (state or not is_verbose):
             is_running = _is_running(state)

@@ -16,10 +16,10 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.naming.signs import NamedResource, shown_by
+from supportable.evidence.readers.naming.signs import NamedResource, read_signs
 from supportable.evidence.readers.naming.windows_releases import functional_levels
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
-from supportable.evidence.readers.parsing.completeness import nodes_named
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
+from supportable.evidence.readers.parsing.completeness import observe_nodes
 from supportable.evidence.readers.reader import ReaderOutput
 from supportable.evidence.readers.windows.windows_software import in_use, product_leading
 from supportable.facts.fact import ABSENT, Absence, Observation, Source, Value
@@ -69,7 +69,7 @@ def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Itera
     cluster_objects = [ps_object for kind in _KINDS for ps_object in objects[kind]]
     if cluster_objects:
         first = min(cluster_objects, key=lambda ps_object: ps_object.line)
-        yield observed("cluster.service", "mscs", first, "objects of the failover cluster cmdlets")
+        yield observe_at("cluster.service", "mscs", first, "objects of the failover cluster cmdlets")
     for cluster in objects["cluster"]:
         yield from _cluster_facts(cluster)
     for nodes in _split_by_cluster(objects["node"]):
@@ -83,15 +83,15 @@ def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Itera
     yield from _resource_signs(objects["resource"])
     yield from _observe_failback(objects["group"])
     for volume in objects["shared-volume"][:1]:
-        yield observed("cluster.shared_volumes", True, volume, "Get-ClusterSharedVolume")
+        yield observe_at("cluster.shared_volumes", True, volume, "Get-ClusterSharedVolume")
     # Our collector writes such an object for a command that succeeded and returned nothing.
     for empty_result in objects["no-objects"]:
         if empty_result.word("Command") == "Get-ClusterSharedVolume":
-            yield observed("cluster.shared_volumes", False, empty_result, "no volume in Get-ClusterSharedVolume")._replace(
+            yield observe_at("cluster.shared_volumes", False, empty_result, "no volume in Get-ClusterSharedVolume")._replace(
                 from_absence=True
             )
         elif empty_result.word("Command") == "validation":
-            yield observed("cluster.validation_report", ABSENT, empty_result, "no validation report on this node")
+            yield observe_at("cluster.validation_report", ABSENT, empty_result, "no validation report on this node")
 
 
 def _split_by_cluster(nodes: Sequence[PowerShellObject]) -> list[Sequence[PowerShellObject]]:
@@ -106,13 +106,13 @@ def _split_by_cluster(nodes: Sequence[PowerShellObject]) -> list[Sequence[PowerS
 
 def _observe_property(field: str, value: Value, ps_object: PowerShellObject, command: str, name: str) -> Observation:
     """Return the observation for one property, with its original text."""
-    return observed(field, value, ps_object.get(name) or ps_object, f"{command} {name}")._replace(written=ps_object.word(name))
+    return observe_at(field, value, ps_object.get(name) or ps_object, f"{command} {name}")._replace(written=ps_object.word(name))
 
 
 def _cluster_facts(cluster: PowerShellObject) -> Iterator[Observation]:
     name = short_printable_text(cluster.word("Name"))
     if name is not None:
-        yield observed("cluster.name", name, cluster.get("Name") or cluster, "Get-Cluster Name")
+        yield observe_at("cluster.name", name, cluster.get("Name") or cluster, "Get-Cluster Name")
     if level := functional_levels().get(cluster.word("ClusterFunctionalLevel")):
         yield _observe_property("cluster.functional_level", level, cluster, "Get-Cluster", "ClusterFunctionalLevel")
     for field, property_name, values in _SETTINGS:
@@ -128,7 +128,7 @@ def _observe_node_list(nodes: Sequence[PowerShellObject]) -> Iterator[ReaderOutp
     names = tuple(dict.fromkeys(machine_name(name.text) for name in properties))
     # A single node may have been selected by name.
     whole = len(names) > 1 and len(properties) == len(nodes)
-    yield from nodes_named(names, Source(properties[0].file, properties[0].line, "Get-ClusterNode"), whole=whole)
+    yield from observe_nodes(names, Source(properties[0].file, properties[0].line, "Get-ClusterNode"), whole=whole)
 
 
 def _quorum_facts(quorum: PowerShellObject) -> Iterator[Observation]:
@@ -140,10 +140,10 @@ def _quorum_facts(quorum: PowerShellObject) -> Iterator[Observation]:
     model = _quorum_model(quorum_type, witness_type, has_no_witness=witness is not None and witness.is_nil)
     if model is not None and quorum_type:
         written = f"{quorum_type}, {witness_type}" if witness_type else quorum_type
-        yield observed("cluster.quorum", model, cited_property, "Get-ClusterQuorum QuorumType")._replace(written=written)
+        yield observe_at("cluster.quorum", model, cited_property, "Get-ClusterQuorum QuorumType")._replace(written=written)
     witness_kind = _WITNESSES.get(witness_type or model or "")
     if witness_kind is not None:
-        yield observed("cluster.witness.kind", witness_kind, cited_property, "Get-ClusterQuorum QuorumResource")
+        yield observe_at("cluster.witness.kind", witness_kind, cited_property, "Get-ClusterQuorum QuorumResource")
 
 
 def _quorum_model(quorum_type: str, witness_type: str, *, has_no_witness: bool) -> str | None:
@@ -184,7 +184,7 @@ def _resource_facts(resource: PowerShellObject) -> Iterator[Observation]:
     # A witness that was replaced may be left behind offline, and a disk votes only as a core resource.
     has_vote = kind.endswith(" Witness") or (kind == "Physical Disk" and resource.word("IsCoreResource") == "true")
     if has_vote and kind in _WITNESSES and resource.word("State") in _ONLINE:
-        yield observed("cluster.witness.kind", _WITNESSES[kind], resource, "Get-ClusterResource ResourceType")
+        yield observe_at("cluster.witness.kind", _WITNESSES[kind], resource, "Get-ClusterResource ResourceType")
 
 
 def _find_offline_nodes(nodes: Sequence[PowerShellObject]) -> Iterator[Observation]:
@@ -233,7 +233,7 @@ def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[ReaderOut
         parameters = {"name": resource.word("Name"), "state": resource.word("State"), "@group-types": group_types.get(group, "")}
         source = Source(resource.file, (resource.get("ResourceType") or resource).line)
         named_resources.append(NamedResource(resource.word("ResourceType"), source, parameters))
-    yield from shown_by("resource_type", named_resources)
+    yield from read_signs("resource_type", named_resources)
     first_sources = {entry.name: entry.source for entry in reversed(named_resources)}
     for kind, source in first_sources.items():
         if product := product_leading(kind):
@@ -246,6 +246,6 @@ def _observe_failback(groups: Sequence[PowerShellObject]) -> Iterator[Observatio
     settings = [setting for setting in setting_or_none if setting is not None]
     values = [setting.text for setting in settings]
     if "1" in values:
-        yield observed("cluster.failback", True, settings[values.index("1")], "Get-ClusterGroup AutoFailbackType")
+        yield observe_at("cluster.failback", True, settings[values.index("1")], "Get-ClusterGroup AutoFailbackType")
     elif set(values) == {"0"} and any(group.word("Name") == _CORE_GROUP for group in groups):
-        yield observed("cluster.failback", False, settings[0], "Get-ClusterGroup AutoFailbackType")._replace(from_absence=True)
+        yield observe_at("cluster.failback", False, settings[0], "Get-ClusterGroup AutoFailbackType")._replace(from_absence=True)

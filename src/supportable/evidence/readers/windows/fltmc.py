@@ -13,9 +13,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.signs import shown_by
-from supportable.evidence.readers.naming.third_party import component_with, loaded
-from supportable.evidence.readers.parsing.listings import FILTER_ROW, Listing, listings_in, stripped_lines
+from supportable.evidence.readers.naming.signs import read_signs
+from supportable.evidence.readers.naming.third_party import find_component, observe_loaded
+from supportable.evidence.readers.parsing.listings import FILTER_ROW, ListKind, listings_in, stripped_lines
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.component_tables import NameKind
@@ -37,10 +37,10 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     for index in _list_line_indexes(evidence.name, lines):
         if name := _filter_in(lines[index]):
             filters.setdefault(name, Source(evidence.name, index + 1, f"filter driver {name}"))
-    yield from shown_by("driver", filters.items())
+    yield from read_signs("driver", filters.items())
     for name, source in filters.items():
-        if component := component_with(NameKind.DRIVER, name, foreign=True):
-            yield from loaded(component, source)
+        if component := find_component(NameKind.DRIVER, name, foreign=True):
+            yield from observe_loaded(component, source)
 
 
 def _list_line_indexes(file: str, lines: list[str]) -> list[int]:
@@ -48,7 +48,7 @@ def _list_line_indexes(file: str, lines: list[str]) -> list[int]:
 
     If none is recognised but the output is named after `fltmc`, every line that looks like a row counts.
     """
-    indexes = [index for span in listings_in(lines, Listing.FILTERS) for index in range(span.start, span.end)]
+    indexes = [index for span in listings_in(lines, ListKind.FILTERS) for index in range(span.start, span.end)]
     if indexes or not file.rpartition("/")[2].casefold().startswith(_COMMAND):
         return indexes
     return [index for index, line in enumerate(lines) if _filter_in(line)]

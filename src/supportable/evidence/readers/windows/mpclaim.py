@@ -16,7 +16,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.naming.machines import short_printable_text
-from supportable.evidence.readers.parsing.completeness import Line, LineChecker, numbered, unbroken
+from supportable.evidence.readers.parsing.completeness import Line, LineChecker, numbered, unwrapped_lines
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.windows.windows_software import in_use
@@ -47,7 +47,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield a component for each module that is not Microsoft's, and the multipath software if the whole table was understood."""
     lines = numbered(line.strip() for line in lines_of(evidence, _AGAIN))
     modules: dict[str, Source] = {}
-    for number, line in unbroken((line for _, line in lines), _LINE_START):
+    for number, line in unwrapped_lines((line for _, line in lines), _LINE_START):
         match = _ROW.fullmatch(line) or _CONTROLLING_DSM.fullmatch(line)
         if match and (name := short_printable_text(match["module"])):
             modules.setdefault(name, Source(evidence.name, number, f"multipath module {name}"))
@@ -55,10 +55,10 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         yield from _component_facts(name, source)
     header = next((number for number, line in lines if _TITLES.fullmatch(line)), None)
     checker = LineChecker(evidence.name, _AGAIN)
-    is_whole = header is not None and checker.of(lines[header:], _ROW, _RULER_LINE) and _has_every_disk(lines)
+    is_whole = header is not None and checker.all_match(lines[header:], _ROW, _RULER_LINE) and _has_every_disk(lines)
     if is_whole and (software := short_printable_text(", ".join(sorted(modules)))):
         yield Observation("nodes.multipath_software", software, next(iter(modules.values())), THIS_MACHINE)
-    checker.settle()
+    checker.raise_if_unrecognised()
 
 
 def _has_every_disk(lines: Sequence[Line]) -> bool:

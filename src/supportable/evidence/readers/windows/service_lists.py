@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.signatures import cluster_product
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed, text_of
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at, text_of
 from supportable.facts.fact import ABSENT, Observation
 
 # The information store of every Exchange Mailbox server (Microsoft, "Services Installed by Exchange Setup", short names).
@@ -48,7 +48,7 @@ def _machine_facts(services: Sequence[PowerShellObject], machine: str) -> Iterat
         names.add(folded_name)
         if folded_name == _EXCHANGE_STORE:
             # The status is ignored, because the service is stopped on a passive node.
-            yield observed("workload.product", "exchange-server", name, "Get-Service MSExchangeIS")
+            yield observe_at("workload.product", "exchange-server", name, "Get-Service MSExchangeIS")
         products = (cluster_product(text_of(service.get(key))) for key in ("Name", "ServiceName", "DisplayName"))
         product = next(filter(None, products), None)
         if product is None:
@@ -58,13 +58,13 @@ def _machine_facts(services: Sequence[PowerShellObject], machine: str) -> Iterat
             has_cluster_service = True
         label = short_printable_text(name.text) or "a cluster service"
         if product == "mscs":
-            yield observed("nodes.failover_clustering_installed", True, name, f"Get-Service {label}", machine)
+            yield observe_at("nodes.failover_clustering_installed", True, name, f"Get-Service {label}", machine)
         status = service.get("State") or service.get("Status")
         if status is not None and service_state(service) == "Running":
-            yield observed("cluster.service", product, status, f"Get-Service {label}.Status")
+            yield observe_at("cluster.service", product, status, f"Get-Service {label}.Status")
     if not has_cluster_service and "" not in names and _looks_unfiltered(services, names):
         place = f"Get-Service: none of {len(services)} services is a known cluster service"
-        yield observed("cluster.service", ABSENT, services[0], place)
+        yield observe_at("cluster.service", ABSENT, services[0], place)
 
 
 def _looks_unfiltered(services: Sequence[PowerShellObject], names: set[str]) -> bool:

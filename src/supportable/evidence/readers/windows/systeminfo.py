@@ -15,12 +15,12 @@ import re
 from collections.abc import Iterator
 from itertools import pairwise
 
-from supportable.evidence.readers.naming.hypervisors import machine_kind
+from supportable.evidence.readers.naming.hypervisors import observe_platform
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.naming.other_systems import read_system_name
-from supportable.evidence.readers.naming.windows_releases import DOMAIN_ROLE_WORDS, edition_in, evaluation_in, release_in
-from supportable.evidence.readers.parsing.completeness import unbroken
-from supportable.evidence.readers.parsing.texts import SourcedText, lines_of, observe_listed
+from supportable.evidence.readers.naming.other_systems import read_os_name
+from supportable.evidence.readers.naming.windows_releases import DOMAIN_ROLE_WORDS, edition_in, observe_evaluation, windows_release_in
+from supportable.evidence.readers.parsing.completeness import unwrapped_lines
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of, observe_by_table
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, UnclearInput, UnclearReason
 
@@ -70,7 +70,7 @@ def read(evidence: Evidence) -> Iterator[Observation | UnclearInput]:
         yield role.observe("nodes.domain_role", DOMAIN_ROLE_WORDS[role.text.casefold()], machine)
         yield from _domain(values.get("Domain"), role.text, machine)
     vendor, model = values.get("System Manufacturer"), values.get("System Model")
-    yield from machine_kind(vendor, model, machine)
+    yield from observe_platform(vendor, model, machine)
     yield from _credential_guard(lines, evidence.name, machine)
 
 
@@ -95,7 +95,7 @@ def _unwrap_lines(lines: list[str]) -> list[str]:
 
 def _english_values(lines: list[str], file: str) -> dict[str, SourcedText]:
     values: dict[str, SourcedText] = {}
-    for number, line in unbroken(lines, _ENGLISH_LINE_START):
+    for number, line in unwrapped_lines(lines, _ENGLISH_LINE_START):
         pair = _ENGLISH_PAIR.fullmatch(line.rstrip())
         if pair is not None:
             values.setdefault(pair[1], SourcedText(pair[2].strip(), Source(file, number, pair[1])))
@@ -105,7 +105,7 @@ def _english_values(lines: list[str], file: str) -> dict[str, SourcedText]:
 def _translated_values(lines: list[str], file: str) -> dict[str, SourcedText]:
     """Return the values under their English labels: the first three lines, the architecture, and the two lines above it."""
     pairs: list[SourcedText] = []
-    for number, line in unbroken(lines, _ANY_LINE_START):
+    for number, line in unwrapped_lines(lines, _ANY_LINE_START):
         if match := _ANY_PAIR.fullmatch(line.rstrip()):
             pairs.append(SourcedText(match[2].strip(), Source(file, number, match[1])))
     lacks_host_name = bool(pairs) and " Windows" in pairs[0].text
@@ -123,14 +123,14 @@ def _translated_values(lines: list[str], file: str) -> dict[str, SourcedText]:
 
 def _os_facts(values: dict[str, SourcedText], machine: str) -> Iterator[Observation | UnclearInput]:
     caption, version, system_type = values.get("OS Name"), values.get("OS Version"), values.get("System Type")
-    release = release_in(caption.text) if caption is not None else None
+    release = windows_release_in(caption.text) if caption is not None else None
     if caption is not None:
         yield from _release_and_edition(caption, release, machine)
     version_match = _VERSION.fullmatch(version.text) if version is not None else None
     if version is not None and version_match is not None and release is not None:
         yield Observation(field="nodes.os.build", value=version_match[1], source=version.source, item=machine)
         yield version.observe("nodes.os.service_pack", int(version_match[2] or 0), machine)
-    yield from observe_listed("nodes.os.architecture", _ARCHITECTURES, system_type, machine)
+    yield from observe_by_table("nodes.os.architecture", _ARCHITECTURES, system_type, machine)
 
 
 def _release_and_edition(caption: SourcedText, release: str | None, machine: str) -> Iterator[Observation | UnclearInput]:
@@ -139,10 +139,10 @@ def _release_and_edition(caption: SourcedText, release: str | None, machine: str
         reason = "`systeminfo` does not distinguish Windows Server 2003 from 2003 R2"
         yield UnclearInput(("nodes.os.release",), reason, caption.source, item=machine, obstacle=UnclearReason.UNKNOWN_VALUE)
     elif release is None:
-        yield from read_system_name(caption.text, caption.source, machine=machine)
+        yield from read_os_name(caption.text, caption.source, machine=machine)
     else:
         yield caption.observe("nodes.os.release", release, machine)
-        yield from evaluation_in(caption.text, caption.source)
+        yield from observe_evaluation(caption.text, caption.source)
     edition = edition_in(caption.text)
     if edition is not None:
         yield caption.observe("nodes.os.edition", edition, machine)

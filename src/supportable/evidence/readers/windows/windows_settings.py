@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.evidence.readers.naming.signs import shown_by_settings
+from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.facts.fact import Observation
@@ -38,7 +38,7 @@ def settings_of(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[O
         if kind in _SINGLE_OBJECT_KINDS and len(kind_objects) > 1:
             continue
         for ps_object in kind_objects:
-            yield from shown_by_settings(command, _read_settings(ps_object), ps_object.file)
+            yield from read_setting_signs(command, _read_settings(ps_object), ps_object.file)
 
 
 def _read_settings(ps_object: PowerShellObject) -> _Settings:

@@ -15,8 +15,8 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from supportable.evidence.readers.naming.machines import short_printable_text
-from supportable.evidence.readers.naming.signs import NamedResource, shown_by
-from supportable.evidence.readers.naming.third_party import loaded, only_installed
+from supportable.evidence.readers.naming.signs import NamedResource, read_signs
+from supportable.evidence.readers.naming.third_party import hint_at_installed, observe_loaded
 from supportable.evidence.readers.reader import ConditionalObservation
 from supportable.facts.component_tables import NameKind, Product, kind_named, name_key, product_by_trace, products_in
 from supportable.facts.fact import Observation, Source
@@ -54,7 +54,7 @@ def library(path: str, company: str, source: Source) -> Entry:
 
 def shown_by_services(services: Iterable[NamedResource]) -> Iterator[Observation | ConditionalObservation]:
     """Yield what services show by their signs. Each has the parameter `state`."""
-    return shown_by("service", (service for service in services if not _INTERNAL_DATABASE.match(service.name)))
+    return read_signs("service", (service for service in services if not _INTERNAL_DATABASE.match(service.name)))
 
 
 def software_in(entries: Iterable[Entry]) -> Iterator[Observation | ConditionalObservation]:
@@ -125,5 +125,5 @@ def _component_name(entry: Entry) -> str:
 def _component_facts(component: ResolvedComponent, entry: Entry) -> Iterable[Observation | ConditionalObservation]:
     source = entry.source._replace(place=f"{entry.trace} {short_printable_text(entry.name) or component.item}")
     if not entry.is_running:
-        return only_installed(component, source)
-    return loaded(component, source) if entry.trace == NameKind.DRIVER else in_use(component, source)
+        return hint_at_installed(component, source)
+    return observe_loaded(component, source) if entry.trace == NameKind.DRIVER else in_use(component, source)

@@ -10,8 +10,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.naming.signs import NamedResource, shown_by
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.naming.signs import NamedResource, read_signs
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.evidence.readers.windows.service_lists import service_state
 from supportable.evidence.readers.windows.windows_software import Entry, product_of, shown_by_services, software_in
@@ -41,7 +41,7 @@ def software(services: Sequence[PowerShellObject], drivers: Sequence[PowerShellO
     yield from _hint_at_forefront(services)
     yield from shown_by_services(map(_named_service, services))
     driver_entries = [entry for entry in entries if entry.trace == NameKind.DRIVER]
-    yield from shown_by("driver", [(entry.name, entry.source) for entry in driver_entries if entry.is_running])
+    yield from read_signs("driver", [(entry.name, entry.source) for entry in driver_entries if entry.is_running])
 
 
 def features(feature_objects: Sequence[PowerShellObject]) -> Iterator[Observation | ConditionalObservation]:
@@ -50,21 +50,21 @@ def features(feature_objects: Sequence[PowerShellObject]) -> Iterator[Observatio
     named_features = (
         NamedResource(feature.word("Name"), _source(feature), {"state": _INSTALL_STATES.get(state, state)}) for feature, state in states
     )
-    return shown_by("feature", named_features)
+    return read_signs("feature", named_features)
 
 
 def signatures(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield that storage drivers are signed if all drivers are, and the opposite only for a driver of known storage software."""
     place = "Get-AuthenticodeSignature Status"
     if {driver.word("Status") for driver in drivers} == {"Valid"}:
-        yield observed(_SIGNED, True, drivers[0], place, THIS_MACHINE)._replace(from_absence=True)
+        yield observe_at(_SIGNED, True, drivers[0], place, THIS_MACHINE)._replace(from_absence=True)
     # A driver may be signed in a catalogue file only. It looks unsigned unless this PowerShell reads those.
     if not any(driver.word("SignatureType") == "Catalog" for driver in drivers):
         return
     for driver in drivers:
         product = product_of(_make_software_entry(NameKind.DRIVER, driver)) if driver.word("Status") == "NotSigned" else None
         if product and "storage-software" in product.kinds:
-            yield observed(_SIGNED, False, driver, place, THIS_MACHINE)
+            yield observe_at(_SIGNED, False, driver, place, THIS_MACHINE)
 
 
 def _cluster_parts(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]:
@@ -77,7 +77,7 @@ def _cluster_parts(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]
             continue
         product = product_of(_make_software_entry(NameKind.DRIVER, driver))
         if product and product.issuer != "microsoft" and {"antivirus", "storage-software"} & set(product.kinds):
-            yield observed("nodes.third_party_cluster_parts", True, driver, f"driver of {product.name}", THIS_MACHINE)
+            yield observe_at("nodes.third_party_cluster_parts", True, driver, f"driver of {product.name}", THIS_MACHINE)
             return
 
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
@@ -31,20 +31,20 @@ def storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Obser
     for settings in objects["spaces-direct"]:
         state = settings.get("State")
         if state is not None and state.text in ("Enabled", "Disabled"):
-            yield observed("cluster.storage_spaces_direct", state.text == "Enabled", state, "Get-ClusterStorageSpacesDirect State")
+            yield observe_at("cluster.storage_spaces_direct", state.text == "Enabled", state, "Get-ClusterStorageSpacesDirect State")
     for pool in objects["storage-pool"]:
         is_direct = pool.word("FriendlyName").startswith(_DIRECT_POOL)
         is_cluster_pool = pool.word("IsClustered") == "true" and pool.word("IsPrimordial") == "false"
         if is_direct or is_cluster_pool:
-            yield observed("cluster.storage_spaces", True, pool, "Get-StoragePool")
+            yield observe_at("cluster.storage_spaces", True, pool, "Get-StoragePool")
         if is_direct:
-            yield observed("cluster.storage_spaces_direct", True, pool, "Get-StoragePool FriendlyName")
+            yield observe_at("cluster.storage_spaces_direct", True, pool, "Get-StoragePool FriendlyName")
     yield from _san_in_pool([disk for disk in objects["physical-disk"] if disk.word("CannotPoolReason") == "In a Pool"])
     yield from _guest_storage(objects["disk"])
     yield from _basic_disks(objects["partition"])
     for disk in objects["cluster-disk"]:
         if disk.word("Dynamic") == "true":
-            yield observed("nodes.cluster_disks", "dynamic", disk, "Win32_DiskPartition Type of a disk resource", THIS_MACHINE)
+            yield observe_at("nodes.cluster_disks", "dynamic", disk, "Win32_DiskPartition Type of a disk resource", THIS_MACHINE)
 
 
 def _basic_disks(partitions: Sequence[PowerShellObject]) -> Iterator[Observation]:
@@ -52,16 +52,16 @@ def _basic_disks(partitions: Sequence[PowerShellObject]) -> Iterator[Observation
     types = {partition.word("Type") for partition in partitions}
     if types and types <= _BASIC_PARTITION_TYPES and partitions[0].is_collected_as("Win32_DiskPartition"):
         place = "no dynamic disk in Win32_DiskPartition"
-        yield observed("nodes.cluster_disks", "basic", partitions[0], place, THIS_MACHINE)._replace(from_absence=True)
+        yield observe_at("nodes.cluster_disks", "basic", partitions[0], place, THIS_MACHINE)._replace(from_absence=True)
 
 
 def _san_in_pool(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
     san_disks = [disk for disk in disks if _bus(disk) in _SAN_BUSES]
     if san_disks:
-        yield observed("cluster.san_in_pool", True, san_disks[0], "Get-PhysicalDisk BusType")
+        yield observe_at("cluster.san_in_pool", True, san_disks[0], "Get-PhysicalDisk BusType")
     elif len(disks) > 1 and all(_bus(disk) in _LOCAL_BUSES for disk in disks):
         place = "no pooled disk of Get-PhysicalDisk is on iSCSI or Fibre Channel"
-        yield observed("cluster.san_in_pool", False, disks[0], place)._replace(from_absence=True)
+        yield observe_at("cluster.san_in_pool", False, disks[0], place)._replace(from_absence=True)
 
 
 def _guest_storage(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
@@ -74,7 +74,7 @@ def _guest_storage(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
         return
     for disk in disks:
         if disk.word("IsClustered") == "true" and _bus(disk) == "iscsi":
-            yield observed("cluster.shared_storage", "in-guest-iscsi", disk, "Get-Disk BusType")
+            yield observe_at("cluster.shared_storage", "in-guest-iscsi", disk, "Get-Disk BusType")
 
 
 def _bus(disk: PowerShellObject) -> str:
@@ -90,10 +90,10 @@ def application_storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> It
     """
     programs, files = objects["program-storage"], objects["database-storage"]
     if file_system := _common_file_system(programs):
-        yield observed("nodes.program_file_system", file_system, programs[0], "volume of the program", THIS_MACHINE)
+        yield observe_at("nodes.program_file_system", file_system, programs[0], "volume of the program", THIS_MACHINE)
     on_fat = [file for file in files if file.word("FileSystem").casefold() in _FAT_FILE_SYSTEMS]
     if on_fat:
-        yield observed("workload.file_system", "other", on_fat[0], "volumes of the databases")
+        yield observe_at("workload.file_system", "other", on_fat[0], "volumes of the databases")
     elif file_system := _common_file_system(files):
         # The field is the whole cluster's, so this is only a hint, which FAT on another node overrules.
         source = Source(files[0].file, files[0].line, "volumes of the databases")
@@ -102,9 +102,9 @@ def application_storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> It
         values = [file.word(flag) for file in files]
         place = f"database files, {flag}"
         if "true" in values:
-            yield observed(field, True, files[values.index("true")], place, THIS_MACHINE)
+            yield observe_at(field, True, files[values.index("true")], place, THIS_MACHINE)
         elif set(values) == {"false"}:
-            yield observed(field, False, files[0], place, THIS_MACHINE)._replace(from_absence=True)
+            yield observe_at(field, False, files[0], place, THIS_MACHINE)._replace(from_absence=True)
 
 
 def _common_file_system(files: Sequence[PowerShellObject]) -> str | None:
