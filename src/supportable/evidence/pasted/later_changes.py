@@ -10,7 +10,7 @@ import re
 from collections.abc import Sequence
 
 from supportable.evidence.readers.pacemaker.pacemaker_options import NEW_NAMES, OPTIONS, WATCHDOG_TIMEOUTS
-from supportable.evidence.readers.pacemaker.pacemaker_values import value
+from supportable.evidence.readers.pacemaker.pacemaker_values import parse_field_value
 from supportable.evidence.readers.reader import ConditionalObservation, FencingEvidence, ReaderOutput, UsableFenceDevices
 from supportable.facts.fact import ABSENT, Observation, Source
 
@@ -80,7 +80,7 @@ def _read_change(command: str, source: Source, overridden: set[str]) -> tuple[se
         elif option in _FIELD_BY_OPTION and (equals or match["verb"] == "unset"):
             field = _FIELD_BY_OPTION[option]
             fields.add(field)
-            setting = value(field, text) if text else ABSENT
+            setting = parse_field_value(field, text) if text else ABSENT
             if setting is not None:
                 new_values.append(Observation(field, setting, source._replace(place=f"a command that sets {option}")))
     return fields, new_values

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild, exchange_build
+from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild, parse_exchange_build
 
 # As microsoft/CSS-Exchange (Get-ExchangeBuildVersionInformation.ps1, commit 01bad118) writes them; the releases themselves, the builds of
 # 2010 and 2007 and the re-released updates are from microsoft/Get-ExchangeBuildNumber (ExchangeBuildNumbers.csv, commit 11025528).
@@ -38,7 +38,7 @@ NAMED = [(release, *pair.split()) for release, table in CUMULATIVE_UPDATES.items
 
 
 def build(text: str) -> ExchangeBuild:
-    made = exchange_build(text)
+    made = parse_exchange_build(text)
     assert made is not None
     return made
 

@@ -8,7 +8,7 @@ from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of
 from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.pacemaker.pacemaker_cib import READER
-from supportable.evidence.readers.pacemaker.pacemaker_values import version
+from supportable.evidence.readers.pacemaker.pacemaker_values import parse_version
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import ABSENT, NameList, Observation
 
@@ -161,13 +161,13 @@ def test_quorum_is_read_from_the_root():
 )
 def test_the_version_ends_before_the_revision(written: str, kept: str | None):
     """What Pacemaker appends to name the build is not part of the version."""
-    assert version(written) == kept
+    assert parse_version(written) == kept
 
 
 @pytest.mark.parametrize("written", ["2.1.3-552305612591 tip", "2.1.3-node: a3184d5240c6e7032aef9cce6e5b7752ded544b3"])
 def test_a_version_of_heartbeat_is_none_of_pacemaker(written: str):
     """What Heartbeat 2 wrote before Pacemaker began is not read as the Pacemaker that has the same number fifteen years later."""
-    assert version(written) is None
+    assert parse_version(written) is None
     assert values(cib(options(("dc-version", written))), "cluster.version") == []
 
 

@@ -21,16 +21,16 @@ from supportable.facts.item_names import placeholder_name
 _SERVERS_MAX = 500
 
 
-class Server(NamedTuple):
+class DatabaseServer(NamedTuple):
     """The facts of one server by field, and its machine if the text names it."""
 
     facts: dict[str, Observation]
     machine: str = THIS_MACHINE
 
 
-def server_of(observations: Iterable[Observation], machine: str = THIS_MACHINE) -> Server:
+def server_of(observations: Iterable[Observation], machine: str = THIS_MACHINE) -> DatabaseServer:
     """Return the server that these observations are about."""
-    return Server({observation.field: observation for observation in observations}, machine)
+    return DatabaseServer({observation.field: observation for observation in observations}, machine)
 
 
 def product_facts(product: str, version: str, source: Source, *, exact: bool = True) -> Iterator[Observation]:
@@ -42,7 +42,7 @@ def product_facts(product: str, version: str, source: Source, *, exact: bool = T
         yield Observation(field="workload.release", value=release, source=source, written=version)
 
 
-def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> Iterator[Observation]:
+def server_facts(servers: Sequence[DatabaseServer], *, nodes_listed: bool = False) -> Iterator[Observation]:
     """Yield the facts of the application, then those of each machine.
 
     `nodes_listed` means that the text names the cluster's nodes elsewhere, so that unnamed servers must not add further nodes.
@@ -62,7 +62,7 @@ def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> It
                 yield observation._replace(field=NODE_FIELD_OF[field], item=machine)
 
 
-def _application_facts(servers: Sequence[Server]) -> Iterator[Observation]:
+def _application_facts(servers: Sequence[DatabaseServer]) -> Iterator[Observation]:
     """Yield the fields that every server reports, and those on which servers differ.
 
     An edition that only one of two servers shows is left out, because the other server may have another.
@@ -76,23 +76,23 @@ def _application_facts(servers: Sequence[Server]) -> Iterator[Observation]:
             yield from observations
 
 
-def _merge_duplicates(servers: Sequence[Server]) -> list[Server]:
+def _merge_duplicates(servers: Sequence[DatabaseServer]) -> list[DatabaseServer]:
     """Merge entries that can describe the same server, because a text often repeats the version or has the edition in another result."""
-    distinct_servers: list[Server] = []
+    distinct_servers: list[DatabaseServer] = []
     # Named servers come first, so that an unnamed entry can join one. An entry that fits several servers is dropped.
     for server in sorted(servers[:_SERVERS_MAX], key=lambda server: not server.machine):
         matching_servers = [other for other in distinct_servers if _can_be_one(server, other)]
         if not matching_servers:
-            distinct_servers.append(Server(dict(server.facts), server.machine))
+            distinct_servers.append(DatabaseServer(dict(server.facts), server.machine))
         elif len(matching_servers) == 1:
             matching_servers[0].facts.update(server.facts | matching_servers[0].facts)
     if len(servers) > _SERVERS_MAX:
         # An empty server stands for those not read, so that no fact is assumed to apply to all.
-        distinct_servers.append(Server({}))
+        distinct_servers.append(DatabaseServer({}))
     return distinct_servers
 
 
-def _can_be_one(server: Server, other: Server) -> bool:
+def _can_be_one(server: DatabaseServer, other: DatabaseServer) -> bool:
     """Whether `server` is unnamed or has the name of `other`, and the two agree on every field that both have."""
     if server.machine and server.machine.casefold() != other.machine.casefold():
         return False

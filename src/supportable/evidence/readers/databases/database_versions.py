@@ -12,7 +12,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Sequence
 
-from supportable.evidence.readers.databases.database_servers import Server, product_facts, server_facts, server_of
+from supportable.evidence.readers.databases.database_servers import DatabaseServer, product_facts, server_facts, server_of
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import Observation, Source, SourceKind
@@ -60,7 +60,7 @@ def _observe_percona(_: re.Match[str], source: Source) -> Iterator[Observation]:
     yield Observation(field="workload.product", value="other", source=source, written="Percona")
 
 
-def oracle_version(version: str, source: Source) -> Iterator[Observation]:
+def oracle_version_facts(version: str, source: Source) -> Iterator[Observation]:
     """Yield the facts from a version of Oracle Database. Since 18c, `19.0.0.0.0` names the release whatever update is installed."""
     numbers = [int(number) for number in version.split(".")]
     if numbers[-1] > 99:
@@ -73,7 +73,7 @@ def oracle_version(version: str, source: Source) -> Iterator[Observation]:
 
 
 def _read_oracle_banner(match: re.Match[str], source: Source) -> Iterator[Observation]:
-    yield from oracle_version(match["version"] or match["base"], source)
+    yield from oracle_version_facts(match["version"] or match["base"], source)
     for name, edition in _EDITIONS.items():
         if match["edition"].startswith(name):
             yield Observation(field="workload.edition", value=edition, source=source, written=match["edition"])
@@ -85,7 +85,7 @@ def _read_oracle_patch(match: re.Match[str], source: Source) -> Iterator[Observa
     # The home of Grid Infrastructure has the database's update too, and may be newer than any database.
     if _GRID_HOME.search(match.string, max(0, match.start() - 2000), match.end() + 2000):
         return iter([Observation("cluster.service", "oracle-clusterware", source)])
-    return oracle_version(match["version"], source)
+    return oracle_version_facts(match["version"], source)
 
 
 # Each entry: a required substring, the pattern, the source label, and the function that yields the facts.
@@ -104,7 +104,7 @@ _VERSION_LINES: tuple[tuple[str, str, str, _Facts], ...] = (
 )  # fmt: skip
 
 
-def servers_in(lines: Sequence[str], file: str) -> list[Server]:
+def servers_in(lines: Sequence[str], file: str) -> list[DatabaseServer]:
     """Return a server for each version line. If there is none, MariaDB's client or its prompt stands in for one."""
     text = "\n".join(lines)
     servers = []

@@ -16,7 +16,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.databases.patronictl import patroni
+from supportable.evidence.readers.databases.patronictl import observe_patroni
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.signs import read_setting_signs, release_for_version
 from supportable.evidence.readers.parsing.texts import lines_of
@@ -37,7 +37,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the configuration."""
-    yield from patroni(Source(evidence.name, 1, "Patroni configuration"))
+    yield from observe_patroni(Source(evidence.name, 1, "Patroni configuration"))
     lines = lines_of(evidence, "collect `patroni.yml` again")
     yield from read_setting_signs("patroni", _section_settings(lines), evidence.name)
     for number, line in enumerate(lines, 1):

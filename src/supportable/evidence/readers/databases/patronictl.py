@@ -83,7 +83,7 @@ def _member_versions(line: re.Match[str], source: Source) -> Iterator[Observatio
     name = machine_name(member)
     if not name:
         return
-    yield from patroni(source)
+    yield from observe_patroni(source)
     yield Observation("nodes", name, source, name)
     yield Observation("cluster.version", patroni_version, source)
     if release := release_for_version("postgresql-*", postgresql_version):
@@ -91,7 +91,7 @@ def _member_versions(line: re.Match[str], source: Source) -> Iterator[Observatio
         yield Observation("nodes.workload_release", release, source, name)
 
 
-def patroni(source: Source) -> Iterator[Observation]:
+def observe_patroni(source: Source) -> Iterator[Observation]:
     """Yield that Patroni runs PostgreSQL."""
     yield Observation("cluster.service", "patroni", source)
     yield Observation("workload.product", "postgresql", source)
@@ -139,7 +139,7 @@ def _member_facts(members: list[_Member], source: Source, *, whole: bool) -> Ite
     def column(title: str) -> list[str]:
         return list(dict.fromkeys(str(member[title]) for member in members if member.get(title, "") != ""))
 
-    yield from patroni(source)
+    yield from observe_patroni(source)
     yield from (Observation("cluster.name", name, source) for name in map(short_printable_text, column("Cluster")) if name)
     if any(role.endswith(("Replica", "Standby")) for role in column("Role")):
         yield Observation("workload.topology", "streaming-replication", source)

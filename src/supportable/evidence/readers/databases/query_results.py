@@ -23,7 +23,7 @@ from supportable.evidence.readers.databases import (
     sql_server_results,
     sql_server_version,
 )
-from supportable.evidence.readers.databases.database_servers import Server, product_facts, server_facts, server_of
+from supportable.evidence.readers.databases.database_servers import DatabaseServer, product_facts, server_facts, server_of
 from supportable.evidence.readers.naming.names import observe_by_name
 from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.result_tables import KnownColumns, QueryResult, Row, results_in
@@ -46,7 +46,7 @@ _VALUE_PATTERNS = {
     "versionfull": r"[0-9]{2}(?:\.[0-9]{1,2}){4}",
     "clusterdatabase": "(?i:true|false)",
 }
-_COLUMNS = KnownColumns({title: re.compile(form) for title, form in _VALUE_PATTERNS.items()}, sql_server_results.PHRASES)
+_COLUMNS = KnownColumns({title: re.compile(form) for title, form in _VALUE_PATTERNS.items()}, sql_server_results.MULTI_WORD_VALUES)
 # Programs that stream the log without being a standby, and typical subscription names.
 _NO_STANDBY = re.compile(r"pg_(?:basebackup|receive|recvlogical)|barman|debezium|(?:.*_|my)?sub(?:scription)?(?:[_0-9]|$)", re.IGNORECASE)
 # MySQL's `Server version:` normalises to the same title. A key of YAML or JSON, as LXD has it, is no result of a query.
@@ -86,15 +86,15 @@ def _row_facts(row: Row, file: str) -> Iterator[Observation]:
         yield from observe_by_name("evidence/query-results", f"cluster_database {cell.text}", Source(file, cell.line, "v$parameter"), None)
 
 
-def _row_servers(rows: Sequence[Row], file: str, *, postgresql: bool) -> Iterator[Server]:
+def _row_servers(rows: Sequence[Row], file: str, *, postgresql: bool) -> Iterator[DatabaseServer]:
     for row in rows:
         if postgresql and (server := server_of(_postgresql_version(row, file))).facts:
             yield server
         if cell := row.get("versionfull"):
-            yield server_of(database_versions.oracle_version(cell.text, Source(file, cell.line, "version_full")))
+            yield server_of(database_versions.oracle_version_facts(cell.text, Source(file, cell.line, "version_full")))
 
 
-def _read_results(lines: Sequence[str], file: str) -> tuple[list[Server], list[Observation | NameList], list[QueryResult]]:
+def _read_results(lines: Sequence[str], file: str) -> tuple[list[DatabaseServer], list[Observation | NameList], list[QueryResult]]:
     """Return the servers, the other facts, and the parsed results."""
     results = results_in(lines[:_LINES_MAX], _COLUMNS)
     for result in results:

@@ -19,14 +19,14 @@ from itertools import accumulate
 
 from supportable.evidence.readers.databases.database_servers import server_facts, server_of
 from supportable.evidence.readers.databases.sql_server_results import property_facts, refuse_managed_service
-from supportable.evidence.readers.databases.sql_server_version import machine_of
+from supportable.evidence.readers.databases.sql_server_version import machine_of_instance
 from supportable.evidence.readers.naming.linux_releases import observe_linux_name
 from supportable.evidence.readers.naming.windows_releases import observe_caption
 from supportable.evidence.readers.parsing.completeness import observe_nodes
 from supportable.evidence.readers.parsing.result_tables import Cell, QueryResult, Row
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
-from supportable.evidence.readers.windows.windows_software import library, software_in
+from supportable.evidence.readers.windows.windows_software import make_library_entry, software_in
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 _VERSION_FINDING = re.compile(
@@ -78,13 +78,13 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         # The name of a failover cluster instance is not that of a node.
         solutions = [match["solution"] for match, _ in clusters]
         if solutions and solutions[0] == "Availability":
-            machine = next((machine_of(match[1]) for match, _ in findings(_SERVER_NAME)), THIS_MACHINE)
+            machine = next((machine_of_instance(match[1]) for match, _ in findings(_SERVER_NAME)), THIS_MACHINE)
     yield from server_facts([server_of(facts, machine) for facts in servers])
     for match, source in clusters:
         yield from _cluster_facts(match, source)
     modules = findings(_MODULE)
     yield from (Observation("workload.product", "sql-server", source) for _, source in modules[:1])
-    yield from software_in(library(match[1], "", source) for match, source in modules)
+    yield from software_in(make_library_entry(match[1], "", source) for match, source in modules)
 
 
 def _property_row(match: re.Match[str], source: Source) -> Row:
@@ -99,7 +99,7 @@ def _cluster_facts(match: re.Match[str], source: Source) -> Iterator[ReaderOutpu
     if match["solution"] in _TOPOLOGIES:
         yield Observation("workload.topology", _TOPOLOGIES[match["solution"]], source)
         instances = [node.partition("=")[2].strip() for node in match["nodes"].split(",")]
-        yield from observe_nodes(map(machine_of, instances), source, whole=False)
+        yield from observe_nodes(map(machine_of_instance, instances), source, whole=False)
 
 
 READER = Reader(name="sp-blitz", reads="the server information of `sp_Blitz`", recognises=recognises, read=read)

@@ -15,7 +15,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.databases.sql_server_results import GROUP_COLUMNS, GROUP_FLAGS, first_line, is_flag_set
-from supportable.evidence.readers.databases.sql_server_version import machine_of
+from supportable.evidence.readers.databases.sql_server_version import machine_of_instance
 from supportable.evidence.readers.naming.names import observe_by_name
 from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.parsing.completeness import observe_nodes
@@ -60,7 +60,7 @@ def _member_facts(result: QueryResult, file: str) -> Iterator[Observation | Name
     whole = result.whole and len(members) == len(result.rows)
     yield Observation("workload.product", "sql-server", source)
     nodes = [row for row in members if row["membertypedesc"].text == "CLUSTER_NODE"]
-    names = [machine_of(row["membername"].text) if "membername" in row else "" for row in nodes]
+    names = [machine_of_instance(row["membername"].text) if "membername" in row else "" for row in nodes]
     yield from observe_nodes(names, source, whole=whole)
     for row in members:
         kind = row["membertypedesc"]
@@ -113,7 +113,7 @@ def _group_states(result: QueryResult, file: str, *, with_nodes: bool) -> Iterat
     primaries = {row["primaryreplica"].text for row in groups}
     has_one_primary = len(primaries) == 1 and primaries != {"NULL"}
     if with_nodes and result.whole and has_one_primary:
-        yield from observe_nodes(map(machine_of, primaries), source, whole=False)
+        yield from observe_nodes(map(machine_of_instance, primaries), source, whole=False)
 
 
 def _replica_facts(result: QueryResult, file: str, *, with_nodes: bool) -> Iterator[Observation | NameList]:
@@ -129,7 +129,7 @@ def _replica_facts(result: QueryResult, file: str, *, with_nodes: bool) -> Itera
     source = Source(file, first_line(cited_rows[0]), "availability_replicas")
     yield Observation("workload.topology", "availability-group", source)
     if with_nodes:
-        yield from observe_nodes([machine_of(row["replicaservername"].text) for row in named_replicas], source, whole=False)
+        yield from observe_nodes([machine_of_instance(row["replicaservername"].text) for row in named_replicas], source, whole=False)
 
     group_title = next((title for title in GROUP_COLUMNS if title in result.titles), "")
     modes: dict[tuple[str, str], str] = {}  # By group and server.

@@ -13,7 +13,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.parsing.result_tables import KnownColumns, filled_lines, results_in
 from supportable.evidence.readers.reader import ConditionalObservation
-from supportable.evidence.readers.windows.windows_software import Entry, library, software_in
+from supportable.evidence.readers.windows.windows_software import SoftwareEntry, make_library_entry, software_in
 from supportable.facts.fact import Observation, Source
 
 _PATH = r"\b[A-Za-z]:\\[^\t\"|:*?<>]{0,260}?\.(?i:dll|exe|rll)\b"
@@ -21,7 +21,7 @@ _COLUMNS = KnownColumns({"name": re.compile(_PATH), "company": re.compile(r"\S.{
 _VIEW = "dm_os_loaded_modules"
 
 
-def modules_in(lines: Sequence[str], file: str) -> list[Entry]:
+def modules_in(lines: Sequence[str], file: str) -> list[SoftwareEntry]:
     """Return the files in a text that names the view, or that has its columns `name` and `company`."""
     paths: dict[int, str] = {}
     for number, line in filled_lines(lines):
@@ -42,7 +42,7 @@ def modules_in(lines: Sequence[str], file: str) -> list[Entry]:
         company = companies.get(number, "")
         if company == "NULL":
             company = ""
-        entry = library(path, company, Source(file, number))
+        entry = make_library_entry(path, company, Source(file, number))
         if is_damaged or not rows:
             entry = entry._replace(company="", path="")
         entries.append(entry)

@@ -13,7 +13,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.databases.database_servers import product_facts
-from supportable.evidence.readers.databases.sql_server_version import edition_of
+from supportable.evidence.readers.databases.sql_server_version import observe_edition
 from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.naming.signs import no_application
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
@@ -27,7 +27,7 @@ _CLUSTER_TYPES = {"wsfc": "mscs"}
 """`External` is mostly Pacemaker, but not always."""
 
 
-def sql_server(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
+def sql_server_facts(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts from the PowerShell objects of one output, which are grouped by kind."""
     yield from _registry_facts(objects["sql-instance"])
     for group in objects["sql-group"]:
@@ -80,7 +80,7 @@ def _instance_facts(instance: PowerShellObject) -> Iterator[Observation]:
     cited = instance.get("PatchLevel") or instance
     name = short_printable_text(instance.word("InstanceName")) or "Setup"
     source = Source(cited.file, cited.line, f"registry, {name}")
-    edition = list(edition_of(instance.word("Edition"), source))
+    edition = list(observe_edition(instance.word("Edition"), source))
     version, machine = reported_version(instance.word("PatchLevel")), named_machine(instance)
     if level is None or version is None or not edition:
         return

@@ -13,8 +13,8 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.databases.database_servers import Server, product_facts, server_of
-from supportable.evidence.readers.databases.sql_server_version import EDITION, edition_of, machine_of, update_facts
+from supportable.evidence.readers.databases.database_servers import DatabaseServer, product_facts, server_of
+from supportable.evidence.readers.databases.sql_server_version import EDITION, machine_of_instance, observe_edition, update_facts
 from supportable.evidence.readers.parsing.result_tables import Cell, KnownColumns, QueryResult, Row, filled_lines, separator_of, split_cells
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
@@ -59,7 +59,9 @@ COLUMNS = {
     "roledesc": "PRIMARY|SECONDARY|RESOLVING",
 }
 """The columns that are read, with the patterns of their values."""
-PHRASES = rf"{_EDITION}|{_AZURE_EDITION}|File Share Witness|Cloud Witness|Cluster Disk [0-9]{{1,3}}|[0-9]{{4}}-[0-9-]{{5}} [0-9:.]{{8,16}}"
+MULTI_WORD_VALUES = (
+    rf"{_EDITION}|{_AZURE_EDITION}|File Share Witness|Cloud Witness|Cluster Disk [0-9]{{1,3}}|[0-9]{{4}}-[0-9-]{{5}} [0-9:.]{{8,16}}"
+)
 """The values that contain spaces."""
 
 _PROPERTY_COLUMNS = {"productversion", "productlevel", "productupdatelevel", "edition", "isclustered", "ishadrenabled"}
@@ -127,7 +129,7 @@ def _machine_named_in(row: Row) -> str:
     titles = _MACHINE_COLUMNS[:1] if is_flag_set(row, "isclustered") else _MACHINE_COLUMNS
     for title in titles:
         if title in row and row[title].text != "NULL":
-            return machine_of(row[title].text)
+            return machine_of_instance(row[title].text)
     return THIS_MACHINE
 
 
@@ -150,7 +152,7 @@ def refuse_managed_service(results: Sequence[QueryResult], file: str) -> None:
                 raise UnreadableEvidence(_MANAGED_SERVICE, Place(file, row[title].line), "provide the output of a server that you operate")
 
 
-def property_servers(results: Sequence[QueryResult], file: str, *, queried: bool) -> Iterator[Server]:
+def property_servers(results: Sequence[QueryResult], file: str, *, queried: bool) -> Iterator[DatabaseServer]:
     """Yield a server for each row of properties.
 
     Files also have a `ProductVersion`, so on its own it counts only if the text mentions `SERVERPROPERTY` (`queried`).
@@ -178,7 +180,7 @@ def property_facts(row: Row, file: str, place: str) -> Iterator[Observation]:
     if "productupdatelevel" in row and row["productupdatelevel"].text != "NULL":
         yield from update_facts(row["productupdatelevel"].text, source("productupdatelevel"), "CU")
     if "edition" in row:
-        yield from edition_of(row["edition"].text, source("edition"))
+        yield from observe_edition(row["edition"].text, source("edition"))
     if is_flag_set(row, "isclustered"):
         yield Observation(field="workload.topology", value="failover-cluster-instance", source=source("isclustered"), written="IsClustered")
 

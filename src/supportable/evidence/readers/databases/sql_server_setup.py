@@ -16,7 +16,7 @@ from itertools import dropwhile, islice
 
 from supportable.evidence.readers.databases.database_servers import product_facts, server_facts, server_of
 from supportable.evidence.readers.databases.sql_server_objects import reported_version
-from supportable.evidence.readers.databases.sql_server_version import edition_of
+from supportable.evidence.readers.databases.sql_server_version import observe_edition
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.windows_releases import observe_caption
 from supportable.evidence.readers.parsing.completeness import Line, rejoin_rows
@@ -103,7 +103,7 @@ def _find_engine_rows(lines: Sequence[Line]) -> list[tuple[re.Match[str], int]]:
 def _instance_facts(engine: re.Match[str], source: Source, *, exact: bool) -> Iterator[Observation]:
     if version := reported_version(engine["version"]):
         yield from product_facts("sql-server", version, source, exact=exact)
-    yield from edition_of(engine[0], source)
+    yield from observe_edition(engine[0], source)
     if engine["clustered"] == "Yes":
         yield Observation("workload.topology", "failover-cluster-instance", source)
 
@@ -119,7 +119,7 @@ def _package_facts(values: Mapping[str, SourcedText]) -> Iterator[Observation]:
     if release in FIELDS["workload.release"].values:
         yield Observation("workload.release", release, name.source)
     if edition := values.get("Installation edition"):
-        yield from edition_of(edition.text if " Edition" in edition.text else f"{edition.text} Edition", edition.source)
+        yield from observe_edition(edition.text if " Edition" in edition.text else f"{edition.text} Edition", edition.source)
     if values["Requested action"].text in _ACTIONS_THAT_CLUSTER:
         yield Observation("workload.topology", "failover-cluster-instance", values["Requested action"].source)
 

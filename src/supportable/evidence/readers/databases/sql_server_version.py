@@ -14,7 +14,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.evidence.readers.databases.database_servers import Server, server_facts, server_of
+from supportable.evidence.readers.databases.database_servers import DatabaseServer, server_facts, server_of
 from supportable.evidence.readers.naming.hypervisors import observe_platform
 from supportable.evidence.readers.naming.linux_releases import observe_linux_name
 from supportable.evidence.readers.naming.machines import machine_name
@@ -80,7 +80,7 @@ def system_signs(lines: Sequence[str], file: str) -> Iterator[ReaderOutput]:
         yield from read_setting_signs("@@VERSION", {"system": (name, number), "build": (build, number)}, file)
 
 
-def servers_in(lines: Sequence[str], file: str, machines: Mapping[int, str]) -> list[Server]:
+def servers_in(lines: Sequence[str], file: str, machines: Mapping[int, str]) -> list[DatabaseServer]:
     """Return a server for each version in a text; `machines` are the names that columns give, by line."""
     text = "\n".join(lines)
     matches = list(_VERSION.finditer(text)) or list(_LAST_LINE.finditer(text))
@@ -97,7 +97,7 @@ def servers_in(lines: Sequence[str], file: str, machines: Mapping[int, str]) -> 
         facts = _section_facts(match, section, Source(file, line, "@@VERSION"))
         name = _NODE_NAME.search(section) or _SERVER_NAME.search(section) or _NAME_BEFORE.match(lines[line - 1])
         instance = name[1] if name else ""
-        servers.append(server_of(facts, machines.get(line) or machine_of(instance)))
+        servers.append(server_of(facts, machines.get(line) or machine_of_instance(instance)))
     return servers
 
 
@@ -116,10 +116,10 @@ def _section_facts(match: re.Match[str], section: str, source: Source) -> list[O
     return facts
 
 
-def machine_of(instance: str) -> str:
+def machine_of_instance(instance: str) -> str:
     """Return the machine in the name of an instance.
 
-    >>> machine_of(r"SQLA\\SALES,1433")
+    >>> machine_of_instance(r"SQLA\\SALES,1433")
     'SQLA'
     """
     return machine_name(re.split(r"[\\,]", instance)[0])
@@ -132,7 +132,7 @@ def update_facts(level: str, source: Source, *kinds: str) -> Iterator[Observatio
         yield Observation(field=_UPDATES[kind], value=int(number[1]) if number else 0, source=source, written=level)
 
 
-def edition_of(text: str, source: Source) -> Iterator[Observation]:
+def observe_edition(text: str, source: Source) -> Iterator[Observation]:
     """Yield the edition that a text names."""
     if edition := _EDITION.search(text):
         yield Observation("workload.edition", "developer" if "Developer" in edition[1] else edition[1].lower().replace(" ", "-"), source)
@@ -155,7 +155,7 @@ def _knows_later_windows(version: str) -> bool:
 
 
 def _edition_and_os(line: str, source: Source, version: str) -> Iterator[Observation]:
-    yield from edition_of(line, source)
+    yield from observe_edition(line, source)
     os_match = _OS_NAME.search(line)
     if os_match is None:
         yield from _release_from_build(line, source, version)

@@ -12,12 +12,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild, exchange_build
+from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild, parse_exchange_build
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.evidence.readers.parsing.completeness import observe_nodes
 from supportable.evidence.readers.reader import ConditionalObservation, ExchangeGroupRecord
-from supportable.evidence.readers.windows.windows_settings import settings_of
+from supportable.evidence.readers.windows.windows_settings import read_object_signs
 from supportable.facts.fact import ABSENT, NameList, Observation, Source, SourceKind
 
 # The texts of Microsoft.Exchange.Data.ServerEditionType that have a value in `workload.edition`.
@@ -36,7 +36,7 @@ _WITHOUT_SERVICE_PACKS = (15, 1)
 _ACTIVATION_MODES = {"Off": False, "DagOnly": True}
 
 
-def exchange_server(server: PowerShellObject, command: str, machine: str | None) -> Iterator[Observation]:
+def exchange_server_facts(server: PowerShellObject, command: str, machine: str | None) -> Iterator[Observation]:
     """Yield the facts of a `Get-ExchangeServer` object. `machine` is `None` unless the server is known to be a cluster node.
 
     Domain is ignored: it is only the DNS suffix, which an Edge server outside any domain also has.
@@ -69,7 +69,7 @@ def _node_facts(server: PowerShellObject, command: str, machine: str) -> Iterato
         yield observe_at("nodes.ad_site", site_name, site, f"{command}.Site.Name", machine)
 
 
-def mailbox_server(server: PowerShellObject, command: str) -> Iterator[Observation]:
+def mailbox_server_facts(server: PowerShellObject, command: str) -> Iterator[Observation]:
     """Yield the facts from one `Get-MailboxServer` object."""
     yield from _version_facts(server, f"{command}.AdminDisplayVersion")
     group = server.get("DatabaseAvailabilityGroup")
@@ -82,7 +82,7 @@ def mailbox_server(server: PowerShellObject, command: str) -> Iterator[Observati
         yield observe_at("workload.topology", "database-availability-group", group, place)
 
 
-def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observation | NameList | ExchangeGroupRecord]:
+def dag_facts(groups: Sequence[PowerShellObject]) -> Iterator[Observation | NameList | ExchangeGroupRecord]:
     """Yield the facts of `Get-DatabaseAvailabilityGroup`.
 
     With several groups, each fact is wrapped in an `ExchangeGroupRecord`, and a later step picks the user's group by other evidence.
@@ -94,7 +94,7 @@ def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observat
         members, _ = _member_names(group)
         facts: tuple[Observation | NameList | ConditionalObservation, ...] = (
             *_group_facts(group),
-            *settings_of({"availability-group": [group]}),
+            *read_object_signs({"availability-group": [group]}),
         )
         for entry in facts:
             yield ExchangeGroupRecord(machine_name(group.word("Name")), tuple(members), entry, entry.source)
@@ -139,10 +139,10 @@ def _last_part(path: str) -> str:
     return re.split(r"[/\\]", path)[-1]
 
 
-def setup_file(file: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
+def setup_file_facts(file: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the facts from the version of `ExSetup.exe`."""
     version = file.get("FileVersion")
-    build = exchange_build(version.text or "") if version is not None else None
+    build = parse_exchange_build(version.text or "") if version is not None else None
     if version is None or build is None:
         return
     place = f"{command}.FileVersion"
@@ -181,11 +181,11 @@ def _version_facts(server: PowerShellObject, place: str) -> Iterator[Observation
 
 def _build_of(version: PowerShellObject) -> ExchangeBuild | None:
     """Parse the version from its text, or else from its numeric properties."""
-    build = exchange_build(version.text or "")
+    build = parse_exchange_build(version.text or "")
     if build is not None:
         return build
     parts = [version.get(name) for name in ("Major", "Minor", "Build", "Revision")]
-    return exchange_build(".".join(str(part.number) if part is not None else "" for part in parts))
+    return parse_exchange_build(".".join(str(part.number) if part is not None else "" for part in parts))
 
 
 def _product_facts(build: ExchangeBuild, cited: PowerShellObject, place: str) -> Iterator[Observation]:

@@ -55,14 +55,14 @@ class ExchangeBuild(NamedTuple):
         return table.value(field, self) if table and table.find_listed(self) else None
 
 
-def exchange_build(text: str) -> ExchangeBuild | None:
+def parse_exchange_build(text: str) -> ExchangeBuild | None:
     """Parse an Exchange version, or return `None`.
 
-    >>> str(exchange_build("15.01.2375.007"))
+    >>> str(parse_exchange_build("15.01.2375.007"))
     '15.1.2375.7'
-    >>> exchange_build("Version 15.2 (Build 858.5)").release
+    >>> parse_exchange_build("Version 15.2 (Build 858.5)").release
     '2019'
-    >>> exchange_build("Version 15.1 (Build 31531.3)") is None
+    >>> parse_exchange_build("Version 15.1 (Build 31531.3)") is None
     True
     """
     match = _DOTTED.fullmatch(text.strip()) or _DISPLAYED.fullmatch(text.strip())

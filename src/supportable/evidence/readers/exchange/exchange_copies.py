@@ -38,7 +38,7 @@ class _Copy(NamedTuple):
     seen: PowerShellObject
 
 
-def database_copies(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observation | ExchangeGroupRecord]:
+def database_copy_facts(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observation | ExchangeGroupRecord]:
     """Yield the facts from the copies of one output."""
     parsed_copies = [_parse_copy(ps_object) for ps_object in ps_objects]
     # If a copy is listed twice, its last state counts.

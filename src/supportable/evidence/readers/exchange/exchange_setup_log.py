@@ -19,7 +19,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild, exchange_build
+from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild, parse_exchange_build
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.windows_releases import DOMAIN_CONTROLLER, DOMAIN_ROLES, SERVER, dotnet_of, server_builds
 from supportable.evidence.readers.parsing.texts import lines_of
@@ -132,7 +132,7 @@ def _parse_runs(lines: list[str]) -> list[_SetupRun]:
         elif match := _VERSION.fullmatch(message):
             if run.version is not None:
                 runs.append(_SetupRun())
-            build = exchange_build(match[1])
+            build = parse_exchange_build(match[1])
             runs[-1].version = (build, number) if build is not None else None
         elif match := _MODE.fullmatch(message):
             run.mode = match[1].casefold()
@@ -145,7 +145,7 @@ def _parse_runs(lines: list[str]) -> list[_SetupRun]:
         elif match := _ROLES.fullmatch(message):
             run.roles = (frozenset(match[1].split()), number)
         elif match := _INSTALLED.fullmatch(message):
-            build = exchange_build(match[1])
+            build = parse_exchange_build(match[1])
             run.installed = (build, number) if build is not None else run.installed
         elif _COMPLETED.fullmatch(message):
             run.completed = number

@@ -9,20 +9,20 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.exchange.clixml_exchange import exchange_server, mailbox_server, server_name, setup_file
+from supportable.evidence.readers.exchange.clixml_exchange import exchange_server_facts, mailbox_server_facts, server_name, setup_file_facts
 from supportable.evidence.readers.exchange.health_checker_memory import compare_counter
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.evidence.readers.reader import ReaderOutput
-from supportable.evidence.readers.windows.clixml_windows import computer_system, operating_system
-from supportable.evidence.readers.windows.windows_settings import settings_of
-from supportable.evidence.readers.windows.windows_software_objects import software
+from supportable.evidence.readers.windows.clixml_windows import computer_system_facts, operating_system_facts
+from supportable.evidence.readers.windows.windows_settings import read_object_signs
+from supportable.evidence.readers.windows.windows_software_objects import software_facts
 
 SERVER_CORE = "(Server Core)"
 """What newer versions of the script add to the name of Windows. Its absence shows nothing."""
 
 
-def health_checker(result: PowerShellObject) -> Iterator[ReaderOutput]:
+def health_checker_facts(result: PowerShellObject) -> Iterator[ReaderOutput]:
     """Yield the facts of one Health Checker result."""
     name = result.get("ServerName")
     server = result.at("ExchangeInformation", "GetExchangeServer")
@@ -34,14 +34,14 @@ def health_checker(result: PowerShellObject) -> Iterator[ReaderOutput]:
 def _exchange_facts(result: PowerShellObject, machine: str) -> Iterator[ReaderOutput]:
     server = result.at("ExchangeInformation", "GetExchangeServer")
     if server is not None and not server.is_nil:
-        yield from exchange_server(server, "ExchangeInformation.GetExchangeServer", machine)
+        yield from exchange_server_facts(server, "ExchangeInformation.GetExchangeServer", machine)
     mailbox = result.at("ExchangeInformation", "GetMailboxServer")
     if mailbox is not None:
-        yield from mailbox_server(mailbox, "ExchangeInformation.GetMailboxServer")
+        yield from mailbox_server_facts(mailbox, "ExchangeInformation.GetMailboxServer")
     build = "ExchangeInformation.BuildInformation"
     setup = result.at(*build.split("."), "ExchangeSetup")
     if setup is not None:
-        yield from setup_file(setup, f"{build}.ExchangeSetup", machine)
+        yield from setup_file_facts(setup, f"{build}.ExchangeSetup", machine)
     update = result.at(*build.split("."), "CU")
     if update is not None:
         if number := re.fullmatch(r"CU([0-9]{1,2})", update.text or ""):
@@ -52,14 +52,14 @@ def _machine_facts(result: PowerShellObject, machine: str) -> Iterator[ReaderOut
     place = "OSInformation.BuildInformation.OperatingSystem"
     os_object = result.at(*place.split("."))
     if os_object is not None:
-        yield from operating_system(os_object, place, machine)
+        yield from operating_system_facts(os_object, place, machine)
     computer = result.at("HardwareInformation", "System")
     if computer is not None:
-        yield from computer_system(computer, "HardwareInformation.System", machine)
-        yield from settings_of({"computer-system": [computer]})
+        yield from computer_system_facts(computer, "HardwareInformation.System", machine)
+        yield from read_object_signs({"computer-system": [computer]})
     services = result.at("ExchangeInformation", "DependentServices", "Services")
     if services is not None:
-        yield from software(list(services.items()), ())
+        yield from software_facts(list(services.items()), ())
     yield from compare_counter(result, machine)
     yield from _credential_guard(result, machine)
     place = "OSInformation.BuildInformation.FriendlyName"

@@ -18,7 +18,7 @@ import re
 from collections.abc import Iterator
 from itertools import pairwise
 
-from supportable.evidence.readers.exchange.clixml_exchange import EDITIONS, setup_file
+from supportable.evidence.readers.exchange.clixml_exchange import EDITIONS, setup_file_facts
 from supportable.evidence.readers.exchange.health_checker_memory import observe_dynamic_memory
 from supportable.evidence.readers.exchange.health_checker_objects import SERVER_CORE
 from supportable.evidence.readers.naming.hypervisors import observe_platform
@@ -88,7 +88,7 @@ def _exchange_facts(values: _Values, file: str, machine: str) -> Iterator[Observ
     build = values.get((_EXCHANGE_SECTION, "Build Number"))
     if build is not None:
         setup = printed_object(file, {"FileVersion": (build.text, build.source.line or 1)})
-        yield from setup_file(setup, "Health Checker, Build Number", machine)
+        yield from setup_file_facts(setup, "Health Checker, Build Number", machine)
     group = values.get((_EXCHANGE_SECTION, "DAG Name"))
     if group is not None:
         topology: Value | Absence = ABSENT if group.text == "Standalone Server" else "database-availability-group"

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from supportable.evidence.readers.linux.devices import database_file_system, sbd_disk_layers, watchdog_kind
-from supportable.evidence.readers.linux.package_list import not_installed, package_facts
+from supportable.evidence.readers.linux.package_list import missing_package_facts, package_facts
 from supportable.evidence.readers.naming.hypervisors import observe_platform
 from supportable.evidence.readers.naming.kernel_releases import observe_kernel
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES
@@ -55,7 +55,7 @@ def _read_dpkg_status(text: str, source: Source) -> Iterator[ReaderOutput]:
     missing = re.match(r"dpkg-query: package '(\S{1,100})' is not installed", text)
     status_match = re.search(r"\APackage: (\S{1,100})\nStatus: install ok installed\n(?:.*\n){0,20}?Version: (\S{1,100})", text)
     if missing is not None:
-        yield from not_installed(missing[1], source)
+        yield from missing_package_facts(missing[1], source)
     elif status_match is not None:
         yield from package_facts(status_match[1], status_match[2], source)
 

@@ -19,17 +19,17 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
-from supportable.evidence.readers.pacemaker.pacemaker_options import configured
+from supportable.evidence.readers.pacemaker.pacemaker_options import option_facts
 from supportable.evidence.readers.pacemaker.pacemaker_resources import (
     Resource,
-    agent_name,
     is_stopped,
-    operation,
+    normalise_agent,
+    observe_no_resources,
+    parse_operation,
     resource_facts,
-    without_resources,
 )
-from supportable.evidence.readers.pacemaker.pacemaker_values import value
-from supportable.evidence.readers.pacemaker.sysconfig_sbd import sbd_disks
+from supportable.evidence.readers.pacemaker.pacemaker_values import parse_field_value
+from supportable.evidence.readers.pacemaker.sysconfig_sbd import count_sbd_disks
 from supportable.evidence.readers.parsing.completeness import observe_nodes
 from supportable.evidence.readers.parsing.json_files import line_of, node_at, objects_in, scalar_at, text_at
 from supportable.evidence.readers.reader import ReaderOutput
@@ -49,7 +49,7 @@ def cluster_facts(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
     if properties is not None:
         # Reversed, so that the first value of a name counts.
         options = {option.name: (option.value, option.source) for option in reversed(attributes)}
-        yield from configured(options, Source(file, line_of(properties), "ClusterProperties"), whole=isinstance(properties, YamlList))
+        yield from option_facts(options, Source(file, line_of(properties), "ClusterProperties"), whole=isinstance(properties, YamlList))
     nodes = node_at(configuration, "Nodes")
     for node in objects_in(nodes):
         attributes += _read_attributes(node_at(node, "InstanceAttributes"), file, text_at(node, "Uname"))
@@ -66,7 +66,7 @@ def cluster_facts(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
 
 def _stopped_cluster_facts(payload: YamlNode, file: str) -> Iterator[Observation]:
     name_node = scalar_at(payload, "Name")
-    if name_node is not None and (name := value("cluster.name", name_node.text)) is not None:
+    if name_node is not None and (name := parse_field_value("cluster.name", name_node.text)) is not None:
         source = Source(file, line_of(name_node), "Name")
         yield Observation("cluster.service", "pacemaker", source)
         yield Observation("cluster.name", name, source)
@@ -94,7 +94,7 @@ def _resource_facts(section: YamlNode | None, members: list[str], file: str) -> 
     yield from resource_facts(resources, whole=primitives is not None)
     if primitives is not None:
         source = Source(file, line_of(primitives), "primitives of class stonith")
-        yield from without_resources(resources, source)
+        yield from observe_no_resources(resources, source)
         yield from fencing_facts(resources, source, FencingDetail.DEVICES, members=members)
 
 
@@ -103,12 +103,12 @@ def _make_resource(primitive: YamlNode, parent: YamlNode | None, file: str) -> R
     agent = ":".join(text_at(primitive, key) for key in ("Class", "Provider", "Type"))
     return Resource(
         text_at(primitive, "Id"),
-        agent_name(agent),
+        normalise_agent(agent),
         Source(file, line_of(node_at(primitive, "Type") or primitive)),
         _read_settings(primitive, "InstanceAttributes"),
         disabled=is_stopped(_read_settings(primitive, "MetaAttributes"), _read_settings(parent, "MetaAttributes")),
         parents=() if parent is None else (text_at(parent, "Id"),),
-        operations=tuple(operation(text_at(row, "Name"), {}) for row in objects_in(node_at(primitive, "Operations"))),
+        operations=tuple(parse_operation(text_at(row, "Name"), {}) for row in objects_in(node_at(primitive, "Operations"))),
     )
 
 
@@ -124,6 +124,6 @@ def _sbd_facts(config: YamlNode | None, file: str) -> Iterator[ReaderOutput]:
     yield from read_setting_signs("sbd", settings, file)
     if "SBD_DEVICE" in settings:
         devices, line = settings["SBD_DEVICE"]
-        yield from sbd_disks(devices, Source(file, line, "SBD_DEVICE"))
+        yield from count_sbd_disks(devices, Source(file, line, "SBD_DEVICE"))
     else:
-        yield from sbd_disks(None, Source(file, line_of(config), "no SBD_DEVICE"))
+        yield from count_sbd_disks(None, Source(file, line_of(config), "no SBD_DEVICE"))

@@ -32,7 +32,7 @@ from supportable.facts.signs import signs_named
 from supportable.facts.versions import version_key
 from supportable.facts.vocabulary import table
 
-FIELDS = {
+FIELD_BY_PACKAGE = {
     "pacemaker": "nodes.cluster_stack_version",
     "corosync": "nodes.corosync_version",
     "corosync-qdevice": "nodes.qdevice_version",
@@ -107,7 +107,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
         package = package_in(line)
         if missing := _NOT_INSTALLED.fullmatch(line.strip()):
-            yield from not_installed(missing[1], Source(evidence.name, number, f"no package {missing[1]}"))
+            yield from missing_package_facts(missing[1], Source(evidence.name, number, f"no package {missing[1]}"))
         elif package is None:
             other_lines.append((number, line))
         elif package.is_installed:
@@ -124,7 +124,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     if is_understood:
         yield from _observe_combinations(sources, evidence.name)
     # A sorted list that was cut off before `pacemaker` says nothing about it, so some name must sort after all cluster packages.
-    is_whole_system = len(sources) > _WHOLE_SYSTEM_OVER and max(sources) > max(FIELDS)
+    is_whole_system = len(sources) > _WHOLE_SYSTEM_OVER and max(sources) > max(FIELD_BY_PACKAGE)
     if is_whole_system:
         checker.raise_if_unrecognised()  # Raises `UnreadableEvidence` if a line was not understood.
         yield from only_installed_kernel(kernels)
@@ -139,14 +139,14 @@ def package_facts(name: str, version: str, source: Source) -> Iterator[ReaderOut
             yield entry
     yield from hint_at_package(name, source)
     yield from hint_at_dated_package(name, version, source)
-    if name in FIELDS and version_key(version) is not None:
-        yield Observation(FIELDS[name], version.partition(":")[2] or version, source, THIS_MACHINE)
+    if name in FIELD_BY_PACKAGE and version_key(version) is not None:
+        yield Observation(FIELD_BY_PACKAGE[name], version.partition(":")[2] or version, source, THIS_MACHINE)
 
 
-def not_installed(name: str, source: Source) -> Iterator[ReaderOutput]:
+def missing_package_facts(name: str, source: Source) -> Iterator[ReaderOutput]:
     """Yield what follows from the package manager's reply that a package is not installed."""
-    if name in FIELDS:
-        yield Observation(FIELDS[name], ABSENT, source, THIS_MACHINE)
+    if name in FIELD_BY_PACKAGE:
+        yield Observation(FIELD_BY_PACKAGE[name], ABSENT, source, THIS_MACHINE)
     # `rpm` says this of a name in the wrong letter case too. So the name is passed as a parameter's key, which signs compare exactly.
     yield from read_signs("settings", [NamedResource("package-query", source, {name: "missing"})])
 
@@ -166,7 +166,7 @@ def _observe_combinations(sources: Mapping[str, Source], file: str) -> Iterator[
 
 
 def _missing_versions(sources: Mapping[str, Source], file: str) -> Iterator[Observation]:
-    for name, field in FIELDS.items():
+    for name, field in FIELD_BY_PACKAGE.items():
         if name not in sources:
             yield Observation(field, ABSENT, Source(file, 1, f"no package {name} among {len(sources)}"), THIS_MACHINE)
 

@@ -20,7 +20,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_options import (
     WATCHDOG_TIMEOUTS,
     WRITTEN_BY_THE_CLUSTER,
     ignored_options,
-    watchdog,
+    watchdog_facts,
 )
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value, parse_score
 from supportable.evidence.readers.parsing.texts import SourcedText
@@ -59,7 +59,7 @@ def read_options(config: Element, file: str, *, is_pacemaker_1: bool, is_intact:
 
     known_settings = {option: setting for option, setting in settings.items() if setting is not None}
     is_timeout_unknown = any(settings[option] is None for option in WATCHDOG_TIMEOUTS if option in settings)
-    yield from watchdog(known_settings, Source(file, config.line), whole=is_complete and not is_timeout_unknown)
+    yield from watchdog_facts(known_settings, Source(file, config.line), whole=is_complete and not is_timeout_unknown)
 
 
 def _find_settings(config: Element, file: str, *, is_intact: bool) -> tuple[_Settings, bool]:

@@ -17,7 +17,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import read_setting_signs
-from supportable.evidence.readers.pacemaker.corosync_conf import read_name_and_transport, read_number, two_node_mode
+from supportable.evidence.readers.pacemaker.corosync_conf import observe_two_node_mode, read_name_and_transport, read_number
 from supportable.evidence.readers.parsing.completeness import LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, NodeIdentity, Reader, ReaderOutput, head_has
@@ -76,7 +76,7 @@ def _read_quorum(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Obser
 
     has_device = "quorum.device.model" in keys
     positions = {node["position"] for node in map(_NODE.fullmatch, keys) if node}
-    yield from two_node_mode(keys, file, is_whole_pair=is_complete and len(positions) == 2 and not has_device)
+    yield from observe_two_node_mode(keys, file, is_whole_pair=is_complete and len(positions) == 2 and not has_device)
     if has_device:
         _, device_line = keys["quorum.device.model"]
         yield Observation("cluster.quorum_devices", 1, Source(file, device_line, "quorum.device.model"))

@@ -22,7 +22,7 @@ from collections.abc import Iterator, Mapping
 
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.signs import read_setting_signs
-from supportable.evidence.readers.pacemaker.corosync_sections import Sections, Subsection, parse_sections, unreadable
+from supportable.evidence.readers.pacemaker.corosync_sections import CorosyncConfig, Subsection, damaged_config_error, parse_sections
 from supportable.evidence.readers.parsing.completeness import observe_nodes
 from supportable.evidence.readers.reader import Evidence, NodeIdentity, Reader, ReaderOutput, head_has
 from supportable.facts.addresses import is_address
@@ -53,7 +53,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     if has_votequorum:
         yield from read_number(config.values, "quorum.expected_votes", "cluster.expected_votes", file)
         is_pair = len(nodes) == 2 and not config.all("quorum.device")
-        yield from two_node_mode(config.values, file, is_whole_pair=is_pair and config.error is None)
+        yield from observe_two_node_mode(config.values, file, is_whole_pair=is_pair and config.error is None)
     yield from _count_links(config, file)
     yield from _read_knet_protocols(config, file)
     yield from read_setting_signs("corosync", config.values, file)
@@ -64,7 +64,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     yield from observe_nodes(names, Source(file, config.first_lines.get("nodelist"), "nodelist"), whole="nodelist" not in config.damaged)
     if config.error is not None:
         message, line = config.error
-        raise unreadable(message, evidence, line)
+        raise damaged_config_error(message, evidence, line)
     yield from (_read_node(node, file) for node in nodes)
 
 
@@ -84,7 +84,7 @@ def read_number(settings: Mapping[str, tuple[str, int]], key: str, field: str, f
         yield Observation(field, int(text), Source(file, line, key))
 
 
-def two_node_mode(settings: Mapping[str, tuple[str, int]], file: str, *, is_whole_pair: bool) -> Iterator[Observation]:
+def observe_two_node_mode(settings: Mapping[str, tuple[str, int]], file: str, *, is_whole_pair: bool) -> Iterator[Observation]:
     """Yield whether votequorum is in two-node mode. `auto_tie_breaker` turns it off even where it is set (corosync exec/votequorum.c).
 
     `is_whole_pair` means that these are all settings of two nodes without a quorum device. With neither option on, the mode is then
@@ -113,7 +113,7 @@ def _read_node(node: Subsection, file: str) -> NodeIdentity:
     )
 
 
-def _count_links(config: Sections, file: str) -> Iterator[Observation]:
+def _count_links(config: CorosyncConfig, file: str) -> Iterator[Observation]:
     """Yield the number of links: the addresses (`ring0_addr`, ...) that all nodes have, or else the interfaces with a `bindnetaddr`."""
     nodes = config.all("nodelist.node")
     links_of_nodes = [frozenset(filter(_ADDRESS.fullmatch, node.values)) for node in nodes]
@@ -131,7 +131,7 @@ def _count_links(config: Sections, file: str) -> Iterator[Observation]:
         yield Observation("cluster.links", len(link_numbers), Source(file, interfaces[0].line, "totem.interface"))
 
 
-def _read_knet_protocols(config: Sections, file: str) -> Iterator[Observation]:
+def _read_knet_protocols(config: CorosyncConfig, file: str) -> Iterator[Observation]:
     """Yield the protocols, such as `sctp`, that the links of the knet transport are set to."""
     transport, _ = config.values.get("totem.transport", _UNSET)
     if transport != "knet" or "totem" in config.damaged:
@@ -145,7 +145,7 @@ def _read_knet_protocols(config: Sections, file: str) -> Iterator[Observation]:
             yield Observation("cluster.knet_transport", protocol, Source(file, line, "totem.interface"))
 
 
-def _read_quorum_device(config: Sections, file: str) -> Iterator[Observation]:
+def _read_quorum_device(config: CorosyncConfig, file: str) -> Iterator[Observation]:
     """Yield whether votequorum has a device and whether heuristics are on. An unset heuristics mode is `ABSENT`."""
     devices, heuristics = config.all("quorum.device"), config.all("quorum.device.heuristics")
     line = devices[0].line if devices else config.first_lines["quorum"]

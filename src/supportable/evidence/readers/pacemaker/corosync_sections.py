@@ -37,7 +37,7 @@ class Subsection(NamedTuple):
     values: dict[str, str]
 
 
-class Sections:
+class CorosyncConfig:
     """The parsed file."""
 
     def __init__(self) -> None:
@@ -68,16 +68,16 @@ class Sections:
         return [section for section in self.subsections if section.path == path]
 
 
-def parse_sections(evidence: Evidence) -> Sections:
+def parse_sections(evidence: Evidence) -> CorosyncConfig:
     """Read line by line as corosync does: `{` before `:` before `}`, and a later value replaces an earlier one."""
-    config = Sections()
+    config = CorosyncConfig()
     open_sections: list[tuple[str, int]] = []  # Their names and lines, the outermost first.
     open_subsections: list[Subsection] = []
     is_parent_guessed = False
     lines = [raw.strip(_BLANK) for raw in evidence.text.split("\n")]
     for number, line in enumerate(lines, 1):
         if "\0" in line:
-            raise unreadable("it contains binary data", evidence, number)
+            raise damaged_config_error("it contains binary data", evidence, number)
         if not line or line.startswith("#"):
             continue
         if not config.first_lines:
@@ -125,6 +125,6 @@ def parse_sections(evidence: Evidence) -> Sections:
     return config
 
 
-def unreadable(message: str, evidence: Evidence, line: int) -> UnreadableEvidence:
+def damaged_config_error(message: str, evidence: Evidence, line: int) -> UnreadableEvidence:
     """Return the error for a damaged `corosync.conf`."""
     return UnreadableEvidence(message, Place(evidence.name, line), "collect `/etc/corosync/corosync.conf` again; it may be truncated")

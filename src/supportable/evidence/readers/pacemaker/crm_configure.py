@@ -28,16 +28,16 @@ from supportable.evidence.readers.pacemaker.location_scores import cib_placement
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_constraints import constraint_facts, crm_constraint
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
-from supportable.evidence.readers.pacemaker.pacemaker_options import configured
+from supportable.evidence.readers.pacemaker.pacemaker_options import option_facts
 from supportable.evidence.readers.pacemaker.pacemaker_resources import (
     Resource,
-    agent_name,
-    bundle,
     is_stopped,
-    operation,
+    make_bundle,
+    normalise_agent,
+    observe_no_resources,
     pairs_in,
+    parse_operation,
     resource_facts,
-    without_resources,
 )
 from supportable.evidence.readers.parsing.completeness import LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
@@ -114,7 +114,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         attributes += [Attribute(name, text, source) for name, (text, source) in options.items()]
         is_main_set = "cib-bootstrap-options" in property_set.text
         has_all_options = is_intact and is_main_set and checker.all_match([(property_set.line, property_set.text)], _INTACT_PROPERTY_SET)
-        yield from configured(options, Source(file, property_set.line, "property"), whole=has_all_options)
+        yield from option_facts(options, Source(file, property_set.line, "property"), whole=has_all_options)
     yield from attribute_facts(attributes)
 
     # Nodes come first and properties after all resources: without them, either end may be lost.
@@ -154,7 +154,7 @@ def _read_resources_and_fencing(
     resources = list(_list_resources(definitions, file))
     yield from resource_facts(resources, whole=has_all_resources)
     if has_all_resources:
-        yield from without_resources(resources, Source(file, definitions[0].line))
+        yield from observe_no_resources(resources, Source(file, definitions[0].line))
     constraints = (crm_constraint(definition.text, Source(file, definition.line)) for definition in definitions)
     yield from constraint_facts(filter(None, constraints), resources)
     first_line = resources[0].source.line if resources else 1
@@ -244,7 +244,7 @@ def _list_resources(definitions: list[Definition], file: str) -> Iterator[Resour
             parents.append(parent_of[parents[0].name])
         yield Resource(
             name,
-            agent="" if is_template_missing else agent_name(template["agent"]),
+            agent="" if is_template_missing else normalise_agent(template["agent"]),
             source=Source(file, line),
             parameters=pairs,
             disabled=is_stopped(pairs, *(parent.settings for parent in parents)),
@@ -254,13 +254,13 @@ def _list_resources(definitions: list[Definition], file: str) -> Iterator[Resour
         )
     for definition in definitions:
         if definition.text.startswith("bundle "):
-            yield bundle(definition.text.split()[1], technology=None, source=Source(file, definition.line))
+            yield make_bundle(definition.text.split()[1], technology=None, source=Source(file, definition.line))
 
 
 def _operations(text: str) -> tuple[tuple[str, bool], ...]:
     """Return the name of each `op NAME SETTINGS` in a definition, and whether it is enabled."""
     _, *parts = _OPERATION.split(text)
-    return tuple(operation(name, pairs_in(settings)) for name, settings in zip(parts[::2], parts[1::2], strict=True))
+    return tuple(parse_operation(name, pairs_in(settings)) for name, settings in zip(parts[::2], parts[1::2], strict=True))
 
 
 def _node_attributes(definitions: list[Definition], file: str) -> Iterator[Attribute]:

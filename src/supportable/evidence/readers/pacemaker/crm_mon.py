@@ -22,14 +22,14 @@ from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_fac
 from supportable.evidence.readers.pacemaker.pacemaker_health import faults_in_xml
 from supportable.evidence.readers.pacemaker.pacemaker_resources import (
     Resource,
-    agent_name,
-    bundle,
     hidden_resource,
     is_stopped,
+    make_bundle,
+    normalise_agent,
+    observe_no_resources,
     resource_facts,
-    without_resources,
 )
-from supportable.evidence.readers.pacemaker.pacemaker_values import boolean, observe_value
+from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value, parse_boolean
 from supportable.evidence.readers.parsing.xml import Element, read_partial_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import NameList, Observation, Source
@@ -68,7 +68,7 @@ def _read_document(root: Element, evidence: Evidence) -> Iterator[ReaderOutput]:
         return
     yield from _observe_attribute("cluster.stack", summary.child("stack"), "type", evidence.name)
     controller = summary.child("current_dc")
-    if controller is not None and boolean(controller.get("present")) is True:
+    if controller is not None and parse_boolean(controller.get("present")) is True:
         yield from _observe_attribute("cluster.version", controller, "version", evidence.name)
         yield from _observe_attribute("cluster.have_quorum", controller, "with_quorum", evidence.name)
     for option, name in _OPTIONS.items():
@@ -91,8 +91,8 @@ def _read_resources(root: Element, summary: Element, evidence: Evidence) -> Iter
     source = Source(evidence.name, section.line, "resources of class stonith")
     instances = list(section.all("resource"))
     shows_all = configured_count is not None and configured_count.get("number") == str(len(instances))
-    if shows_all and not any(boolean(instance.get("orphaned")) for instance in instances):
-        yield from without_resources(resources, Source(evidence.name, section.line))
+    if shows_all and not any(parse_boolean(instance.get("orphaned")) for instance in instances):
+        yield from observe_no_resources(resources, Source(evidence.name, section.line))
         yield from fencing_facts(resources, source, FencingDetail.STATUS)
     else:
         # With `--group-by-node`, the active resources are below their nodes.
@@ -128,13 +128,13 @@ def _read_members(nodes: Element, configured_count: str | None, file: str) -> It
 def _list_resources(section: Element, file: str) -> Iterator[Resource]:
     """Yield each instance of a resource that is still configured, and the bundles."""
     for instance in section.all("resource"):
-        if boolean(instance.get("orphaned")) is not True:
+        if parse_boolean(instance.get("orphaned")) is not True:
             name = (instance.get("id") or "").partition(":")[0]  # `db:1` is an instance of the clone of `db`.
-            agent = agent_name(instance.get("resource_agent") or "")
+            agent = normalise_agent(instance.get("resource_agent") or "")
             disabled = is_stopped({"target-role": instance.get("target_role") or ""})
             yield Resource(name, agent, Source(file, instance.line), disabled=disabled)
     for container in section.all("bundle"):
-        yield bundle(container.get("id") or "", container.get("type"), Source(file, container.line))
+        yield make_bundle(container.get("id") or "", container.get("type"), Source(file, container.line))
 
 
 READER = Reader(name="crm-mon", reads="the output of `crm_mon --output-as=xml`", recognises=recognises, read=read)

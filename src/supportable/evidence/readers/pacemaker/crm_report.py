@@ -22,7 +22,7 @@ from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.kernel_releases import observe_kernel
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, observe_linux_name
 from supportable.evidence.readers.naming.other_systems import release_or_unknown_os
-from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_status
+from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_status_facts
 from supportable.evidence.readers.pacemaker.status_fencing import read_listed_devices
 from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.texts import lines_of
@@ -60,7 +60,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     if _SYSINFO.search(evidence.head):
         yield from _read_sysinfo(lines, evidence.name)
     else:
-        yield from cluster_status(lines, evidence.name)
+        yield from cluster_status_facts(lines, evidence.name)
         yield from read_listed_devices(lines, evidence.name, LineChecker(evidence.name, "run `crm status` again"))
 
 

@@ -27,14 +27,14 @@ from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_fac
 from supportable.evidence.readers.pacemaker.pacemaker_health import faults_in_cib
 from supportable.evidence.readers.pacemaker.pacemaker_resources import (
     Resource,
-    agent_name,
-    bundle,
     is_stopped,
-    operation,
+    make_bundle,
+    normalise_agent,
+    observe_no_resources,
+    parse_operation,
     resource_facts,
-    without_resources,
 )
-from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
+from supportable.evidence.readers.pacemaker.pacemaker_values import parse_boolean
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.xml import Element, read_partial_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
@@ -76,7 +76,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         return section not in unclosed and checker.all_match(_list_stray_text(section))
 
     yield Observation("cluster.service", "pacemaker", Source(file, cib.line, "cib"))
-    quorum = boolean(cib.get("have-quorum"))
+    quorum = parse_boolean(cib.get("have-quorum"))
     if quorum is not None:
         yield Observation("cluster.have_quorum", quorum, Source(file, cib.line, "cib have-quorum"))
 
@@ -95,7 +95,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     resources = [] if section is None else list(_list_resources(section, file))
     has_all_resources = section is not None and is_intact(section)
     if section is not None and has_all_resources:
-        yield from without_resources(resources, Source(file, section.line))
+        yield from observe_no_resources(resources, Source(file, section.line))
     yield from resource_facts(resources, whole=has_all_resources)
     if constraints := cib.at(*path, "constraints"):
         yield from constraint_facts(cib_constraints(constraints, file), resources)
@@ -159,7 +159,7 @@ def _list_resources(section: Element, file: str) -> Iterator[Resource]:
             operations = _operations(element)
             if template is not element:
                 operations += _operations(template)
-            agent = agent_name(":".join(template.get(key) or "" for key in ("class", "provider", "type")))
+            agent = normalise_agent(":".join(template.get(key) or "" for key in ("class", "provider", "type")))
             parameters = _read_pairs(template, "instance_attributes") | _read_pairs(element, "instance_attributes")
             yield Resource(
                 name,
@@ -174,7 +174,7 @@ def _list_resources(section: Element, file: str) -> Iterator[Resource]:
             continue
         if element.tag == "bundle":
             technology = next((child.tag for child in element.children if child.tag in _CONTAINERS), None)
-            yield bundle(name, technology, source)
+            yield make_bundle(name, technology, source)
         parents_of_children = (_Parent(element.tag, name, meta), *parents)[:_PARENTS_MAX]
         pending += [(child, parents_of_children) for child in reversed(element.children)]
 
@@ -183,7 +183,7 @@ def _operations(resource: Element) -> tuple[tuple[str, bool], ...]:
     section = resource.child("operations")
     if section is None:
         return ()
-    return tuple(operation(op.get("name") or "", {**_read_pairs(op, "meta_attributes"), **op.attributes}) for op in section.children)
+    return tuple(parse_operation(op.get("name") or "", {**_read_pairs(op, "meta_attributes"), **op.attributes}) for op in section.children)
 
 
 def _list_attributes(cib: Element, file: str) -> Iterator[Attribute]:

@@ -12,7 +12,7 @@ from supportable.evidence.fencing.agents import HOST_PARAMETERS, count_real_devi
 from supportable.evidence.fencing.records import Device, FencingDetail, FencingSetup, Level, LocationScore, TargetKind
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource
-from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
+from supportable.evidence.readers.pacemaker.pacemaker_values import parse_boolean
 from supportable.evidence.readers.reader import FencingEvidence, ReaderOutput
 from supportable.facts.fact import Observation, Source
 
@@ -50,7 +50,7 @@ def fencing_facts(
     # A level may select its nodes by an attribute, such as `rack=1`. No other attribute is kept.
     level_attribute_names = {level.target.partition("=")[0] for level in levels if level.kind is TargetKind.ATTRIBUTE}
     level_attributes = tuple((pair.node, f"{pair.name}={pair.value}") for pair in attributes if pair.name in level_attribute_names)
-    is_opt_in = any(pair.name == "symmetric-cluster" and boolean(pair.value) is False for pair in attributes)
+    is_opt_in = any(pair.name == "symmetric-cluster" and parse_boolean(pair.value) is False for pair in attributes)
     setup = FencingSetup(
         devices=tuple(map(_describe_device, devices)),
         members=tuple(filter(None, members)),

@@ -14,8 +14,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, is_stopped, status_resource
-from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
+from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, is_stopped, parse_status_resource
+from supportable.evidence.readers.pacemaker.pacemaker_values import parse_boolean
 from supportable.evidence.readers.parsing.completeness import Line
 from supportable.evidence.readers.parsing.xml import Element
 from supportable.facts.fact import Observation, Source
@@ -40,7 +40,7 @@ def faults_in_text(lines: Iterable[Line], file: str) -> Iterator[Observation]:
                 yield from _observe(FaultKind.OFFLINE_NODE, machine_name(name), source)
         elif action := _FAILED_ACTION.match(line):
             failed_names.add(action[1])
-        elif device := status_resource(line, source):
+        elif device := parse_status_resource(line, source):
             if not device.is_fencing_device or device.disabled:
                 continue
             words = line.split()
@@ -56,7 +56,7 @@ def faults_in_xml(root: Element, file: str) -> Iterator[Observation]:
     """Yield the faults in the output of `crm_mon --output-as=xml`."""
     nodes = root.child("nodes")
     for node in nodes.children if nodes is not None else ():
-        if node.get("type") == "member" and boolean(node.get("online")) is False:
+        if node.get("type") == "member" and parse_boolean(node.get("online")) is False:
             yield from _observe(FaultKind.OFFLINE_NODE, machine_name(node.get("name")), Source(file, node.line))
     # The key of an operation is RESOURCE_ACTION_INTERVAL.
     failed_names = {(failure.get("op_key") or "").rsplit("_", 2)[0] for failure in root.all("failure")}
@@ -65,15 +65,15 @@ def faults_in_xml(root: Element, file: str) -> Iterator[Observation]:
     for resource in filter(_is_device_in_use, root.all("resource")):
         name = _resource_name(resource)
         devices.setdefault(name, Source(file, resource.line))
-        if boolean(resource.get("failed")):
+        if parse_boolean(resource.get("failed")):
             failed_names.add(name)
-        elif boolean(resource.get("active")):
+        elif parse_boolean(resource.get("active")):
             running_names.add(name)
     yield from _observe_failed_devices(devices, failed_names - running_names)
 
 
 def _is_device_in_use(resource: Element) -> bool:
-    if boolean(resource.get("orphaned")) or is_stopped({"target-role": resource.get("target_role") or ""}):
+    if parse_boolean(resource.get("orphaned")) or is_stopped({"target-role": resource.get("target_role") or ""}):
         return False
     return (resource.get("resource_agent") or "").startswith("stonith:")
 
@@ -92,7 +92,7 @@ def faults_in_cib(cib: Element, resources: Sequence[Resource], file: str) -> Ite
         # A node without a state was not seen since the cluster started.
         state = states.get(node.get("uname"))
         # For `crmd`, newer releases write the time of joining, or 0.
-        if state is None or state.get("crmd") in ("offline", "0") or boolean(state.get("in_ccm")) is False:
+        if state is None or state.get("crmd") in ("offline", "0") or parse_boolean(state.get("in_ccm")) is False:
             source = Source(file, node.line if state is None else state.line)
             yield from _observe(FaultKind.OFFLINE_NODE, machine_name(node.get("uname")), source)
             continue

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.pacemaker.pacemaker_options import PRINTED_DEFAULT, configured, ignored_options, list_idle_defaults
+from supportable.evidence.readers.pacemaker.pacemaker_options import PRINTED_DEFAULT, ignored_options, list_idle_defaults, option_facts
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import Observation, Source
@@ -50,7 +50,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         name, text = match.groups()
         if name not in ignored_names:
             source = Source(evidence.name, number, name)
-            yield from configured({name: (text, source)}, source, whole=False)
+            yield from option_facts({name: (text, source)}, source, whole=False)
 
 
 READER = Reader(

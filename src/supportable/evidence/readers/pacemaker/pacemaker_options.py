@@ -1,6 +1,6 @@
 """Converts Pacemaker cluster options to observations, for the readers of several commands.
 
->>> [(fact.field, fact.value) for fact in configured({"stonith-enabled": ("off", Source("a"))}, Source("a"), whole=False)]
+>>> [(fact.field, fact.value) for fact in option_facts({"stonith-enabled": ("off", Source("a"))}, Source("a"), whole=False)]
 [('cluster.fencing_enabled', False)]
 
 An unset option is `ABSENT` rather than its default, which differs between versions. This is reported only if the option list is complete.
@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterator, Mapping
 
-from supportable.evidence.readers.pacemaker.pacemaker_values import boolean, observe_value, value
+from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value, parse_boolean, parse_field_value
 from supportable.facts.fact import ABSENT, Observation, Source
 
 # Both spellings since ClusterLabs/pacemaker a4f6331d6b (2025-09-05).
@@ -40,7 +40,7 @@ NEW_NAMES = {"stonith-enabled": "fencing-enabled", "stonith-watchdog-timeout": "
 PRINTED_DEFAULT = " (default)"
 """What `pcs property config --all` appends to an option that is not set."""
 
-Given = Mapping[str, tuple[str, Source]]
+OptionSettings = Mapping[str, tuple[str, Source]]
 """The value and source of each option that is set."""
 
 
@@ -75,7 +75,7 @@ def list_idle_defaults(options: Container[str], defaults: Container[str]) -> set
     return idle
 
 
-def configured(settings: Given, list_source: Source, *, whole: bool) -> Iterator[Observation]:
+def option_facts(settings: OptionSettings, list_source: Source, *, whole: bool) -> Iterator[Observation]:
     """Yield the facts for these options. If they are the `whole` list, an unset option is `ABSENT`, and cites the source `list_source`."""
     dc_version = _dc_version(settings)
     ignored = ignored_options(settings, dc_version)
@@ -92,16 +92,16 @@ def configured(settings: Given, list_source: Source, *, whole: bool) -> Iterator
             yield from observe_value(field, *settings[option])
         if not options and whole and field in OPTIONS:
             yield Observation(field, ABSENT, list_source._replace(place=f"no property {' or '.join(spellings)}"))
-    yield from watchdog(settings, list_source, whole=whole)
+    yield from watchdog_facts(settings, list_source, whole=whole)
 
 
-def _dc_version(settings: Given) -> str:
+def _dc_version(settings: OptionSettings) -> str:
     """Return Pacemaker's version on the designated controller, or an empty string."""
     text, _ = settings.get("dc-version", ("", None))
     return text
 
 
-def watchdog(settings: Given, list_source: Source, *, whole: bool) -> Iterator[Observation]:
+def watchdog_facts(settings: OptionSettings, list_source: Source, *, whole: bool) -> Iterator[Observation]:
     """Yield whether watchdog fencing is active, which requires SBD and a non-zero timeout (pacemaker eaa71db837).
 
     Pacemaker calculates a negative timeout itself. An unset timeout is zero since 2.0 (check_sbd_timeout(), lib/common/watchdog.c, and the
@@ -110,7 +110,7 @@ def watchdog(settings: Given, list_source: Source, *, whole: bool) -> Iterator[O
     if "have-watchdog" not in settings:
         return
     sbd_text, sbd_source = settings["have-watchdog"]
-    has_sbd = boolean(sbd_text)
+    has_sbd = parse_boolean(sbd_text)
     if has_sbd is None:
         return
     if not has_sbd:
@@ -121,7 +121,7 @@ def watchdog(settings: Given, list_source: Source, *, whole: bool) -> Iterator[O
         seconds = re.match(r"\s*[+-]?[0-9]{1,9}", text)
         if seconds is not None:
             yield Observation("cluster.watchdog_fencing", int(seconds[0]) != 0, source)
-    version = value("cluster.version", _dc_version(settings))
+    version = parse_field_value("cluster.version", _dc_version(settings))
     if whole and not timeouts and re.match(r"[2-9]\.", str(version)):
         place = f"no {WATCHDOG_TIMEOUTS[0]}, which Pacemaker {version} treats as 0"
         yield Observation("cluster.watchdog_fencing", False, list_source._replace(place=place), from_absence=True)

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.evidence.fencing.agents import agent_kind, is_real_agent
 from supportable.evidence.readers.naming.signs import NamedResource, no_application, read_signs
-from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
+from supportable.evidence.readers.pacemaker.pacemaker_values import parse_boolean
 from supportable.evidence.readers.reader import ReaderOutput
 from supportable.facts.fact import Observation, Source
 
@@ -65,10 +65,10 @@ class Resource(NamedTuple):
         return self.is_fencing_device and not self.disabled and is_real_agent(self.agent_type)
 
 
-def agent_name(text: str) -> str:
+def normalise_agent(text: str) -> str:
     """Normalise a resource agent to `class:provider:type` or `class:type`. `crm` omits the default class and provider.
 
-    >>> agent_name("ocf::heartbeat:IPaddr2"), agent_name("IPaddr2"), agent_name("ocf:IPaddr2"), agent_name("systemd::nginx")
+    >>> normalise_agent("ocf::heartbeat:IPaddr2"), normalise_agent("IPaddr2"), normalise_agent("ocf:IPaddr2"), normalise_agent("systemd::nginx")
     ('ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2', 'systemd:nginx')
     """
     parts = [part for part in text.split(":") if part]
@@ -77,7 +77,7 @@ def agent_name(text: str) -> str:
     return ":".join(parts)
 
 
-def bundle(name: str, technology: str | None, source: Source) -> Resource:
+def make_bundle(name: str, technology: str | None, source: Source) -> Resource:
     """Return a container bundle as a resource."""
     return Resource(name, f"{BUNDLE}:{(technology or 'any').lower()}", source)
 
@@ -108,24 +108,24 @@ def is_stopped(*settings: Mapping[str, str]) -> bool:
     return role.lower() == "stopped"
 
 
-def operation(name: str, settings: Mapping[str, str]) -> tuple[str, bool]:
+def parse_operation(name: str, settings: Mapping[str, str]) -> tuple[str, bool]:
     """Return the name of an operation, and whether its settings leave it enabled."""
-    return name, boolean(settings.get("enabled")) is not False
+    return name, parse_boolean(settings.get("enabled")) is not False
 
 
-def status_resource(line: str, source: Source) -> Resource | None:
+def parse_status_resource(line: str, source: Source) -> Resource | None:
     """Return the resource in a line of `crm_mon` or `pcs status`. An orphan is no longer configured.
 
-    >>> device = status_resource("* f:0 (stonith:fence_xvm): Stopped (disabled)", Source("a"))
+    >>> device = parse_status_resource("* f:0 (stonith:fence_xvm): Stopped (disabled)", Source("a"))
     >>> device.name, device.disabled
     ('f', True)
     """
     if container := _BUNDLE_STATUS.match(line):
-        return bundle(container[2], container[1], source)
+        return make_bundle(container[2], container[1], source)
     match = _STATUS.fullmatch(line)
     if match is None or "ORPHANED" in match[3]:
         return None
-    return Resource(match[1].partition(":")[0], agent_name(match[2]), source, disabled=_DISABLED.search(match[3]) is not None)
+    return Resource(match[1].partition(":")[0], normalise_agent(match[2]), source, disabled=_DISABLED.search(match[3]) is not None)
 
 
 def resource_facts(resources: Sequence[Resource], *, whole: bool = False) -> Iterator[ReaderOutput]:
@@ -136,7 +136,7 @@ def resource_facts(resources: Sequence[Resource], *, whole: bool = False) -> Ite
     yield from _observe_fence_agent(resources)
 
 
-def without_resources(resources: Sequence[Resource], source: Source) -> Iterator[ReaderOutput]:
+def observe_no_resources(resources: Sequence[Resource], source: Source) -> Iterator[ReaderOutput]:
     """Yield that the cluster runs no application, whatever is installed, if the complete list of its resources is empty."""
     if not resources:
         yield no_application(source)

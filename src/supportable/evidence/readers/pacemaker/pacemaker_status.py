@@ -19,7 +19,7 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import NamedResource, read_signs
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_health import faults_in_text
-from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, resource_facts, status_resource
+from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, parse_status_resource, resource_facts
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
 from supportable.evidence.readers.parsing.completeness import Line, observe_nodes
 from supportable.evidence.readers.reader import ReaderOutput
@@ -55,7 +55,7 @@ class _Controller(NamedTuple):
     source: Source
 
 
-def cluster_status(lines: list[str], file: str) -> Iterator[ReaderOutput]:
+def cluster_status_facts(lines: list[str], file: str) -> Iterator[ReaderOutput]:
     """Yield the facts from the lines."""
     node_count: _NodeCount | None = None
     controller: _Controller | None = None
@@ -86,7 +86,7 @@ def cluster_status(lines: list[str], file: str) -> Iterator[ReaderOutput]:
             names += [name for name in match[1].split() if not _NODE_ID.fullmatch(name)]
         elif match := _ONE_MEMBER.fullmatch(logical_line):
             names.append(match[1])
-        elif resource := status_resource(logical_line, Source(file, number)):
+        elif resource := parse_status_resource(logical_line, Source(file, number)):
             resources.append(resource)
         elif match := _CLONE.fullmatch(logical_line):
             clones.append(NamedResource("clone", Source(file, number, "name of a clone"), {"resource": match[1]}))

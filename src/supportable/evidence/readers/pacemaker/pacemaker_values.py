@@ -29,10 +29,10 @@ _WITHOUT_REVISION = re.compile(_PACKAGE, re.ASCII)
 _BY_HEARTBEAT = re.compile(r"[2-9]\.\S*(?:-node: .*| tip)", re.ASCII)
 
 
-def boolean(text: str | None) -> bool | None:
+def parse_boolean(text: str | None) -> bool | None:
     """Parse a Pacemaker Boolean, or return `None` if Pacemaker would reject it.
 
-    >>> boolean("Yes"), boolean("0"), boolean("maybe")
+    >>> parse_boolean("Yes"), parse_boolean("0"), parse_boolean("maybe")
     (True, False, None)
     """
     return _BOOLEANS.get((text or "").strip().lower())
@@ -52,12 +52,12 @@ def parse_score(text: str | None) -> int | None:
     return max(-INFINITY, min(INFINITY, int(clean_text)))
 
 
-def version(text: str | None) -> str | None:
+def parse_version(text: str | None) -> str | None:
     """Return the version of the package without the revision it was built from; `None` where it is not Pacemaker's.
 
-    >>> version("1.1.16-12.el7_4.2-94ff4df"), version("1.1.10-368c726")
+    >>> parse_version("1.1.16-12.el7_4.2-94ff4df"), parse_version("1.1.10-368c726")
     ('1.1.16-12.el7_4.2', '1.1.10')
-    >>> version("2.0.1+20190304.9e909a5bd-1.4-2.0.1+20190304.9e909a5bd")
+    >>> parse_version("2.0.1+20190304.9e909a5bd-1.4-2.0.1+20190304.9e909a5bd")
     '2.0.1+20190304.9e909a5bd-1.4'
     """
     clean_text = (text or "").strip()[:300]
@@ -67,17 +67,17 @@ def version(text: str | None) -> str | None:
 
 def observe_value(field: str, text: str | None, source: Source) -> Iterator[Observation]:
     """Yield the observation of a text, unless it is missing or no value of `field`."""
-    parsed = value(field, text)
+    parsed = parse_field_value(field, text)
     if parsed is not None:
         yield Observation(field, parsed, source)
 
 
-def value(field: str, text: str | None) -> Value | None:
+def parse_field_value(field: str, text: str | None) -> Value | None:
     """Parse the text as a value of `field`, or return `None`."""
     if field == "cluster.version":
-        return version(text)
+        return parse_version(text)
     if FIELDS[field].kind == "boolean":
-        return boolean(text)
+        return parse_boolean(text)
     if FIELDS[field].kind == "text":
         return short_printable_text(text)
     name = _STACKS.get(text or "", text)

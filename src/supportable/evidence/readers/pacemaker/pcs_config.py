@@ -28,16 +28,16 @@ from supportable.evidence.readers.pacemaker.location_scores import pcs_placement
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_constraints import Constraint, constraint_facts, pcs_colocations, pcs_locations
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
-from supportable.evidence.readers.pacemaker.pacemaker_options import PRINTED_DEFAULT, configured, list_idle_defaults
+from supportable.evidence.readers.pacemaker.pacemaker_options import PRINTED_DEFAULT, list_idle_defaults, option_facts
 from supportable.evidence.readers.pacemaker.pacemaker_resources import (
     Resource,
+    observe_no_resources,
     pairs_in,
     resource_facts,
-    without_resources,
 )
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
-from supportable.evidence.readers.pacemaker.pcs_quorum_config import quorum_device
-from supportable.evidence.readers.pacemaker.pcs_resources import AGENT, FENCING_DEVICE, VALUES, pcs_resources
+from supportable.evidence.readers.pacemaker.pcs_quorum_config import quorum_device_facts
+from supportable.evidence.readers.pacemaker.pcs_resources import FENCING_DEVICE, RESOURCE_LINE, SETTING_LINE, pcs_resources
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput, head_has
@@ -106,7 +106,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         yield from _read_properties(properties, file, whole=has_end and checker.all_match(properties.lines, _PROPERTY))
     yield from attribute_facts(attributes)
     if quorum := output.by_title.get("Quorum"):
-        yield from quorum_device(quorum.lines, file)
+        yield from quorum_device_facts(quorum.lines, file)
     checker.raise_if_unrecognised()
 
 
@@ -142,11 +142,11 @@ def _read_resources_and_fencing(
     )
 
     texts = (line.strip() for _, line in resource_lines)
-    is_understood = all(AGENT.fullmatch(text) or VALUES.fullmatch(text) for text in texts)
+    is_understood = all(RESOURCE_LINE.fullmatch(text) or SETTING_LINE.fullmatch(text) for text in texts)
     yield from resource_facts(resources + devices, whole=bool(resources) and is_understood and output.last_title != "Resources")
     # `pcs` prints the resources between the nodes and the fencing devices, so with both of those, no resource is cut off.
     if complete_device_list and not resource_lines and "Pacemaker Nodes" in output.by_title:
-        yield from without_resources(resources, complete_device_list)
+        yield from observe_no_resources(resources, complete_device_list)
     yield from constraint_facts(_constraints(output), resources)
 
 
@@ -194,7 +194,7 @@ def _find_all_devices(sections: list[_Section], file: str, checker: LineChecker)
     titles = [section.title for section in sections]
     if "Stonith Devices" in titles:
         fencing = sections[titles.index("Stonith Devices")]
-        if fencing is not sections[-1] and checker.all_match(fencing.lines, FENCING_DEVICE, VALUES):
+        if fencing is not sections[-1] and checker.all_match(fencing.lines, FENCING_DEVICE, SETTING_LINE):
             return Source(file, fencing.line, "Stonith Devices")
         return None
 
@@ -207,7 +207,7 @@ def _find_all_devices(sections: list[_Section], file: str, checker: LineChecker)
     lines = [line for section in preceding for line in section.lines]
     name_lines = preceding[0].lines[:1]
     resource_lines = lines[len(name_lines) :]
-    if checker.all_match(name_lines, _NAMES) and checker.all_match(resource_lines, _NON_FENCING_RESOURCE, VALUES):
+    if checker.all_match(name_lines, _NAMES) and checker.all_match(resource_lines, _NON_FENCING_RESOURCE, SETTING_LINE):
         return Source(file, preceding[-1].line, "no Stonith Devices")
     return None
 
@@ -223,7 +223,7 @@ def _read_properties(section: _Section, file: str, *, whole: bool) -> Iterator[R
                 defaults.add(match[1])
     for option in list_idle_defaults(settings, defaults):
         del settings[option]
-    yield from configured(settings, Source(file, section.line, "Cluster Properties"), whole=whole)
+    yield from option_facts(settings, Source(file, section.line, "Cluster Properties"), whole=whole)
 
 
 def _list_attributes(sections: list[_Section], file: str) -> Iterator[Attribute]:

@@ -38,11 +38,11 @@ _HEURISTICS = {"mode: on": True, "mode: sync": True, "mode: off": False}
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts about the quorum device. Raise `UnreadableEvidence` if an unrecognised line prevented a conclusion."""
     checker = LineChecker(evidence.name, _AGAIN)
-    yield from quorum_device(numbered(lines_of(evidence, _AGAIN)), evidence.name, checker)
+    yield from quorum_device_facts(numbered(lines_of(evidence, _AGAIN)), evidence.name, checker)
     checker.raise_if_unrecognised()
 
 
-def quorum_device(lines: Sequence[Line], file: str, checker: LineChecker | None = None) -> Iterator[ReaderOutput]:
+def quorum_device_facts(lines: Sequence[Line], file: str, checker: LineChecker | None = None) -> Iterator[ReaderOutput]:
     """Yield what the options show, and the facts about a quorum device.
 
     That a device has no heuristics is reported only if a `checker` is given and recognises every line.

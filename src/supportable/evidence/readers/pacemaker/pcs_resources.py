@@ -12,14 +12,23 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, agent_name, bundle, is_stopped, operation, pairs_in
+from supportable.evidence.readers.pacemaker.pacemaker_resources import (
+    Resource,
+    is_stopped,
+    make_bundle,
+    normalise_agent,
+    pairs_in,
+    parse_operation,
+)
 from supportable.evidence.readers.parsing.completeness import Line
 from supportable.facts.fact import Source
 
-AGENT = re.compile(r"Resource: (\S{1,200}) \(class=(\w{1,20})(?: provider=([\w.-]{1,80}))? type=([\w.@:/\\-]{1,120})\)")
+RESOURCE_LINE = re.compile(r"Resource: (\S{1,200}) \(class=(\w{1,20})(?: provider=([\w.-]{1,80}))? type=([\w.@:/\\-]{1,120})\)")
 FENCING_DEVICE = re.compile(r"Resource: \S{1,200} \(class=stonith type=[\w/-]{1,80}\)")
 # The lines under a resource: attribute groups, values and operations.
-VALUES = re.compile(r"(?!Resource\b)(?:[A-Z][A-Za-z ]{2,40}|[a-z][a-z_-]{1,40}):(?: .{0,400})?|(?:[a-z_-]{1,40} |\")?[\w.-]{1,80}=.{0,400}")
+SETTING_LINE = re.compile(
+    r"(?!Resource\b)(?:[A-Z][A-Za-z ]{2,40}|[a-z][a-z_-]{1,40}):(?: .{0,400})?|(?:[a-z_-]{1,40} |\")?[\w.-]{1,80}=.{0,400}"
+)
 _PARENT = re.compile(r"(Group|Clone|Master|Bundle): (\S{1,200})")
 _OPERATION = re.compile(r"(?:Operations: )?([a-z][a-z_-]{1,40})(?:: \S| [\w-]{1,80}=)")
 _DEPTH = 3
@@ -51,7 +60,7 @@ def pcs_resources(lines: Iterable[Line], file: str) -> list[Resource]:
     open_blocks: list[_Block] = []  # The current block, and then those around it.
     for number, line in lines:
         text = line.strip()
-        resource, parent = AGENT.fullmatch(text), _PARENT.fullmatch(text)
+        resource, parent = RESOURCE_LINE.fullmatch(text), _PARENT.fullmatch(text)
         if resource is None and parent is None:
             if open_blocks and not text.startswith("Description:"):
                 open_blocks[0].add(text)
@@ -60,10 +69,10 @@ def pcs_resources(lines: Iterable[Line], file: str) -> list[Resource]:
         block = _Block(kind, after_kind.partition(" ")[0], indent=len(line) - len(line.lstrip()), pairs={}, operations=[])
         open_blocks = [block, *(outer for outer in open_blocks if outer.indent < block.indent)][:_DEPTH]
         if resource is not None:
-            agent = agent_name(":".join(resource.groups("")[1:]))
+            agent = normalise_agent(":".join(resource.groups("")[1:]))
             resources.append((Resource(resource[1], agent, Source(file, number), block.pairs), open_blocks))
         elif parent is not None and parent[1] == "Bundle":
-            resources.append((bundle(parent[2], None, Source(file, number)), open_blocks))
+            resources.append((make_bundle(parent[2], None, Source(file, number)), open_blocks))
     return [_complete_resource(resource, *blocks) for resource, blocks in resources]
 
 
@@ -73,5 +82,5 @@ def _complete_resource(resource: Resource, block: _Block, *parents: _Block) -> R
         disabled=is_stopped(block.pairs, *(parent.pairs for parent in parents)),
         parents=tuple(parent.name for parent in parents),
         cloned=any(parent.kind in ("Clone", "Master") for parent in parents),
-        operations=tuple(operation(name, settings) for name, settings in block.operations),
+        operations=tuple(parse_operation(name, settings) for name, settings in block.operations),
     )

@@ -1,6 +1,6 @@
 """Reads `pcs status` (short or `--full`): cluster status, members, fencing devices and SBD.
 
-Most of it is the output of `crm_mon`, which `cluster_status` reads. `pcs` adds warnings, and these sections:
+Most of it is the output of `crm_mon`, which `cluster_status_facts` reads. `pcs` adds warnings, and these sections:
 
     PCSD Status:
       n1: Online
@@ -22,7 +22,7 @@ from itertools import takewhile
 from supportable.evidence.fencing.records import FencingDetail
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
-from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_status
+from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_status_facts
 from supportable.evidence.readers.pacemaker.status_fencing import read_listed_devices
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, numbered, observe_nodes
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
@@ -48,7 +48,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts. Raise `UnreadableEvidence` for binary data, or if an unrecognised line prevented a conclusion."""
     lines = lines_of(evidence, _AGAIN)
     checker = LineChecker(evidence.name, _AGAIN)
-    status_facts = list(cluster_status(lines, evidence.name))
+    status_facts = list(cluster_status_facts(lines, evidence.name))
     if not any(_is_about(fact, "cluster.service") for fact in status_facts):
         online_line = find_line(map(str.strip, lines), _ONLINE.match)
         if online_line is not None:

@@ -17,8 +17,8 @@ from collections.abc import Iterator
 from supportable.evidence.fencing.records import FencingDetail
 from supportable.evidence.readers.pacemaker.fencing_levels import pcs_levels
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
-from supportable.evidence.readers.pacemaker.pacemaker_resources import resource_facts, status_resource
-from supportable.evidence.readers.pacemaker.pcs_resources import FENCING_DEVICE, VALUES, pcs_resources
+from supportable.evidence.readers.pacemaker.pacemaker_resources import parse_status_resource, resource_facts
+from supportable.evidence.readers.pacemaker.pcs_resources import FENCING_DEVICE, SETTING_LINE, pcs_resources
 from supportable.evidence.readers.parsing.completeness import LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
@@ -50,9 +50,9 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     if FENCING_DEVICE.fullmatch(first_text):
         devices = pcs_resources(indented_lines, evidence.name)
         detail = FencingDetail.DEVICES
-        is_whole = checker.all_match(lines, FENCING_DEVICE, VALUES, _LEVEL)
+        is_whole = checker.all_match(lines, FENCING_DEVICE, SETTING_LINE, _LEVEL)
     else:
-        resources = (status_resource(line, Source(evidence.name, number)) for number, line in lines)
+        resources = (parse_status_resource(line, Source(evidence.name, number)) for number, line in lines)
         devices = [resource for resource in resources if resource]
         detail = FencingDetail.STATUS
         may_be_excerpt = bool(devices) and "stonith" not in evidence.name.rpartition("/")[2]

@@ -16,7 +16,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.fencing.records import FencingDetail
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
-from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, hidden_resource, status_resource
+from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, hidden_resource, parse_status_resource
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker
 from supportable.evidence.readers.parsing.texts import find_line
 from supportable.evidence.readers.reader import ReaderOutput
@@ -39,7 +39,7 @@ def read_listed_devices(lines: list[str], file: str, checker: LineChecker) -> It
     lines = [line.replace("\u2022", "*") for line in lines]
     resources: list[Resource] = []
     for number, line in enumerate(lines, 1):
-        if resource := status_resource(" ".join(line.split()), Source(file, number)):
+        if resource := parse_status_resource(" ".join(line.split()), Source(file, number)):
             resources.append(resource)
     heading_line = find_line(map(str.strip, lines), _LIST_HEADING.fullmatch)
     first_line: int | None
@@ -80,7 +80,7 @@ def _is_whole(lines: list[str], heading_line: int, checker: LineChecker) -> bool
             return False
         list_lines.append((number, line))
     count_match = _RESOURCE_COUNT.search("\n".join(lines[:heading_line]))
-    primitives = sum(status_resource(line.strip(), Source("")) is not None for _, line in list_lines)
+    primitives = sum(parse_status_resource(line.strip(), Source("")) is not None for _, line in list_lines)
     return count_match is not None and int(count_match[1]) == primitives + _count_clone_instances(list_lines)
 
 

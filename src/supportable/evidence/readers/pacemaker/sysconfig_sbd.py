@@ -42,12 +42,12 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         # A missing variable means no disks only in the file itself, not in an excerpt, and only if every line is recognised.
         is_original_file = evidence.name.endswith(("sysconfig/sbd", "default/sbd"))
         if is_original_file and all(map(_KNOWN_LINE.fullmatch, lines)):
-            yield from sbd_disks(None, Source(evidence.name, 1, "no SBD_DEVICE"))
+            yield from count_sbd_disks(None, Source(evidence.name, 1, "no SBD_DEVICE"))
     elif devices := _DEVICES.fullmatch(lines[device_line - 1]):
-        yield from sbd_disks(devices[2], Source(evidence.name, device_line, "SBD_DEVICE"))
+        yield from count_sbd_disks(devices[2], Source(evidence.name, device_line, "SBD_DEVICE"))
 
 
-def sbd_disks(devices: str | None, source: Source) -> Iterator[ConditionalObservation]:
+def count_sbd_disks(devices: str | None, source: Source) -> Iterator[ConditionalObservation]:
     """Yield the number of disks in the value of `SBD_DEVICE`, which is `None` if the complete configuration lacks it."""
     paths = (devices or "").split(";")
     disks = [path.strip() for path in paths if path.strip()]

@@ -13,7 +13,7 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.facts.fact import THIS_MACHINE, Observation
 
 
-def vsphere_hosts(hosts: Sequence[PowerShellObject]) -> Iterator[Observation]:
+def vsphere_host_facts(hosts: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield the guests' hypervisor, and its version if all hosts have the same one."""
     if not hosts:
         return
@@ -26,7 +26,7 @@ def vsphere_hosts(hosts: Sequence[PowerShellObject]) -> Iterator[Observation]:
         yield observe_at("nodes.hypervisor_version", vsphere_version(version), hosts[0], "Get-VMHost Version", THIS_MACHINE)
 
 
-def guest_memory(memory: PowerShellObject) -> Iterator[Observation]:
+def guest_memory_facts(memory: PowerShellObject) -> Iterator[Observation]:
     """Yield whether vSphere can take memory from a guest: it has, or all of it is reserved. An empty balloon alone shows nothing.
 
     The collector asks VMware Tools for `stat balloon`, the memory that the host has taken back, and for `stat memres`, the memory that is

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator
 from supportable.evidence.readers.naming.windows_releases import IS_SERVER_CORE, edition_in, windows_release_in
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at, read_clixml
 from supportable.evidence.readers.parsing.xml import root_tag
-from supportable.evidence.readers.powershell.powershell_facts import observed_objects
+from supportable.evidence.readers.powershell.powershell_facts import observe_objects
 from supportable.evidence.readers.powershell.powershell_kinds import kind_of_properties, kind_of_type
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation
@@ -35,7 +35,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         yield from _registry_value(top_objects[0])
         return
     with_kinds = ((_kind_of(ps_object), ps_object) for ps_object in _flatten(top_objects))
-    yield from observed_objects((kind, ps_object) for kind, ps_object in with_kinds if kind is not None)
+    yield from observe_objects((kind, ps_object) for kind, ps_object in with_kinds if kind is not None)
 
 
 def _flatten(top_objects: Iterable[PowerShellObject]) -> Iterator[PowerShellObject]:

@@ -37,9 +37,9 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
 
 def _read_tree(tree: YamlNode, file: str) -> Iterator[ReaderOutput]:
     # Imported lazily: most candidate files have another format.
-    from supportable.evidence.readers.powershell.powershell_facts import observed_objects
+    from supportable.evidence.readers.powershell.powershell_facts import observe_objects
 
-    return observed_objects(_list_objects(tree, file))
+    return observe_objects(_list_objects(tree, file))
 
 
 def _list_objects(tree: YamlNode, file: str) -> Iterator[tuple[str, PowerShellObject]]:

@@ -66,7 +66,7 @@ def _property_names(titles: list[str]) -> list[str]:
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts of the rows. Raise `UnreadableEvidence` for the first line that is not a row."""
     # Imported lazily: most candidate files have another format.
-    from supportable.evidence.readers.powershell.powershell_facts import observed_rows
+    from supportable.evidence.readers.powershell.powershell_facts import observe_rows
 
     lines, header = lines_of(evidence, _AGAIN), _find_header(evidence)
     if header is None:
@@ -97,7 +97,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     except csv.Error:
         checker.mark_unrecognised(min(number, len(lines)))
         is_whole = False
-    yield from observed_rows(ps_objects, whole=is_whole)
+    yield from observe_rows(ps_objects, whole=is_whole)
     checker.raise_if_unrecognised()
 
 

@@ -15,7 +15,7 @@ from collections.abc import Collection
 from typing import NamedTuple
 
 
-class Kind(NamedTuple):
+class ObjectKind(NamedTuple):
     """A kind of object. `command` has the commands that return it, in lower case and separated by spaces.
 
     Each entry in `identifying` is a combination of properties that only this kind has. Spaces mean "and", and `|` means "or":
@@ -43,115 +43,119 @@ _ONLY_ON_WINDOWS = re.compile(
 _OF_VSPHERE_CLUSTER = "HAEnabled|HAFailoverLevel|HAAdmissionControlEnabled|DrsEnabled|DrsAutomationLevel|DrsMode|EVCMode|VsanEnabled"
 
 KINDS = (
-    Kind("health-checker", "HealthChecker.HealthCheckerExchangeServer", "", ("ExchangeInformation OSInformation HardwareInformation",)),
-    Kind(
+    ObjectKind(
+        "health-checker", "HealthChecker.HealthCheckerExchangeServer", "", ("ExchangeInformation OSInformation HardwareInformation",)
+    ),
+    ObjectKind(
         "mailbox-server",
         _EXCHANGE + "Management.MailboxServer",
         "get-mailboxserver",
         ("DatabaseAvailabilityGroup AutoDatabaseMountDial|DatabaseCopyAutoActivationPolicy|AdminDisplayVersion",),
     ),
-    Kind(
+    ObjectKind(
         "availability-group",
         _EXCHANGE + "SystemConfiguration.DatabaseAvailabilityGroup",
         "get-databaseavailabilitygroup",
         ("Servers WitnessServer|WitnessDirectory|OperationalServers", "MemberServers|DatacenterActivationMode"),
     ),
-    Kind(
+    ObjectKind(
         "exchange-server",
         _EXCHANGE + "Management.ExchangeServer",
         "get-exchangeserver",
         ("AdminDisplayVersion Edition|ServerRole|Fqdn|Site|IsMailboxServer|IsClientAccessServer|IsEdgeServer",),
     ),
-    Kind(
+    ObjectKind(
         "database-copy",
         "Microsoft.Exchange.Management.SystemConfigurationTasks.DatabaseCopyStatusEntry",
         "get-mailboxdatabasecopystatus",
         ("Name|Identity CopyQueue|CopyQueueLength|ContentIndexState|ActiveDatabaseCopy",),
     ),
-    Kind("service-health", "Microsoft.Exchange.Monitoring.ExchangeServicesStatus"),
-    Kind(
+    ObjectKind("service-health", "Microsoft.Exchange.Monitoring.ExchangeServicesStatus"),
+    ObjectKind(
         "computer-info",
         "Microsoft.PowerShell.Commands.ComputerInfo",
         "get-computerinfo",
         ("WindowsProductName|OsBuildNumber|CsDomainRole|CsManufacturer|OsName",),
     ),
-    Kind("file-version", "System.Diagnostics.FileVersionInfo", "", ("FileVersion FileName|OriginalFilename|InternalName",)),
-    Kind(
+    ObjectKind("file-version", "System.Diagnostics.FileVersionInfo", "", ("FileVersion FileName|OriginalFilename|InternalName",)),
+    ObjectKind(
         "operating-system",
         "Win32_OperatingSystem",
         "win32_operatingsystem",
         ("Caption BuildNumber|OSArchitecture|OperatingSystemSKU|ServicePackMajorVersion",),
     ),
-    Kind(
+    ObjectKind(
         "computer-system",
         "Win32_ComputerSystem",
         "win32_computersystem",
         ("Manufacturer Model Domain|DomainRole|TotalPhysicalMemory|HypervisorPresent|PartOfDomain",),
     ),
-    Kind("page-file", "Win32_PageFileSetting", "win32_pagefilesetting", ("InitialSize MaximumSize",)),
-    Kind("enclosure", "Win32_SystemEnclosure", "win32_systemenclosure", ("SMBIOSAssetTag",)),
-    Kind("service", "Win32_Service", "win32_service", ("Name State ProcessId|DelayedAutoStart",)),
-    Kind("driver", "Win32_SystemDriver", "win32_systemdriver", ("Name State Started|PathName|StartMode",)),
-    Kind("service", "System.ServiceProcess.ServiceController", "get-service", ("Name|ServiceName Status DisplayName|StartType",)),
-    Kind("feature", "Microsoft.Windows.ServerManager.Commands.Feature", "get-windowsfeature", ("Name InstallState",)),
-    Kind("device-guard", "Win32_DeviceGuard", "win32_deviceguard", ("SecurityServicesRunning",)),
-    Kind("forest", "Microsoft.ActiveDirectory.Management.ADForest", "get-adforest", ("ForestMode",)),
-    Kind("vsphere-cluster", _VSPHERE + "ClusterImpl", "", (_OF_VSPHERE_CLUSTER,)),
-    Kind(
+    ObjectKind("page-file", "Win32_PageFileSetting", "win32_pagefilesetting", ("InitialSize MaximumSize",)),
+    ObjectKind("enclosure", "Win32_SystemEnclosure", "win32_systemenclosure", ("SMBIOSAssetTag",)),
+    ObjectKind("service", "Win32_Service", "win32_service", ("Name State ProcessId|DelayedAutoStart",)),
+    ObjectKind("driver", "Win32_SystemDriver", "win32_systemdriver", ("Name State Started|PathName|StartMode",)),
+    ObjectKind("service", "System.ServiceProcess.ServiceController", "get-service", ("Name|ServiceName Status DisplayName|StartType",)),
+    ObjectKind("feature", "Microsoft.Windows.ServerManager.Commands.Feature", "get-windowsfeature", ("Name InstallState",)),
+    ObjectKind("device-guard", "Win32_DeviceGuard", "win32_deviceguard", ("SecurityServicesRunning",)),
+    ObjectKind("forest", "Microsoft.ActiveDirectory.Management.ADForest", "get-adforest", ("ForestMode",)),
+    ObjectKind("vsphere-cluster", _VSPHERE + "ClusterImpl", "", (_OF_VSPHERE_CLUSTER,)),
+    ObjectKind(
         "vsphere-host", _VSPHERE + "VMHostImpl", "", ("ConnectionState Version NumCpu|PowerState|Build", "Version CpuTotalMhz|MaxEVCMode")
     ),
-    Kind("quorum", _CLUSTER + "ClusterQuorumSettings", "get-clusterquorum", ("QuorumResource QuorumType|Cluster",)),
-    Kind("cluster", _CLUSTER + "Cluster", "", (_OF_WINDOWS_CLUSTER,)),
-    Kind("node", _CLUSTER + "ClusterNode", "get-clusternode", ("Name|NodeName NodeWeight|DynamicWeight|DrainStatus|NodeHighestVersion",)),
-    Kind("group", _CLUSTER + "ClusterGroup", "get-clustergroup", ("Name AutoFailbackType|IsCoreGroup",)),
-    Kind(
+    ObjectKind("quorum", _CLUSTER + "ClusterQuorumSettings", "get-clusterquorum", ("QuorumResource QuorumType|Cluster",)),
+    ObjectKind("cluster", _CLUSTER + "Cluster", "", (_OF_WINDOWS_CLUSTER,)),
+    ObjectKind(
+        "node", _CLUSTER + "ClusterNode", "get-clusternode", ("Name|NodeName NodeWeight|DynamicWeight|DrainStatus|NodeHighestVersion",)
+    ),
+    ObjectKind("group", _CLUSTER + "ClusterGroup", "get-clustergroup", ("Name AutoFailbackType|IsCoreGroup",)),
+    ObjectKind(
         "resource",
         _CLUSTER + "ClusterResource",
         "get-clusterresource",
         ("ResourceType OwnerGroup|OwnerNode|IsCoreResource", "Name State Group ResourceType"),
     ),
-    Kind("network", _CLUSTER + "ClusterNetwork", "get-clusternetwork", ("Address Role AddressMask|AutoMetric",)),
-    Kind("shared-volume", _CLUSTER + "ClusterSharedVolume", "get-clustersharedvolume", ("SharedVolumeInfo",)),
-    Kind(
+    ObjectKind("network", _CLUSTER + "ClusterNetwork", "get-clusternetwork", ("Address Role AddressMask|AutoMetric",)),
+    ObjectKind("shared-volume", _CLUSTER + "ClusterSharedVolume", "get-clustersharedvolume", ("SharedVolumeInfo",)),
+    ObjectKind(
         "spaces-direct",
         "MSCluster_StorageSpacesDirect",
         "get-clusterstoragespacesdirect get-clusters2d",
         ("State CacheMetadataReserveBytes|CacheModeHDD|CacheModeSSD",),
     ),
-    Kind("storage-pool", "MSFT_StoragePool", "get-storagepool", ("FriendlyName IsPrimordial",)),
-    Kind("physical-disk", "MSFT_PhysicalDisk", "get-physicaldisk", ("CanPool|CannotPoolReason FriendlyName|BusType",)),
-    Kind("disk", "MSFT_Disk", "get-disk", ("IsClustered IsBoot BusType",)),
-    Kind("sql-instance", "Supportable.SqlServerInstance", "", ("PatchLevel Edition",)),
-    Kind(
+    ObjectKind("storage-pool", "MSFT_StoragePool", "get-storagepool", ("FriendlyName IsPrimordial",)),
+    ObjectKind("physical-disk", "MSFT_PhysicalDisk", "get-physicaldisk", ("CanPool|CannotPoolReason FriendlyName|BusType",)),
+    ObjectKind("disk", "MSFT_Disk", "get-disk", ("IsClustered IsBoot BusType",)),
+    ObjectKind("sql-instance", "Supportable.SqlServerInstance", "", ("PatchLevel Edition",)),
+    ObjectKind(
         "sql-replica",
         "Microsoft.SqlServer.Management.Smo.AvailabilityReplica",
         "get-dbaagreplica",
         ("Name AvailabilityMode FailoverMode|Role",),
     ),
-    Kind(
+    ObjectKind(
         "sql-group",
         "Microsoft.SqlServer.Management.Smo.AvailabilityGroup",
         "get-dbaavailabilitygroup",
         ("AvailabilityReplicas|PrimaryReplicaServerName", "AvailabilityGroup LocalReplicaRole|PrimaryReplica"),
     ),
-    Kind("program", "Win32_Product", "win32_product", ("DisplayName DisplayVersion", "Name Version IdentifyingNumber")),
-    Kind("program", "Microsoft.PackageManagement.Packaging.SoftwareIdentity", "get-package", ("Name Version ProviderName",)),
-    Kind("registry-key", "", "", ("PSChildName Release|PowerShellVersion",)),
-    Kind("partition", "Win32_DiskPartition"),
-    Kind("domain-controller", "Microsoft.ActiveDirectory.Management.ADDomainController"),
-    Kind("writable-controller", "Supportable.WritableDomainController"),
-    Kind("witness-share", "Supportable.WitnessShare"),
-    Kind("witness-server", "Supportable.WitnessServer"),
-    Kind("program-storage", "Supportable.ProgramStorage"),
-    Kind("database-storage", "Supportable.DatabaseStorage"),
-    Kind("witness-namespace", "Supportable.WitnessNamespace"),
-    Kind("cluster-disk", "Supportable.ClusterDisk"),
-    Kind("copy-disk", "Supportable.CopyDisk"),
-    Kind("round-trip", "Supportable.RoundTrip"),
-    Kind("driver-signature", "Supportable.DriverSignature"),
-    Kind("guest-memory", "Supportable.GuestMemory"),
+    ObjectKind("program", "Win32_Product", "win32_product", ("DisplayName DisplayVersion", "Name Version IdentifyingNumber")),
+    ObjectKind("program", "Microsoft.PackageManagement.Packaging.SoftwareIdentity", "get-package", ("Name Version ProviderName",)),
+    ObjectKind("registry-key", "", "", ("PSChildName Release|PowerShellVersion",)),
+    ObjectKind("partition", "Win32_DiskPartition"),
+    ObjectKind("domain-controller", "Microsoft.ActiveDirectory.Management.ADDomainController"),
+    ObjectKind("writable-controller", "Supportable.WritableDomainController"),
+    ObjectKind("witness-share", "Supportable.WitnessShare"),
+    ObjectKind("witness-server", "Supportable.WitnessServer"),
+    ObjectKind("program-storage", "Supportable.ProgramStorage"),
+    ObjectKind("database-storage", "Supportable.DatabaseStorage"),
+    ObjectKind("witness-namespace", "Supportable.WitnessNamespace"),
+    ObjectKind("cluster-disk", "Supportable.ClusterDisk"),
+    ObjectKind("copy-disk", "Supportable.CopyDisk"),
+    ObjectKind("round-trip", "Supportable.RoundTrip"),
+    ObjectKind("driver-signature", "Supportable.DriverSignature"),
+    ObjectKind("guest-memory", "Supportable.GuestMemory"),
     # What the collector writes for a command that succeeded and returned nothing.
-    Kind("no-objects", "Supportable.NoObjects"),
+    ObjectKind("no-objects", "Supportable.NoObjects"),
 )
 """The kinds of objects. The first whose properties match is used."""
 

@@ -39,7 +39,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts of the objects. Raise `UnreadableEvidence` for the first unrecognised line."""
     # Imported lazily: most candidate files have another format.
-    from supportable.evidence.readers.powershell.powershell_facts import observed_rows
+    from supportable.evidence.readers.powershell.powershell_facts import observe_rows
 
     checker = LineChecker(evidence.name, _AGAIN)
     rows, whole = _parse_rows(lines_of(evidence, _AGAIN), evidence.name, checker)
@@ -51,7 +51,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         for row_kind, row in zip(kinds, rows, strict=True):
             kind = row_kind or kind
             ps_objects.append((kind, printed_object(evidence.name, row)))
-        yield from observed_rows(ps_objects, whole=whole)
+        yield from observe_rows(ps_objects, whole=whole)
     checker.raise_if_unrecognised()
 
 

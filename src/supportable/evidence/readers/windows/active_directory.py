@@ -23,7 +23,7 @@ _ON_DFS = "cluster.witness.on_dfs"
 _CLIENT = re.compile(r"Windows (7|8\.1|10|11) ")
 
 
-def directory(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
+def directory_facts(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
     """Yield the facts from the objects of one output."""
     yield from _controller_releases([controller for controller in objects["domain-controller"] if controller.word("IsReadOnly") != "true"])
     for search in objects["writable-controller"]:

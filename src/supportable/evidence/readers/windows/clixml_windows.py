@@ -38,7 +38,7 @@ def named_machine(ps_object: PowerShellObject, *names: str) -> str:
     return machine_name(*(value.text for value in map(ps_object.get, (*names, "PSComputerName", "__SERVER")) if value is not None))
 
 
-def operating_system(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
+def operating_system_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the facts from one Win32_OperatingSystem object."""
     product_type = system.get("ProductType")
     if product_type is None or product_type.number != WORKSTATION:
@@ -114,7 +114,7 @@ def _release_of_2003(system: PowerShellObject) -> str | None:
     return "windows-server-2003-r2" if (description.text or "").strip().casefold() == "r2" else "windows-server-2003"
 
 
-def computer_system(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
+def computer_system_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the facts from one Win32_ComputerSystem object."""
     role = system.get("DomainRole")
     if role is not None and role.number in DOMAIN_ROLES:
@@ -149,13 +149,13 @@ def _hardware_facts(system: PowerShellObject, command: str, machine: str) -> Ite
         yield observe_at("nodes.virtual_processors", count.number, count, f"{command}.NumberOfLogicalProcessors", machine)
 
 
-def enclosure(chassis: PowerShellObject) -> Iterator[Observation]:
+def enclosure_facts(chassis: PowerShellObject) -> Iterator[Observation]:
     """Yield the cloud that the asset tag of Win32_SystemEnclosure names."""
     source = Source(chassis.file, (chassis.get("SMBIOSAssetTag") or chassis).line, "Win32_SystemEnclosure.SMBIOSAssetTag")
     return cloud_of_chassis(SourcedText(chassis.word("SMBIOSAssetTag"), source), named_machine(chassis))
 
 
-def windows_feature(feature: PowerShellObject) -> Iterator[Observation]:
+def cluster_feature_facts(feature: PowerShellObject) -> Iterator[Observation]:
     """Yield whether Windows' own cluster feature is installed; its tools (RSAT-Clustering) are another feature."""
     name, state = feature.get("Name"), feature.get("InstallState")
     if name is None or state is None or text_of(name).casefold() != "failover-clustering":
@@ -166,7 +166,7 @@ def windows_feature(feature: PowerShellObject) -> Iterator[Observation]:
         yield observe_at("nodes.failover_clustering_installed", installed, state, place, _queried_server(feature))
 
 
-def device_guard(guard: PowerShellObject) -> Iterator[Observation]:
+def device_guard_facts(guard: PowerShellObject) -> Iterator[Observation]:
     """Yield whether Credential Guard runs: 1 among the running services (learn.microsoft.com, Win32_DeviceGuard)."""
     running = guard.get("SecurityServicesRunning")
     if running is None or running.is_nil:
@@ -182,7 +182,7 @@ def device_guard(guard: PowerShellObject) -> Iterator[Observation]:
         yield observe_at("nodes.credential_guard", "1" in numbers, running, "Win32_DeviceGuard.SecurityServicesRunning", machine)
 
 
-def forest(settings: PowerShellObject) -> Iterator[Observation]:
+def forest_facts(settings: PowerShellObject) -> Iterator[Observation]:
     """Yield the functional level of a forest, which is called `Windows2016Forest` (Get-ADForest, ForestMode)."""
     mode = settings.get("ForestMode")
     match = re.fullmatch(r"Windows(20[0-9]{2})(R2)?Forest", text_of(mode))
@@ -193,7 +193,7 @@ def forest(settings: PowerShellObject) -> Iterator[Observation]:
         yield observe_at("directory.forest_functional_level", release, mode, "Get-ADForest.ForestMode")
 
 
-def dotnet(key: PowerShellObject) -> Iterator[Observation]:
+def dotnet_facts(key: PowerShellObject) -> Iterator[Observation]:
     """Yield the version of .NET Framework from the registry key `NDP\\v4\\Full`."""
     release = key.get("Release")
     if release is None or key.word("PSChildName").casefold() != "full":

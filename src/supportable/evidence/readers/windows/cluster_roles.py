@@ -30,7 +30,7 @@ _NEEDS_SQL_SERVER: _Needs = (("workload.product", ("sql-server",)),)
 _NO_SHARED_VOLUMES: _Needs = (("cluster.shared_volumes", (False,)),)
 
 
-def cluster_roles(resources: Sequence[PowerShellObject]) -> Iterator[ConditionalObservation]:
+def cluster_role_facts(resources: Sequence[PowerShellObject]) -> Iterator[ConditionalObservation]:
     """Yield the facts from the resources of one output."""
     types = {resource.word("ResourceType") for resource in resources}
     if not resources or "" in types or not resources[0].is_collected_as("Get-ClusterResource"):

@@ -27,7 +27,7 @@ _WMI_NAMES = {
 _ROLE_NUMBERS = {"StandaloneServer": "2", "MemberServer": "3", "BackupDomainController": "4", "PrimaryDomainController": "5"}
 
 
-def objects_of(info: PowerShellObject) -> list[tuple[str, PowerShellObject]]:
+def as_wmi_objects(info: PowerShellObject) -> list[tuple[str, PowerShellObject]]:
     """Return the operating system and the computer, each with its kind."""
     properties: dict[str, tuple[str, int]] = {}  # The text and line of each property.
     for name in info.names:

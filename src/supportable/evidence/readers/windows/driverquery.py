@@ -27,7 +27,7 @@ from supportable.evidence.readers.parsing.listings import (
 from supportable.evidence.readers.parsing.result_tables import split_cells
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
-from supportable.evidence.readers.windows.windows_software import Entry, software_in
+from supportable.evidence.readers.windows.windows_software import SoftwareEntry, software_in
 from supportable.facts.component_tables import NameKind, products
 from supportable.facts.fact import Source
 
@@ -66,7 +66,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     yield from software_in(entries)
 
 
-def _read_drivers(lines: Sequence[str], file: str) -> list[Entry]:
+def _read_drivers(lines: Sequence[str], file: str) -> list[SoftwareEntry]:
     """Return the drivers, by the first of these layouts that fits.
 
     1. CSV with English titles.
@@ -88,7 +88,7 @@ def _is_english_list(lines: Sequence[str]) -> bool:
     return ("Module Name", "Display Name") in pairwise(labels)
 
 
-def _find_driver_by_position(values: Sequence[Line], file: str) -> Iterator[Entry]:
+def _find_driver_by_position(values: Sequence[Line], file: str) -> Iterator[SoftwareEntry]:
     """Yield the driver among values without usable titles, by their position beside its type, such as `Kernel`.
 
     Without `/v` the values are: name, display name, type, link date.
@@ -106,20 +106,20 @@ def _find_driver_by_position(values: Sequence[Line], file: str) -> Iterator[Entr
             name = name_cell.rpartition(":")[2].strip('"')
             later_texts = texts[type_index : name_index + _VERBOSE_COLUMN_COUNT]
             path = next((text for text in later_texts if _PATH.match(text)), "")
-            yield Entry(NameKind.DRIVER, name, Source(file, number), _is_running(state), title=texts[name_index + 1], path=path)
+            yield SoftwareEntry(NameKind.DRIVER, name, Source(file, number), _is_running(state), title=texts[name_index + 1], path=path)
 
 
 def _is_running(state: re.Match[str] | None) -> bool:
     return state is not None and state[1].casefold() == "running"
 
 
-def _read_any_csv(lines: Sequence[str], file: str) -> Iterator[Entry]:
+def _read_any_csv(lines: Sequence[str], file: str) -> Iterator[SoftwareEntry]:
     for number, line in numbered(lines):
         if cell := _TYPE_CELL.search(line):
             yield from _find_driver_by_position([(number, text) for text in split_cells(line, cell["separator"])], file)
 
 
-def _read_any_list(lines: Sequence[str], file: str) -> Iterator[Entry]:
+def _read_any_list(lines: Sequence[str], file: str) -> Iterator[SoftwareEntry]:
     values: list[Line] = []
     for number, line in numbered([*lines, ""]):
         if labelled := _LABELLED.fullmatch(line):
@@ -129,19 +129,19 @@ def _read_any_list(lines: Sequence[str], file: str) -> Iterator[Entry]:
             values = []
 
 
-def _make_driver(values: dict[str, str], source: Source) -> Entry:
+def _make_driver(values: dict[str, str], source: Source) -> SoftwareEntry:
     name, title, state, path = (values.get(key, "") for key in ("Module Name", "Display Name", "State", "Path"))
-    return Entry(NameKind.DRIVER, name, source, is_running=state.casefold() == "running", title=title, path=path)
+    return SoftwareEntry(NameKind.DRIVER, name, source, is_running=state.casefold() == "running", title=title, path=path)
 
 
-def _read_titled_csv(lines: Sequence[str], separator: str, file: str, *, is_quoted: bool) -> Iterator[Entry]:
+def _read_titled_csv(lines: Sequence[str], separator: str, file: str, *, is_quoted: bool) -> Iterator[SoftwareEntry]:
     rows = rejoin_rows(numbered(lines), _QUOTED.match if is_quoted else bool, longest=_LINE_MAX)
     titles = next((split_cells(line, separator) for _, line in rows if _TITLES.match(line)), [])
     for number, line in rows:
         yield _make_driver(dict(zip(titles, split_cells(line, separator), strict=False)), Source(file, number))
 
 
-def _read_english_list(lines: Sequence[str], file: str) -> list[Entry]:
+def _read_english_list(lines: Sequence[str], file: str) -> list[SoftwareEntry]:
     drivers: list[tuple[dict[str, str], Source]] = []
     for number, line in enumerate(lines, 1):
         pair = _PAIR.fullmatch(line)
@@ -152,13 +152,13 @@ def _read_english_list(lines: Sequence[str], file: str) -> list[Entry]:
     return [_make_driver(values, source) for values, source in drivers]
 
 
-def _read_table(lines: Sequence[str], file: str) -> Iterator[Entry]:
+def _read_table(lines: Sequence[str], file: str) -> Iterator[SoftwareEntry]:
     is_verbose = any(map(_STATE.search, lines)) or any("Description" in line for line in lines[:6])
     for number, line in rejoin_rows(numbered(lines), _TYPE.search, longest=_LINE_MAX):
         row, state, path = _ROW.match(line), _STATE.search(line), _PATH.search(line)
         if row and (state or not is_verbose):
             is_running = _is_running(state)
-            yield Entry(
+            yield SoftwareEntry(
                 NameKind.DRIVER, _complete_name(row["name"]), Source(file, number), is_running, row["title"], path=path[0] if path else ""
             )
 

@@ -21,7 +21,7 @@ from supportable.evidence.readers.naming.windows_releases import functional_leve
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.evidence.readers.parsing.completeness import observe_nodes
 from supportable.evidence.readers.reader import ReaderOutput
-from supportable.evidence.readers.windows.windows_software import in_use, product_leading
+from supportable.evidence.readers.windows.windows_software import observe_in_use, product_at_start
 from supportable.facts.fact import ABSENT, Absence, Observation, Source, Value
 from supportable.facts.health import FaultKind, observe_fault
 from supportable.facts.named_components import of_product
@@ -64,7 +64,7 @@ _WITNESSES: Mapping[str, str | Absence] = {
 """The kind of witness, by resource type or else by quorum model."""
 
 
-def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[ReaderOutput]:
+def failover_cluster_facts(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[ReaderOutput]:
     """Yield the facts from the objects of one output, which are grouped by kind."""
     cluster_objects = [ps_object for kind in _KINDS for ps_object in objects[kind]]
     if cluster_objects:
@@ -236,8 +236,8 @@ def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[ReaderOut
     yield from read_signs("resource_type", named_resources)
     first_sources = {entry.name: entry.source for entry in reversed(named_resources)}
     for kind, source in first_sources.items():
-        if product := product_leading(kind):
-            yield from in_use(of_product(product), source._replace(place="Get-ClusterResource ResourceType"))
+        if product := product_at_start(kind):
+            yield from observe_in_use(of_product(product), source._replace(place="Get-ClusterResource ResourceType"))
 
 
 def _observe_failback(groups: Sequence[PowerShellObject]) -> Iterator[Observation]:

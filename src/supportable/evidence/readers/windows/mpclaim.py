@@ -19,7 +19,7 @@ from supportable.evidence.readers.naming.machines import short_printable_text
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, numbered, unwrapped_lines
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.evidence.readers.windows.windows_software import in_use
+from supportable.evidence.readers.windows.windows_software import observe_in_use
 from supportable.facts.component_tables import kind_named, products_in
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 from supportable.facts.named_components import of_kind, of_product
@@ -72,9 +72,9 @@ def _component_facts(name: str, source: Source) -> list[Observation]:
     """Return a module as a known product or else as unknown storage software, unless the packs list it as a driver of the platform."""
     if mentions := products_in(name):
         _, _, product = mentions[0]
-        return in_use(of_product(product), source)
+        return observe_in_use(of_product(product), source)
     kind = None if signs_named("driver", name) else kind_named(_UNKNOWN_KIND)
-    return in_use(of_kind(kind, name), source) if kind else []
+    return observe_in_use(of_kind(kind, name), source) if kind else []
 
 
 READER = Reader(name="mpclaim", reads="the multipath modules of Windows: `mpclaim -s -d`", recognises=recognises, read=read)

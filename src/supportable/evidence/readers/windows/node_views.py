@@ -18,7 +18,7 @@ _FILE_FLAGS = {"Compressed": "nodes.data_compressed", "Encrypted": "nodes.data_e
 _ROUND_TRIP = "cluster.round_trip_ms"
 
 
-def node_view(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[FieldPart]:
+def list_field_parts(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[FieldPart]:
     """Yield the parts among the objects of one output."""
     for disk in objects["cluster-disk"]:
         source = Source(disk.file, disk.line, "Get-Partition AccessPaths")
@@ -56,7 +56,7 @@ def _instance_parts(files: Sequence[PowerShellObject], flag: str, field: str) ->
     """Yield for each SQL Server instance whether its files have a flag such as `Compressed`.
 
     The value is `None` if this node cannot see some of the files, and `False` if all lack the flag and are on the cluster's disks.
-    If any file has the flag, nothing is yielded: `application_storage` reports that.
+    If any file has the flag, nothing is yielded: `application_storage_facts` reports that.
     """
     by_instance: defaultdict[str, list[PowerShellObject]] = defaultdict(list)
     for file in files:

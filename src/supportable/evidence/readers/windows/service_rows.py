@@ -14,7 +14,7 @@ from supportable.evidence.readers.naming.signs import NamedResource
 from supportable.evidence.readers.parsing.listings import stripped_lines
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
-from supportable.evidence.readers.windows.windows_software import Entry, shown_by_services, software_in
+from supportable.evidence.readers.windows.windows_software import SoftwareEntry, read_service_signs, software_in
 from supportable.facts.component_tables import NameKind
 from supportable.facts.fact import Source
 
@@ -35,9 +35,9 @@ def _read_rows(lines: Iterable[str], file: str) -> Iterator[ReaderOutput]:
     services = []
     for number, line in enumerate(lines, 1):
         if row := _ROW.fullmatch(line.strip()):
-            services.append(Entry(NameKind.SERVICE, row["name"], Source(file, number), row["status"] == "Running", row["title"]))
+            services.append(SoftwareEntry(NameKind.SERVICE, row["name"], Source(file, number), row["status"] == "Running", row["title"]))
     yield from software_in(services)
-    yield from shown_by_services(NamedResource(entry.name, entry.source, {"state": "Running"}) for entry in services if entry.is_running)
+    yield from read_service_signs(NamedResource(entry.name, entry.source, {"state": "Running"}) for entry in services if entry.is_running)
 
 
 READER = Reader(name="service-rows", reads="rows of `Get-Service` without their titles", recognises=recognises, read=read)

@@ -31,7 +31,7 @@ _SINGLE_OBJECT_KINDS = ("computer-system", "page-file", "availability-group")
 _MEGABYTE, _GIGABYTE = 1024**2, 1024**3
 
 
-def settings_of(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
+def read_object_signs(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
     """Yield what the objects of one output show by their signs."""
     for kind, command in _COMMANDS.items():
         kind_objects = objects.get(kind, ())

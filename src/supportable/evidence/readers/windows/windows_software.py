@@ -30,7 +30,7 @@ _INTERNAL_DATABASE = re.compile(r"(?i)MSSQL\$MICROSOFT(#|\.\.\.|…)")
 """The Windows Internal Database (`##WID`, earlier `##SSEE`) is a part of Windows. A table cuts off its name."""
 
 
-class Entry(NamedTuple):
+class SoftwareEntry(NamedTuple):
     """A driver, service or library. `title` is its display name. A driver that `has_device` runs a piece of hardware.
 
     `trace` says which of the three it is.
@@ -46,21 +46,21 @@ class Entry(NamedTuple):
     has_device: bool = False
 
 
-def library(path: str, company: str, source: Source) -> Entry:
+def make_library_entry(path: str, company: str, source: Source) -> SoftwareEntry:
     """Return the entry for a file that a process has loaded."""
     file = path.rpartition("\\")[2]
-    return Entry(NameKind.LIBRARY, file, source, is_running=True, company=company, path=path)
+    return SoftwareEntry(NameKind.LIBRARY, file, source, is_running=True, company=company, path=path)
 
 
-def shown_by_services(services: Iterable[NamedResource]) -> Iterator[Observation | ConditionalObservation]:
+def read_service_signs(services: Iterable[NamedResource]) -> Iterator[Observation | ConditionalObservation]:
     """Yield what services show by their signs. Each has the parameter `state`."""
     return read_signs("service", (service for service in services if not _INTERNAL_DATABASE.match(service.name)))
 
 
-def software_in(entries: Iterable[Entry]) -> Iterator[Observation | ConditionalObservation]:
+def software_in(entries: Iterable[SoftwareEntry]) -> Iterator[Observation | ConditionalObservation]:
     """Yield the components of one list, each with its first line that shows it running, or else installed."""
-    known_products: dict[str, tuple[ResolvedComponent, Entry]] = {}
-    unknown_entries: dict[str, Entry] = {}
+    known_products: dict[str, tuple[ResolvedComponent, SoftwareEntry]] = {}
+    unknown_entries: dict[str, SoftwareEntry] = {}
     # A running driver says the most about its product.
     for entry in sorted(entries, key=lambda entry: (not entry.is_running, entry.trace != NameKind.DRIVER)):
         if product := product_of(entry):
@@ -77,10 +77,10 @@ def software_in(entries: Iterable[Entry]) -> Iterator[Observation | ConditionalO
             yield from _component_facts(of_kind(kind, name, short_printable_text(entry.company) or ""), entry)
 
 
-def product_leading(text: str) -> Product | None:
+def product_at_start(text: str) -> Product | None:
     """Return the product whose name a text starts with. A maker's name alone is enough only if the product is named like its maker.
 
-    >>> product_leading("Tanium Client").name, product_leading("McAfee Agent"), product_leading("SQL Server (VEEAM)")
+    >>> product_at_start("Tanium Client").name, product_at_start("McAfee Agent"), product_at_start("SQL Server (VEEAM)")
     ('Tanium', None, None)
     """
     for start, end, product in products_in(text[:_TITLE_MAX])[:1]:
@@ -90,21 +90,21 @@ def product_leading(text: str) -> Product | None:
     return None
 
 
-def in_use(component: ResolvedComponent, source: Source) -> list[Observation]:
+def observe_in_use(component: ResolvedComponent, source: Source) -> list[Observation]:
     """Return the observations of a component that runs outside the kernel, or whose driver is not shown."""
     return [*component.observations(source), Observation(LOADED, True, source, component.item)]
 
 
-def product_of(entry: Entry) -> Product | None:
+def product_of(entry: SoftwareEntry) -> Product | None:
     """Return the product that an entry belongs to, by its name, its title or its company."""
     name = entry.name.rpartition(".")[0] if entry.trace == NameKind.LIBRARY else entry.name
     listed_product = product_by_trace(entry.trace, name) or (
         product_by_trace(entry.trace, entry.title) if entry.trace == NameKind.SERVICE else None
     )
-    return listed_product or product_leading(entry.title) or product_leading(entry.company)
+    return listed_product or product_at_start(entry.title) or product_at_start(entry.company)
 
 
-def _is_third_party(entry: Entry) -> bool:
+def _is_third_party(entry: SoftwareEntry) -> bool:
     """Whether an entry that belongs to no known product is third-party software, judging by its company or else by its path."""
     if not entry.is_running or entry.has_device or entry.trace not in _UNKNOWN_KINDS:
         return False
@@ -115,15 +115,15 @@ def _is_third_party(entry: Entry) -> bool:
     return "\\" in entry.path and not signs_named("file", entry.path) and not signs_named("file", entry.name)
 
 
-def _component_name(entry: Entry) -> str:
+def _component_name(entry: SoftwareEntry) -> str:
     """Return the company of a library, which may load dozens. A driver keeps its own name, as in a list of filters."""
     if entry.trace == NameKind.LIBRARY and (company := short_printable_text(entry.company)):
         return company
     return short_printable_text(entry.name) or ""
 
 
-def _component_facts(component: ResolvedComponent, entry: Entry) -> Iterable[Observation | ConditionalObservation]:
+def _component_facts(component: ResolvedComponent, entry: SoftwareEntry) -> Iterable[Observation | ConditionalObservation]:
     source = entry.source._replace(place=f"{entry.trace} {short_printable_text(entry.name) or component.item}")
     if not entry.is_running:
         return hint_at_installed(component, source)
-    return observe_loaded(component, source) if entry.trace == NameKind.DRIVER else in_use(component, source)
+    return observe_loaded(component, source) if entry.trace == NameKind.DRIVER else observe_in_use(component, source)

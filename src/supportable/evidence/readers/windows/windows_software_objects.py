@@ -14,7 +14,7 @@ from supportable.evidence.readers.naming.signs import NamedResource, read_signs
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
 from supportable.evidence.readers.windows.service_lists import service_state
-from supportable.evidence.readers.windows.windows_software import Entry, product_of, shown_by_services, software_in
+from supportable.evidence.readers.windows.windows_software import SoftwareEntry, product_of, read_service_signs, software_in
 from supportable.facts.component_tables import NameKind
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
@@ -28,7 +28,9 @@ _SIGNED = "nodes.storage_drivers_signed"
 _EXCHANGE = ("exchange-server",)
 
 
-def software(services: Sequence[PowerShellObject], drivers: Sequence[PowerShellObject]) -> Iterator[Observation | ConditionalObservation]:
+def software_facts(
+    services: Sequence[PowerShellObject], drivers: Sequence[PowerShellObject]
+) -> Iterator[Observation | ConditionalObservation]:
     """Yield the components and the signs among the services and drivers of one output."""
     entries = [_make_software_entry(NameKind.SERVICE, service) for service in services]
     # The two WMI classes have the same properties, so a selection of them may be either.
@@ -39,12 +41,12 @@ def software(services: Sequence[PowerShellObject], drivers: Sequence[PowerShellO
     yield from software_in(entries)
     yield from _cluster_parts(drivers)
     yield from _hint_at_forefront(services)
-    yield from shown_by_services(map(_named_service, services))
+    yield from read_service_signs(map(_named_service, services))
     driver_entries = [entry for entry in entries if entry.trace == NameKind.DRIVER]
     yield from read_signs("driver", [(entry.name, entry.source) for entry in driver_entries if entry.is_running])
 
 
-def features(feature_objects: Sequence[PowerShellObject]) -> Iterator[Observation | ConditionalObservation]:
+def feature_facts(feature_objects: Sequence[PowerShellObject]) -> Iterator[Observation | ConditionalObservation]:
     """Yield what the features show by their signs. Each has the parameter `state`."""
     states = ((feature, feature.word("InstallState")) for feature in feature_objects)
     named_features = (
@@ -53,7 +55,7 @@ def features(feature_objects: Sequence[PowerShellObject]) -> Iterator[Observatio
     return read_signs("feature", named_features)
 
 
-def signatures(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]:
+def driver_signature_facts(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield that storage drivers are signed if all drivers are, and the opposite only for a driver of known storage software."""
     place = "Get-AuthenticodeSignature Status"
     if {driver.word("Status") for driver in drivers} == {"Valid"}:
@@ -104,9 +106,9 @@ def _source(ps_object: PowerShellObject) -> Source:
     return Source(ps_object.file, (ps_object.get("Name") or ps_object).line)
 
 
-def _make_software_entry(trace: NameKind, ps_object: PowerShellObject) -> Entry:
+def _make_software_entry(trace: NameKind, ps_object: PowerShellObject) -> SoftwareEntry:
     is_driver = trace == NameKind.DRIVER
-    return Entry(
+    return SoftwareEntry(
         trace=trace,
         name=_name(ps_object),
         source=_source(ps_object),

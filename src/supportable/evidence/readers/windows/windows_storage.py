@@ -26,7 +26,7 @@ _FAT_FILE_SYSTEMS = {"fat", "fat32", "exfat"}
 _FLAGS = {"Compressed": "nodes.data_compressed", "Encrypted": "nodes.data_encrypted_by_efs", "Deduplicated": "nodes.data_deduplicated"}
 
 
-def storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation]:
+def storage_facts(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation]:
     """Yield the facts from the objects of one output."""
     for settings in objects["spaces-direct"]:
         state = settings.get("State")
@@ -82,7 +82,7 @@ def _bus(disk: PowerShellObject) -> str:
     return _BUSES.get(bus, bus)
 
 
-def application_storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
+def application_storage_facts(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | ConditionalObservation]:
     """Yield how an application's program and databases are stored, from the objects that our collector makes for each file or folder.
 
     One database file with `Compressed: True` shows that data is compressed. The opposite needs `False` on every file.
