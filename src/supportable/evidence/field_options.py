@@ -6,7 +6,7 @@ from collections.abc import Collection
 
 from supportable.errors import UsageError, nearest
 from supportable.evidence.names.keys import field_called
-from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD
+from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD_BY_GROUP
 
 
 def resolve_field(text: str, accepted: Collection[str]) -> str:
@@ -20,7 +20,7 @@ def resolve_field(text: str, accepted: Collection[str]) -> str:
         return text
     group, dot, key = text.rpartition(".")
     full_name = field_called(group + dot, key) or ""
-    field = MAIN_FIELD.get(full_name, full_name)
+    field = MAIN_FIELD_BY_GROUP.get(full_name, full_name)
     if field in accepted:
         return field
     closest = nearest(text, accepted)

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.table import names_in
-from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD
+from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD_BY_GROUP
 from supportable.facts.conditions import OPERATORS, PARITIES
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.facts.schema import DIALECT, WORD, Schema, closed_object, deployment_schema, facts_schema, list_of, value_schema
@@ -71,7 +71,7 @@ def _accept_names(part: Schema, name: str) -> None:
             _accept_names(child["items"], name)
         else:
             _accept_names(child, f"{name}.{key}".lstrip("."))
-    if name in MAIN_FIELD and "anyOf" in part:
+    if name in MAIN_FIELD_BY_GROUP and "anyOf" in part:
         part["anyOf"].append({"type": "string", "description": "a product and its release, in words"})
 
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from supportable.errors import DeploymentFileError, Place
 from supportable.evidence.readers.written.deployment_file import with_usual_keys
-from supportable.evidence.readers.written.deployment_node_lists import choose_list, split_nodes
+from supportable.evidence.readers.written.deployment_node_lists import choose_node_list, split_nodes
 from supportable.facts.field_names import NODES
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
@@ -116,7 +116,7 @@ def _respell_node_pair(located: LocatedFile, key: Span, value: Span, nodes: Yaml
     lists, shared = split_nodes(nodes)
     if not lists or (lists == [nodes] and not shared):
         return []
-    pairs = {key.text: _spell_nodes(choose_list(lists, [])[0], json=located.json)}
+    pairs = {key.text: _spell_nodes(choose_node_list(lists, [])[0], json=located.json)}
     pairs |= {name.text: _spell(node, json=located.json) for name, node in shared}
     lines = find_comments(located.text, key.start, value.end)
     if located.root.flow:

@@ -21,9 +21,9 @@ from supportable.errors import ErrorDetail
 from supportable.evidence.names.aliases import choose_field, is_read_whole, letters_of, meanings_of
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.written import read_value
-from supportable.evidence.readers.written.deployment_applications import choose_among_nodes, separate_applications
+from supportable.evidence.readers.written.deployment_applications import choose_main_from_nodes, separate_applications
 from supportable.evidence.readers.written.deployment_details import EDITION, EDITIONS, VERSION, KeyLine
-from supportable.evidence.readers.written.deployment_facts import Line
+from supportable.evidence.readers.written.deployment_facts import FactLocation
 from supportable.evidence.readers.written.deployment_hosts import (
     APPLICATION_FIELDS,
     counts_vms,
@@ -32,10 +32,10 @@ from supportable.evidence.readers.written.deployment_hosts import (
     shows_a_guest,
     shows_hosts,
 )
-from supportable.evidence.readers.written.deployment_keys import NOTES, Rewritten, is_null
+from supportable.evidence.readers.written.deployment_keys import NOTE_KEYS, RewrittenFile, is_null
 from supportable.evidence.readers.written.deployment_lines import read_lines
-from supportable.evidence.readers.written.deployment_node_lists import Pair, choose_list
-from supportable.evidence.readers.written.deployment_values import DESCRIPTION, IN_NODE, NAME, VOTER
+from supportable.evidence.readers.written.deployment_node_lists import Pair, choose_node_list
+from supportable.evidence.readers.written.deployment_values import DESCRIPTION, NAME, NODE_PREFIX, VOTER
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ParsedPhrase, Source
 from supportable.facts.field_names import (
@@ -78,9 +78,9 @@ class FileRewriter:
         lines = self._drop_false_node_lists(read_lines(tree.pairs, prefix=""))
         list_lines = [line for line in lines if line.field == NODES]
         self.lines = [line for line in lines if line.field != NODES]
-        self.node_lists = choose_list([line.value for line in list_lines], self.problems)
+        self.node_lists = choose_node_list([line.value for line in list_lines], self.problems)
         self.node_keys = [(line.key.text, NODES) for line in list_lines if line.key.text != NODES]
-        self.node_lines = [line for item in self._list_node_items() for line in read_lines(item.pairs, IN_NODE)]
+        self.node_lines = [line for item in self._list_node_items() for line in read_lines(item.pairs, NODE_PREFIX)]
 
         # What the file as a whole is about.
         every_line = [*self.lines, *self.node_lines]
@@ -96,7 +96,7 @@ class FileRewriter:
         """Return the lines without the field `nodes` on those that only seem to list them."""
         if any(map(shows_a_guest, lines)):
             # The hosts of a platform are not the nodes of the cluster that runs on it: `hypervisor: {type: ESXi, hosts: 3}`.
-            lines = [line.rewrite("notes") if line.field == NODES and HYPERVISOR in line.about else line for line in lines]
+            lines = [line.rewrite("notes") if line.field == NODES and HYPERVISOR in line.product_fields else line for line in lines]
         for line in filter(_describes_machines, lines):
             self._leave_unread(line.key.text, line, UNKNOWN_KEY)
         lines = [line for line in lines if not _describes_machines(line)]
@@ -104,10 +104,10 @@ class FileRewriter:
             lines = [line.rewrite(DESCRIPTION) if counts_vms(line) else line for line in lines]
         return lines
 
-    def rewrite(self) -> Rewritten:
+    def rewrite(self) -> RewrittenFile:
         lines = self._set_other_applications_aside(list(self._read_names(self.lines)))
         lines = self._choose_application(lines)
-        self.main_lines = [*lines, *choose_among_nodes(lines, self.node_lines)]
+        self.main_lines = [*lines, *choose_main_from_nodes(lines, self.node_lines)]
         self.products_with_release = _list_products_with_release([*self.main_lines, *self.node_lines])
         lines = list(self._keep_products_with_release(lines))
         lines = self._drop_parts_of_hosts(lines)
@@ -115,22 +115,22 @@ class FileRewriter:
         pairs += [(YamlScalar(NODES, nodes.place), self._rewrite_nodes(nodes)) for nodes in self.node_lists]
         return self._summarise(self.tree._replace(pairs=pairs), lines)
 
-    def _summarise(self, tree: YamlMapping, top_lines: Sequence[KeyLine]) -> Rewritten:
-        note_lines = [line for line in self.renamed if line.field in NOTES]
-        fact_lines = [line for line in self.renamed if line.field not in NOTES]
+    def _summarise(self, tree: YamlMapping, top_lines: Sequence[KeyLine]) -> RewrittenFile:
+        note_lines = [line for line in self.renamed if line.field in NOTE_KEYS]
+        fact_lines = [line for line in self.renamed if line.field not in NOTE_KEYS]
         unread_keys = [line.key.text for line in note_lines if not _is_empty(line)]
         # A line such as `memory: 64 GB` became a note, which is still searched for facts.
         remarks = [line.key for line in note_lines if line.field == "notes" and _takes_remarks(line)]
         product_lines = [(line.key, line.value) for line in top_lines if _says_more_than_a_product(line)]
-        guesses = [(line.shown, line.field) for line in fact_lines if _is_guess(line)]
+        guesses = [(line.as_written, line.field) for line in fact_lines if _is_guess(line)]
         aliases = [(line.key.text, line.field) for line in fact_lines if line.key.text != line.field]
-        return Rewritten(
+        return RewrittenFile(
             tree,
             tuple(self.readings),
             tuple(self.problems),
             unread_keys=tuple(unread_keys),
             remarks=tuple(remarks),
-            with_products=tuple(product_lines),
+            product_lines=tuple(product_lines),
             guesses=tuple(guesses),
             aliases=(*aliases, *self.node_keys),
             unknown_software=tuple(self.unknown_software),
@@ -161,13 +161,13 @@ class FileRewriter:
             return item
         name = item.get("name")
         node = name.text if isinstance(name, YamlScalar) else ""
-        lines = self._set_other_applications_aside(read_lines(item.pairs, IN_NODE), file_lines=self.main_lines, node=node)
+        lines = self._set_other_applications_aside(read_lines(item.pairs, NODE_PREFIX), file_lines=self.main_lines, node=node)
         lines = list(self._keep_products_with_release(lines))
         for line in lines:
             if line.field == VOTER:
                 hint = "remove it from the list, and write `witness: qdevice`, `witness: file share` or `arbitrator: yes`"
-                self.problems.append(ErrorDetail(f"a machine with `{line.shown}` is not a node", line.key.place, hint))
-        return item._replace(pairs=self._build_pairs([line for line in lines if line.field != VOTER], IN_NODE))
+                self.problems.append(ErrorDetail(f"a machine with `{line.as_written}` is not a node", line.key.place, hint))
+        return item._replace(pairs=self._build_pairs([line for line in lines if line.field != VOTER], NODE_PREFIX))
 
     def _read_names(self, lines: Sequence[KeyLine]) -> Iterator[KeyLine]:
         """Tell the names that the user gave from the names of products, where a key takes both."""
@@ -223,7 +223,7 @@ class FileRewriter:
                 kept_lines.append(line)
                 continue
             # `application: Acme Shop` is dropped, and the answer shows it as read to mean its database.
-            reading = _interpret(database)._replace(typed=line.shown, warning=f"`{line.text}` itself was not checked")
+            reading = _interpret(database)._replace(typed=line.as_written, warning=f"`{line.text}` itself was not checked")
             if product in FIELDS[SERVES].values:
                 kept_lines.append(line.rewrite(SERVES, str(product)))
             elif product not in (None, "other"):
@@ -238,7 +238,7 @@ class FileRewriter:
         for line in lines:
             product = _product_of(line) if line.field == WORKLOAD_PRODUCT else None
             if product is not None and self.products_with_release and product not in self.products_with_release:
-                self._leave_unread(line.shown, line, UNKNOWN_KEY)
+                self._leave_unread(line.as_written, line, UNKNOWN_KEY)
             else:
                 yield line
 
@@ -270,17 +270,17 @@ class FileRewriter:
             if not line.detail or line.field:
                 yield line
             elif line.detail == EDITION:
-                editions = EDITIONS if self.has_application and OS_RELEASE not in line.about else EDITIONS[::-1]
+                editions = EDITIONS if self.has_application and OS_RELEASE not in line.product_fields else EDITIONS[::-1]
                 yield line.rewrite(choose_field(line.text, editions) or editions[0])
-            elif line.detail == VERSION and line.about and line.about[0] in _VERSION_FIELD_BY_NAME_FIELD:
-                yield line.rewrite(_VERSION_FIELD_BY_NAME_FIELD[line.about[0]])
+            elif line.detail == VERSION and line.product_fields and line.product_fields[0] in _VERSION_FIELD_BY_NAME_FIELD:
+                yield line.rewrite(_VERSION_FIELD_BY_NAME_FIELD[line.product_fields[0]])
             elif not any(line.text in other.text.split() for other in lines if other.field in _VERSION_FIELD_BY_NAME_FIELD):
                 # A number may be the release that decides, so it cannot be accepted as an unknown key can.
-                typed, field = (line.shown, LOOSE_VERSION) if any(map(str.isdigit, line.text)) else (line.key.text, UNKNOWN_KEY)
+                typed, field = (line.as_written, LOOSE_VERSION) if any(map(str.isdigit, line.text)) else (line.key.text, UNKNOWN_KEY)
                 self._leave_unread(typed, line, field)
 
     def _leave_unread(self, typed: str, line: KeyLine, field: str) -> None:
-        self.readings.append(ParsedPhrase(typed, "", (), Line(line.key.place, field).source, field=field))
+        self.readings.append(ParsedPhrase(typed, "", (), FactLocation(line.key.place, field).source, field=field))
 
     def _assign_hypervisor_field(self, line: KeyLine) -> KeyLine:
         """Read a hypervisor as what the nodes run on if the file describes guests, and as what they run if it lists hosts."""
@@ -288,7 +288,7 @@ class FileRewriter:
             # Hosts are physical machines that do have a hypervisor.
             return line.rewrite(VIRTUAL)
         # `platform: ESXi 8` is below the nodes if they run something else. `os: ESXi 8` never is.
-        may_be_platform = line.field == OS_RELEASE and line.named == HYPERVISOR and letters_of(line.key.text) != "os"
+        may_be_platform = line.field == OS_RELEASE and line.field_by_value == HYPERVISOR and letters_of(line.key.text) != "os"
         if may_be_platform and self.has_guests:
             return line.rewrite(HYPERVISOR)
         if line.field != HYPERVISOR or not choose_field(line.text, (HYPERVISOR,)):
@@ -303,7 +303,7 @@ class FileRewriter:
 
 
 def _says_physical(line: KeyLine) -> bool:
-    is_platform = HYPERVISOR in (line.field, line.named) and VIRTUAL in meanings_of(line.key.text)
+    is_platform = HYPERVISOR in (line.field, line.field_by_value) and VIRTUAL in meanings_of(line.key.text)
     return is_platform and _states_field_exactly(line, VIRTUAL) and read_value(line.text, VIRTUAL).stated[VIRTUAL] is False
 
 
@@ -382,7 +382,7 @@ def _has_release_elsewhere(line: KeyLine, lines: Sequence[KeyLine]) -> bool:
 def _interpret(line: KeyLine) -> ParsedPhrase:
     facts = read_value(line.text, line.field).facts
     place = line.value.place
-    return ParsedPhrase(line.shown, describe_values(facts), tuple(facts.items()), Source(place.file, place.line, line.field))
+    return ParsedPhrase(line.as_written, describe_values(facts), tuple(facts.items()), Source(place.file, place.line, line.field))
 
 
 def _merge_components(lines: list[KeyLine]) -> list[KeyLine]:

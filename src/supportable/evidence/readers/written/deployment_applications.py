@@ -25,14 +25,14 @@ from supportable.evidence.names.applications import (
 )
 from supportable.evidence.names.written import Facts, read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
-from supportable.evidence.readers.written.deployment_facts import Line
-from supportable.evidence.readers.written.deployment_keys import COUNTS_OF_APPLICATIONS
+from supportable.evidence.readers.written.deployment_facts import FactLocation
+from supportable.evidence.readers.written.deployment_keys import APPLICATION_COUNT_FIELDS
 from supportable.evidence.readers.written.deployment_software import (
     are_programs,
-    list_stating_facts,
+    list_programs_with_facts,
     list_unknown_software,
     rewrite_as_fact,
-    split_numbered,
+    split_versioned_names,
 )
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import ABSENT, Absence, Value
@@ -44,7 +44,7 @@ from supportable.files.yaml_nodes import YamlList, YamlScalar
 _APPLICATION_NAME_FIELDS = (WORKLOAD_PRODUCT, NODE_WORKLOAD_RELEASE)
 
 
-class Separated(NamedTuple):
+class SeparatedApplications(NamedTuple):
     """The lines with one application, and the programs beside it. `unknown` are the names of those that no pack knows."""
 
     lines: list[KeyLine]
@@ -52,21 +52,21 @@ class Separated(NamedTuple):
     unknown: list[YamlScalar]
 
 
-def separate_applications(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine] = (), node: str = "") -> Separated:
+def separate_applications(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine] = (), node: str = "") -> SeparatedApplications:
     """Return the lines of a file without its other applications. For the lines of a `node`, `file_lines` has those of the whole file."""
     split_lines = _drop_denials([part for line in lines for part in _split_line(line)])
     unknown_lines = list_unknown_software(split_lines, file_lines)
     known_lines = [line for line in split_lines if line not in unknown_lines]
     program_lines = [*_list_other_releases(known_lines, file_lines), *unknown_lines]
-    programs = [Program(line.text, Line(line.value.place, line.key.text).source, node=node) for line in program_lines]
-    fact_lines = [] if node else list_stating_facts(unknown_lines, split_lines)
+    programs = [Program(line.text, FactLocation(line.value.place, line.key.text).source, node=node) for line in program_lines]
+    fact_lines = [] if node else list_programs_with_facts(unknown_lines, split_lines)
     names = [YamlScalar(line.text, line.value.place) for line in unknown_lines if line not in fact_lines]
     kept_lines = [line for line in split_lines if line not in program_lines]
     kept_lines += map(rewrite_as_fact, fact_lines)
-    return Separated(kept_lines, programs, names)
+    return SeparatedApplications(kept_lines, programs, names)
 
 
-def choose_among_nodes(lines: Sequence[KeyLine], node_lines: Sequence[KeyLine]) -> list[KeyLine]:
+def choose_main_from_nodes(lines: Sequence[KeyLine], node_lines: Sequence[KeyLine]) -> list[KeyLine]:
     """Return the line of a node that names the main application, if the file has none and its nodes name different products."""
     applications = [line for line in node_lines if line.field in _APPLICATION_NAME_FIELDS]
     release_lines = [line for line in applications if read_application(line.text)]
@@ -105,7 +105,7 @@ def _drop_denials(lines: list[KeyLine]) -> list[KeyLine]:
 
 def _split_line(line: KeyLine) -> Iterator[KeyLine]:
     """Yield a line for each application, if the line lists releases. Otherwise yield the line."""
-    if line.field not in (WORKLOAD_PRODUCT, *COUNTS_OF_APPLICATIONS):
+    if line.field not in (WORKLOAD_PRODUCT, *APPLICATION_COUNT_FIELDS):
         yield line
         return
     items = line.value.items if isinstance(line.value, YamlList) else [line.value]
@@ -120,13 +120,13 @@ def _split_line(line: KeyLine) -> Iterator[KeyLine]:
 
 
 def _split_name(name: YamlScalar) -> list[YamlScalar]:
-    texts = split_applications(name.text) or split_numbered(name.text) or [name.text.strip()]
+    texts = split_applications(name.text) or split_versioned_names(name.text) or [name.text.strip()]
     return [name._replace(text=text) for text in texts]
 
 
 def _lists_releases(line: KeyLine, pieces: Sequence[YamlScalar]) -> bool:
     releases = [piece for piece in pieces if read_application(piece.text)]
-    if line.field in COUNTS_OF_APPLICATIONS:
+    if line.field in APPLICATION_COUNT_FIELDS:
         # `databases: [sql2014, hr]` has the names of databases.
         return any(" " in piece.text for piece in releases)
     # The reader of values knows a list with one release, such as `[SQL Server 2019, Enterprise]`.

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from supportable.errors import ErrorDetail, Place, nearest
 from supportable.evidence.names.written import read_value
-from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
+from supportable.evidence.readers.written.deployment_facts import FactLocation, WrittenFacts
 from supportable.facts.component_tables import component_kinds, kind_named, products_in
 from supportable.facts.fact import Observation, ParsedPhrase, Source
 from supportable.facts.field_names import REPLICATION, REPLICATION_PRODUCT
@@ -63,7 +63,7 @@ def _record_loaded(typed_name: YamlScalar, item: str, facts: WrittenFacts) -> No
         facts.problems.append(ErrorDetail(f"`{typed_name.text}` is not a value of `{LOADED}`", typed_name.place, "write `yes` or `no`"))
 
 
-def record_products(text: str, field: str, line: Line, facts: WrittenFacts) -> str | None:
+def record_products(text: str, field: str, line: FactLocation, facts: WrittenFacts) -> str | None:
     """Record the products mentioned in a field's value. Return the remaining text, or `None` if nothing remains."""
     from supportable.evidence.names.descriptions import describe_values
 
@@ -106,7 +106,7 @@ def _read_entry(entry: YamlNode, facts: WrittenFacts) -> dict[str, YamlScalar]:
             if suggestion:
                 problems.append(error)
             else:
-                facts.leave_unread(name, Line(key.place, UNKNOWN_KEY), error)
+                facts.leave_unread(name, FactLocation(key.place, UNKNOWN_KEY), error)
         elif not isinstance(node, YamlScalar):
             problems.append(ErrorDetail(f"`{THIRD_PARTY}.{key.text}` takes a single value", node.place, "write one item for each product"))
         elif node.text.strip() and (node.quoted or node.text not in ("null", "none")):

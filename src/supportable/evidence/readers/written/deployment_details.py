@@ -33,13 +33,13 @@ class KeyLine(NamedTuple):
     is_renamed: bool = False
     is_understood: bool = False
     """Whether key and value can be read without any rewriting."""
-    named: str = ""
+    field_by_value: str = ""
     """If it is understood, the field that its value alone would choose: the hypervisor for `platform: ESXi 8`."""
     is_head: bool = False
     """Whether the other lines of its mapping describe this product, as for `engine` in `{engine: PostgreSQL, version: 16}`."""
     detail: str = ""
     """`VERSION`, `UPDATE` or `EDITION`, if the line gives that for a product on another line."""
-    about: tuple[str, ...] = ()
+    product_fields: tuple[str, ...] = ()
     """For a detail, the fields that may name its product. For a node list inside a product's mapping, that product's field."""
     written: str = ""
     """The user's words, if the answer is to say how they were read."""
@@ -52,10 +52,10 @@ class KeyLine(NamedTuple):
     @property
     def is_bare_edition(self) -> bool:
         """Whether it is an edition whose key names no product."""
-        return self.detail == EDITION and not self.about
+        return self.detail == EDITION and not self.product_fields
 
     @property
-    def shown(self) -> str:
+    def as_written(self) -> str:
         """The line as it was written."""
         return self.written or f"{self.key.text}: {self.text}"
 
@@ -66,7 +66,7 @@ class KeyLine(NamedTuple):
     def rewrite(self, field: str, text: str | None = None) -> KeyLine:
         """Return the line for another field, or with another value, which the answer will mention."""
         value = self.value if text is None else YamlScalar(text, self.value.place)
-        return self.rename(field)._replace(value=value, written=self.shown, is_head=self.is_head)
+        return self.rename(field)._replace(value=value, written=self.as_written, is_head=self.is_head)
 
 
 def join_details(lines: list[KeyLine], node_lines: Sequence[KeyLine] = ()) -> list[KeyLine]:
@@ -80,7 +80,9 @@ def join_details(lines: list[KeyLine], node_lines: Sequence[KeyLine] = ()) -> li
         for product_index in _find_products(line_by_position, position):
             product = line_by_position[product_index]
             if text := _join_name_and_detail(product, detail):
-                line_by_position[product_index] = product.rewrite(product.field, text)._replace(written=f"{product.shown}, {detail.shown}")
+                line_by_position[product_index] = product.rewrite(product.field, text)._replace(
+                    written=f"{product.as_written}, {detail.as_written}"
+                )
                 del line_by_position[position]
                 break
     return list(line_by_position.values())
@@ -95,12 +97,12 @@ def _is_edition_on_nodes(line: KeyLine, node_lines: Sequence[KeyLine]) -> bool:
 def _find_products(lines: dict[int, KeyLine], detail_index: int) -> list[int]:
     """Return the positions of the lines that the detail at `detail_index` may be about, beginning with the nearest one above it."""
     detail = lines[detail_index]
-    fields = detail.about or (*PRODUCT_KINDS, NODE_WORKLOAD_RELEASE)
+    fields = detail.product_fields or (*PRODUCT_KINDS, NODE_WORKLOAD_RELEASE)
     products = []
     for index, line in lines.items():
         names_product = line.field in fields and line.text and not line.detail
         # A bare `version` is never about a product outside its own mapping.
-        is_in_reach = detail.about or line.prefix == detail.prefix or line.is_head
+        is_in_reach = detail.product_fields or line.prefix == detail.prefix or line.is_head
         if names_product and is_in_reach:
             products.append(index)
 

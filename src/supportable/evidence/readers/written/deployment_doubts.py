@@ -18,7 +18,7 @@ from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.names.written import Facts, WrittenValue, read_value
-from supportable.evidence.readers.written.deployment_facts import Entry, Line, WrittenFacts
+from supportable.evidence.readers.written.deployment_facts import FactLocation, FileEntry, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import is_null
 from supportable.facts.fact import NOT_UNDERSTOOD, THIS_MACHINE, NameList, Observation, ParsedPhrase, UnclearInput
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, OS_RELEASE, WORKLOAD_RELEASE
@@ -34,7 +34,7 @@ def record_assumed(node: YamlNode, facts: WrittenFacts) -> None:
     stated = facts.values()
     for key, values in _read_fields(ASSUMED, node, facts):
         if key.text not in stated:
-            line, text = Line(key.place, ASSUMED), describe_values(values)
+            line, text = FactLocation(key.place, ASSUMED), describe_values(values)
             facts.imply(values, None, line)
             facts.add(ParsedPhrase(ASSUMED, text, tuple(values.items()), line.source, implied=True, warning=f"assumed: {text}"))
 
@@ -70,12 +70,12 @@ def _record_unknown(parts: dict[str, YamlNode], facts: WrittenFacts) -> bool:
         key = field_name = field.text
     else:
         return False
-    facts.add(ParsedPhrase(redact_typed(unknown.text), "", (), Line(unknown.place, key).source, field=field_name))
+    facts.add(ParsedPhrase(redact_typed(unknown.text), "", (), FactLocation(unknown.place, key).source, field=field_name))
     return True
 
 
 def _record_unclear_text(typed: YamlScalar, parts: dict[str, YamlNode], facts: WrittenFacts) -> None:
-    line = Line(typed.place, UNCLEAR)
+    line = FactLocation(typed.place, UNCLEAR)
     if not parts:
         facts.add(NameList(UNCLEAR, (redact_typed(typed.text),), line.source))
     if "leaves_open" in parts:
@@ -93,7 +93,7 @@ def _record_unclear_text(typed: YamlScalar, parts: dict[str, YamlNode], facts: W
             facts.add(doubt._replace(item=THIS_MACHINE, remedy="Write what each node runs in place of these words."))
 
 
-def _record_open_fields(node: YamlNode, typed: str, line: Line, facts: WrittenFacts) -> None:
+def _record_open_fields(node: YamlNode, typed: str, line: FactLocation, facts: WrittenFacts) -> None:
     """Record the fields that some input should have shown."""
     items = node.items if isinstance(node, YamlList) else [node]
     fields = tuple(item.text if isinstance(item, YamlScalar) else "" for item in items)
@@ -104,7 +104,7 @@ def _record_open_fields(node: YamlNode, typed: str, line: Line, facts: WrittenFa
         facts.problems.append(ErrorDetail("`leaves_open` must be a list of fields", node.place, hint))
 
 
-def read_accepted(node: YamlNode, entries: Sequence[Entry], problems: list[ErrorDetail]) -> Iterator[NameList]:
+def read_accepted(node: YamlNode, entries: Sequence[FileEntry], problems: list[ErrorDetail]) -> Iterator[NameList]:
     """Yield the names under `accept_unchecked`: a list, or one text with commas."""
     names = []
     for item in node.items if isinstance(node, YamlList) else [node]:
@@ -121,7 +121,7 @@ def read_accepted(node: YamlNode, entries: Sequence[Entry], problems: list[Error
             if feature and not is_among(feature, names):
                 names.append(feature)
     if names:
-        yield NameList(ACCEPT_UNCHECKED, tuple(names), Line(node.place, ACCEPT_UNCHECKED).source)
+        yield NameList(ACCEPT_UNCHECKED, tuple(names), FactLocation(node.place, ACCEPT_UNCHECKED).source)
 
 
 def _read_fields(name: str, node: YamlNode, facts: WrittenFacts) -> Iterator[tuple[YamlScalar, Facts]]:
@@ -141,7 +141,7 @@ def _read_fields(name: str, node: YamlNode, facts: WrittenFacts) -> Iterator[tup
             yield key, value.stated
 
 
-def doubt_name(name: str, line: Line, facts: WrittenFacts) -> None:
+def doubt_name(name: str, line: FactLocation, facts: WrittenFacts) -> None:
     """Record that a node may run the release that its name has: `db1 (Windows Server 2016)`."""
     mentioned_facts = mentions_in(name[:_NAME_MAX]).fields
     possible_values = {field: value for field, value in mentioned_facts.items() if FIELDS[field].listing == NODES}

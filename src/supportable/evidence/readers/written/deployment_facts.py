@@ -26,12 +26,12 @@ from supportable.facts.programs import Program
 from supportable.facts.versions import version_key
 from supportable.files.yaml_nodes import YamlNode, YamlScalar
 
-Entry = Observation | NameList | ParsedPhrase | Program | UnclearInput
+FileEntry = Observation | NameList | ParsedPhrase | Program | UnclearInput
 
 NAMED_BY = "the vocabulary of the packs"
 
 
-class Line(NamedTuple):
+class FactLocation(NamedTuple):
     """The location of a fact, its key, and the user's `words`: `RHEL 9.4`, but `None` for an identifier such as `rhel-9`."""
 
     place: Place
@@ -47,21 +47,21 @@ class _Statement(NamedTuple):
     """A field's value, and the line that gave it."""
 
     value: Value | Absence
-    line: Line
+    line: FactLocation
 
 
-class LeftValue(NamedTuple):
+class LeftoverValue(NamedTuple):
     """A value with words that are no known names. `deployment_leftovers.py` tries them again, and may report `error`."""
 
     value: WrittenValue
     """What the known names in `text` gave, and its unread words."""
     text: str
-    line: Line
+    line: FactLocation
     item: str | None
     error: str = ""
 
 
-class LeftKey(NamedTuple):
+class LeftoverKey(NamedTuple):
     """A line in the group `prefix` whose key is no field."""
 
     key: YamlScalar
@@ -70,16 +70,16 @@ class LeftKey(NamedTuple):
     item: str | None
 
 
-class LeftLines(NamedTuple):
+class Leftovers(NamedTuple):
     """The lines that are left until the rest of the file is read, because their meaning depends on it.
 
     `features` are items of `uses`, each with its value if it has one. `remarks` are lines such as `memory: 64 GB`.
     """
 
-    values: list[LeftValue]
+    values: list[LeftoverValue]
     features: list[tuple[YamlScalar, YamlNode | None]]
-    keys: list[LeftKey]
-    remarks: list[LeftKey]
+    keys: list[LeftoverKey]
+    remarks: list[LeftoverKey]
 
 
 class WrittenFacts:
@@ -91,30 +91,30 @@ class WrittenFacts:
         self.unknown_software: list[YamlScalar] = []
         # After a syntax problem such as a duplicate key, do not report the resulting conflicts as well.
         self._has_syntax_problems = bool(problems)
-        self._entries: list[Entry] = []
+        self._entries: list[FileEntry] = []
         self._statements: dict[tuple[str | None, str], _Statement] = {}
         """By item and field, the statement with which later ones must agree."""
         self._values_by_field: dict[str, dict[Value | Absence, None]] = {}
         """The values of each field over all items, as an ordered set."""
         # These wait for `observations`: (item, field, value, line) and (field, value, line).
-        self._implied: list[tuple[str | None, str, Value | Absence, Line]] = []
-        self._for_all_nodes: list[tuple[str, Value | Absence, Line]] = []
+        self._implied: list[tuple[str | None, str, Value | Absence, FactLocation]] = []
+        self._for_all_nodes: list[tuple[str, Value | Absence, FactLocation]] = []
         # The lines that name an application, and those among them whose application runs beside the main one.
-        self._applications: dict[Observation, Line] = {}
-        self._side_lines: set[Line] = set()
+        self._applications: dict[Observation, FactLocation] = {}
+        self._side_lines: set[FactLocation] = set()
 
-    def add(self, entry: Entry) -> None:
+    def add(self, entry: FileEntry) -> None:
         """Record an entry that cannot conflict with other lines."""
         self._entries.append(entry)
 
-    def leave_unread(self, typed: str, line: Line, error: ErrorDetail) -> None:
+    def leave_unread(self, typed: str, line: FactLocation, error: ErrorDetail) -> None:
         """Record a statement that gives no fact, or in a strict reading its `error`."""
         if self.is_strict or not typed.strip():
             self.problems.append(error)
         else:
             self.add(ParsedPhrase(" ".join(typed.split()), "", (), line.source, field=line.key))
 
-    def record(self, field: str, item: str | None, value: Value | Absence, line: Line) -> None:
+    def record(self, field: str, item: str | None, value: Value | Absence, line: FactLocation) -> None:
         """Record a field's value. A node field without an `item` applies to all nodes."""
         self._track_application(field, value, line)
         if self._side_lines and self._is_of_side_application(field, line):
@@ -139,14 +139,14 @@ class WrittenFacts:
         self._values_by_field.setdefault(field, {})[value] = None
         self._entries.append(Observation(field, value, line.source, item, written=line.words, named_by=NAMED_BY if line.words else None))
 
-    def _track_application(self, field: str, value: Value | Absence, line: Line) -> None:
+    def _track_application(self, field: str, value: Value | Absence, line: FactLocation) -> None:
         """If a fact names an application, note it and bring `_side_lines` up to date."""
         if field in NAMING_FIELDS and not self.is_strict:
             self._applications[Observation(field, value, line.source, written=line.words)] = line
             if self._side_lines or value not in self._values_by_field.get(field, ()):
                 self._forget_side_applications()
 
-    def _is_of_side_application(self, field: str, line: Line) -> bool:
+    def _is_of_side_application(self, field: str, line: FactLocation) -> bool:
         return line in self._side_lines and describes_application(field)
 
     def _forget_side_applications(self) -> None:
@@ -167,7 +167,7 @@ class WrittenFacts:
         """Return the item for which a line inside it sets a field, or `None` if it sets it for the whole deployment."""
         return item if FIELDS[field].listing or field in NODE_FIELD_OF else None
 
-    def imply(self, fields: Mapping[str, Value | Absence], item: str | None, line: Line) -> None:
+    def imply(self, fields: Mapping[str, Value | Absence], item: str | None, line: FactLocation) -> None:
         """Record values that a name implies."""
         for field, value in fields.items():
             self._track_application(field, value, line)
@@ -201,7 +201,7 @@ class WrittenFacts:
         """Return whether the file has a complete list of nodes."""
         return any(isinstance(entry, NameList) and entry.listing == "nodes" for entry in self._entries)
 
-    def observations(self) -> Iterator[Entry]:
+    def observations(self) -> Iterator[FileEntry]:
         """Finish the file, and yield all its entries. This records the facts that were waiting, so call it once, and last."""
         if self._for_all_nodes or self._implied:
             self._record_shared_and_implied()
@@ -276,7 +276,7 @@ class WrittenFacts:
         self.problems.append(ErrorDetail(message, line.place, hint))
 
 
-def _observes(entry: Entry, item: str | None, field: str) -> bool:
+def _observes(entry: FileEntry, item: str | None, field: str) -> bool:
     return isinstance(entry, Observation) and (entry.item, entry.field) == (item, field)
 
 

@@ -19,16 +19,16 @@ from supportable.errors import DeploymentFileError, ErrorDetail
 from supportable.evidence.names.own_names import OwnName, names_in_file
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.evidence.readers.written.deployment_facts import Entry
+from supportable.evidence.readers.written.deployment_facts import FileEntry
 from supportable.evidence.readers.written.deployment_keys import (
-    REMARKS,
-    Rewritten,
+    COMMENT_KEYS,
+    RewrittenFile,
     has_usual_keys,
     is_null,
 )
 from supportable.evidence.readers.written.deployment_mentions import list_mentions
 from supportable.evidence.readers.written.deployment_recognition import recognises
-from supportable.evidence.readers.written.deployment_walk import Walk
+from supportable.evidence.readers.written.deployment_walk import DeploymentWalk
 from supportable.facts.asides import KeyNotes
 from supportable.facts.fact import NameList, Observation, ParsedPhrase, SourceKind, UnclearInput
 from supportable.facts.field_names import NODES, SERVICE
@@ -41,17 +41,17 @@ _REPLICAS = "workload.replicas"
 _CONFIGURATION_ONLY = "workload.configuration_only_replica"
 
 
-def read(evidence: Evidence) -> list[Entry]:
+def read(evidence: Evidence) -> list[FileEntry]:
     """Return the observations of one deployment file; raise `DeploymentFileError` with all problems."""
     rewritten, syntax_problems = _parse(evidence)
     problems = list(syntax_problems)
-    observations = list(_observe(Walk(rewritten, problems, in_pack=False))) if rewritten else []
+    observations = list(_observe(DeploymentWalk(rewritten, problems, in_pack=False))) if rewritten else []
     if problems:
         raise DeploymentFileError(problems)
     return [*observations, *infer_unstated(rewritten, observations)] if rewritten else []
 
 
-def infer_unstated(rewritten: Rewritten, entries: Sequence[Entry]) -> list[Observation | ParsedPhrase]:
+def infer_unstated(rewritten: RewrittenFile, entries: Sequence[FileEntry]) -> list[Observation | ParsedPhrase]:
     """Return what the observations of a whole file imply, if they name no cluster software and are not about hosts."""
     if any(map(_rules_out_inference, entries)):
         return []
@@ -61,7 +61,7 @@ def infer_unstated(rewritten: Rewritten, entries: Sequence[Entry]) -> list[Obser
     return list(infer(entries, counts_nodes=isinstance(rewritten.tree.get("nodes"), YamlScalar)))
 
 
-def _rules_out_inference(entry: Entry) -> bool:
+def _rules_out_inference(entry: FileEntry) -> bool:
     if type(entry) is Observation:
         return entry.field in (SERVICE, "nodes.hypervisor_host") and bool(entry.value)
     if type(entry) is UnclearInput:
@@ -76,7 +76,7 @@ def deployment_name(evidence: Evidence) -> str | None:
     return name_in(rewritten) if rewritten else None
 
 
-def name_in(rewritten: Rewritten) -> str | None:
+def name_in(rewritten: RewrittenFile) -> str | None:
     """Return the value of `deployment:`, or `None`."""
     name = rewritten.tree.get("deployment")
     return name.text if isinstance(name, YamlScalar) and not is_null(name) else None
@@ -95,7 +95,7 @@ def key_notes(evidence: Evidence) -> KeyNotes:
         return KeyNotes()
     # In the rewritten file, other keys are called `notes` too, so the author's own notes are looked up in the original.
     tree, _ = _read_tree(evidence) if rewritten.unread_keys else (rewritten.tree, ())
-    walk = Walk(rewritten, [], in_pack=False)
+    walk = DeploymentWalk(rewritten, [], in_pack=False)
     if rewritten.remarks:
         walk.read()  # This fills `read_keys`.
     unread = [key for key in rewritten.unread_keys if key not in walk.read_keys]
@@ -107,7 +107,7 @@ def _remark_keys(node: YamlNode | None) -> Iterator[str]:
     for item in node.items if isinstance(node, YamlList) else ():
         yield from _remark_keys(item)
     for key, child in node.pairs if isinstance(node, YamlMapping) else ():
-        if key.text.casefold() not in REMARKS:
+        if key.text.casefold() not in COMMENT_KEYS:
             yield from _remark_keys(child)
         elif not is_null(child):
             yield key.text
@@ -120,7 +120,7 @@ def aliases_in(evidence: Evidence) -> dict[str, str]:
 
 
 @partial(per_catalogue, maxsize=1)
-def _parse(evidence: Evidence) -> tuple[Rewritten | None, tuple[ErrorDetail, ...]]:
+def _parse(evidence: Evidence) -> tuple[RewrittenFile | None, tuple[ErrorDetail, ...]]:
     """Parse a file once for its name and its observations."""
     tree, problems = _read_tree(evidence)
     if isinstance(tree, YamlMapping):
@@ -137,37 +137,37 @@ def _read_tree(evidence: Evidence) -> tuple[YamlNode | None, list[ErrorDetail]]:
     return parse_yaml_tree(evidence.text, evidence.name)
 
 
-def with_usual_keys(tree: YamlMapping) -> Rewritten:
+def with_usual_keys(tree: YamlMapping) -> RewrittenFile:
     """Return a parsed file without its passwords, and with the usual keys in place of their aliases."""
     cleaned = _clean_table(tree)
     names = tuple(names_in_file(cleaned))
     if has_usual_keys(cleaned):
-        return Rewritten(cleaned, names=names)
+        return RewrittenFile(cleaned, names=names)
     # Imported lazily for fast startup: most files have the usual keys.
     from supportable.evidence.readers.written.deployment_aliases import FileRewriter
 
     return FileRewriter(cleaned).rewrite()._replace(names=names)
 
 
-def observe(tree: YamlMapping, problems: list[ErrorDetail], *, in_pack: bool = False, is_strict: bool = True) -> Iterator[Entry]:
+def observe(tree: YamlMapping, problems: list[ErrorDetail], *, in_pack: bool = False, is_strict: bool = True) -> Iterator[FileEntry]:
     """Yield the observations in a parsed deployment file, and append any problems to `problems`.
 
     For a rule's example, `in_pack` gives `none` the meaning that it has in the rule's conditions: absent, also for a yes/no field.
     An example has no aliases. Unless it `is_strict`, unknown keys are left unread, as in a file.
     """
-    rewritten = Rewritten(_clean_table(tree)) if in_pack else with_usual_keys(tree)
-    return _observe(Walk(rewritten, problems, in_pack=in_pack, is_strict=is_strict))
+    rewritten = RewrittenFile(_clean_table(tree)) if in_pack else with_usual_keys(tree)
+    return _observe(DeploymentWalk(rewritten, problems, in_pack=in_pack, is_strict=is_strict))
 
 
-def _observe(walk: Walk) -> Iterator[Entry]:
-    rewritten, entries = walk.written, walk.read()
+def _observe(walk: DeploymentWalk) -> Iterator[FileEntry]:
+    rewritten, entries = walk.rewritten, walk.read()
     if not walk.in_pack:
         entries = iter(_count_third_replica(list(entries)))
     walk.problems += rewritten.problems
     # If the rewriting already says how a line was read, the walk's interpretation of its value would repeat that.
     explained = {_reading_key(reading) for reading in rewritten.readings if isinstance(reading, ParsedPhrase)}
     kept_entries = (entry for entry in entries if not (isinstance(entry, ParsedPhrase) and _reading_key(entry) in explained))
-    return chain(rewritten.readings, kept_entries, () if walk.in_pack else list_mentions(rewritten.tree, walk.left.keys))
+    return chain(rewritten.readings, kept_entries, () if walk.in_pack else list_mentions(rewritten.tree, walk.leftovers.keys))
 
 
 def _reading_key(reading: ParsedPhrase) -> tuple[object, ...]:
@@ -206,7 +206,7 @@ def _clean_node(node: YamlNode) -> YamlNode:
     return node._replace(text=redact_typed(node.text))
 
 
-def _count_third_replica(entries: Sequence[Entry]) -> Sequence[Entry]:
+def _count_third_replica(entries: Sequence[FileEntry]) -> Sequence[FileEntry]:
     """Read "two replicas and a configuration-only replica" as three if there is a node for it, as a question and the rules do."""
     observation_by_field = {entry.field: entry for entry in entries if isinstance(entry, Observation)}
     replicas, third = observation_by_field.get(_REPLICAS), observation_by_field.get(_CONFIGURATION_ONLY)

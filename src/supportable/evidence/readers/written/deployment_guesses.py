@@ -11,7 +11,7 @@ from supportable.errors import Place
 from supportable.evidence.names.aliases import PRODUCT_KINDS, choose_field, closest_alias
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_details import KeyLine
-from supportable.evidence.readers.written.deployment_keys import NOTES
+from supportable.evidence.readers.written.deployment_keys import NOTE_KEYS
 from supportable.evidence.readers.written.deployment_lines import read_lines, read_lines_of_nodes
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.files.strict_yaml import parse_yaml_tree
@@ -36,7 +36,7 @@ def is_guessed_file(evidence: Evidence, *, has_data_suffix: bool) -> bool:
     if not isinstance(tree, YamlMapping):
         return False
     lines = read_lines(tree.pairs, "")
-    unknown_lines = [line for line in lines if not (line.field or line.detail) and line.key.text.casefold() not in NOTES]
+    unknown_lines = [line for line in lines if not (line.field or line.detail) and line.key.text.casefold() not in NOTE_KEYS]
     near_misses = set(filter(None, (closest_alias(line.key.text) for line in unknown_lines)))
     node_lines = read_lines_of_nodes(lines)
     # A person mistypes one key. Several similar ones are another program's.

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from supportable.evidence.names.aliases import letters_of
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
-from supportable.evidence.readers.written.deployment_keys import OF_EVERY_HOST
+from supportable.evidence.readers.written.deployment_keys import COMMON_HOST_FEATURES
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 
 APPLICATION_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
@@ -49,7 +49,7 @@ def counts_vms(line: KeyLine) -> bool:
 
 def is_part_of_hosts(line: KeyLine) -> bool:
     """Whether a line only names something that hosts have anyway, such as `cluster: corosync`."""
-    return line.field in (SERVICE, WORKLOAD_PRODUCT) and OF_EVERY_HOST.fullmatch(line.text) is not None
+    return line.field in (SERVICE, WORKLOAD_PRODUCT) and COMMON_HOST_FEATURES.fullmatch(line.text) is not None
 
 
 def shows_a_guest(line: KeyLine) -> bool:

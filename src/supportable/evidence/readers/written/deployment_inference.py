@@ -19,7 +19,7 @@ from supportable.facts.field_names import OS_RELEASE, SERVICE, TOPOLOGY, WORKLOA
 
 if TYPE_CHECKING:
     from supportable.evidence.phrases.matching import Fields
-    from supportable.evidence.readers.written.deployment_facts import Entry
+    from supportable.evidence.readers.written.deployment_facts import FileEntry
     from supportable.language.phrases import Phrase
 
 _INFERABLE_FIELDS = frozenset({SERVICE, WORKLOAD_PRODUCT, "workload.replicas"})
@@ -27,7 +27,7 @@ _DEFAULT_NODE_COUNT = 2
 """The defaults already describe a cluster of this size, so only a larger one says more."""
 
 
-def infer(entries: Sequence[Entry], *, counts_nodes: bool) -> Iterator[Observation | ParsedPhrase]:
+def infer(entries: Sequence[FileEntry], *, counts_nodes: bool) -> Iterator[Observation | ParsedPhrase]:
     """Yield what the facts of one file imply for all of its nodes. It `counts_nodes` if it gives their number instead of a list."""
     deployment = assemble("", entries)
     # "Two nodes" are a cluster, as in a sentence. A list of machines does not say that they belong together.
@@ -97,7 +97,7 @@ def _infer_from_names(known_facts: Fields, node_count: int | None) -> list[tuple
     return [(entry.because, facts) for entry, facts in implied.entries if facts]
 
 
-def _describes_a_cluster(entries: Sequence[Entry]) -> bool:
+def _describes_a_cluster(entries: Sequence[FileEntry]) -> bool:
     """Whether a line is about a cluster. What only follows from a product, such as a feature that its release lacks, does not count."""
     observations = (entry for entry in entries if isinstance(entry, Observation))
     return any(entry.value is not ABSENT and entry.field.startswith(("cluster.", TOPOLOGY)) for entry in observations)

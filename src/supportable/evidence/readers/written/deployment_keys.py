@@ -15,28 +15,28 @@ from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS
 from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
-REMARKS = ("note", "notes", "comment", "comments")
-NOTES = (*REMARKS, "description", "labels")
+COMMENT_KEYS = ("note", "notes", "comment", "comments")
+NOTE_KEYS = (*COMMENT_KEYS, "description", "labels")
 """Keys for the user's own remarks, which state no fact."""
-MAIN_FIELD = {
+MAIN_FIELD_BY_GROUP = {
     "workload": "workload.product", "cluster": "cluster.service", "nodes.os": "nodes.os.release",
     "cluster.witness": "cluster.witness.kind", "cluster.witness.os": "cluster.witness.os.release",
 }  # fmt: skip
 """The field that receives the value if a group is given as text: `os: RHEL 9.4`."""
 _HOST_FEATURE = r"(?:corosync|pmxcfs|virtuali[sz]ation|(?:(?:kvm|qemu|lxc) )?(?:virtual machines|vms|guests))"
-OF_EVERY_HOST = re.compile(rf"(?i){_HOST_FEATURE}(?:(?:,| and| with) (?:{_HOST_FEATURE}|(?:lxc )?containers|lxc))*")
+COMMON_HOST_FEATURES = re.compile(rf"(?i){_HOST_FEATURE}(?:(?:,| and| with) (?:{_HOST_FEATURE}|(?:lxc )?containers|lxc))*")
 """Matches what all hypervisor hosts have. Given as their application or cluster software, it adds nothing."""
 _DEPLOYMENT_GROUPS = ("workload.", "cluster.", "nodes.", "nodes.os.")
 """These describe the deployment itself, so any field can stand in them by its full name."""
-COUNTS_OF_APPLICATIONS = ("workload.databases", "workload.instances")
+APPLICATION_COUNT_FIELDS = ("workload.databases", "workload.instances")
 """These keys take a number, or the names of what is counted. People also list products there."""
-_APPLICATION_KEYS = ("application", "workload", WORKLOAD_PRODUCT, *COUNTS_OF_APPLICATIONS)
+_APPLICATION_KEYS = ("application", "workload", WORKLOAD_PRODUCT, *APPLICATION_COUNT_FIELDS)
 _SECOND_NUMBERED_NAME = re.compile(r"[,;+] ?[^,;+]{1,80} v?\d")
 """As in `SQL Server 2022, Tomcat 9`."""
-USUAL_AT_TOP = ("application", "os", "virtual", "cloud")
+USUAL_TOP_KEYS = ("application", "os", "virtual", "cloud")
 
 
-class Rewritten(NamedTuple):
+class RewrittenFile(NamedTuple):
     """A file with the usual keys, how its other keys were read, and what was wrong with them."""
 
     tree: YamlMapping
@@ -52,7 +52,7 @@ class Rewritten(NamedTuple):
     """The kind and name of each machine, share and the like."""
     remarks: tuple[YamlScalar, ...] = ()
     """The keys such as `memory` that became `notes`. Unlike the author's own notes, they are read."""
-    with_products: tuple[tuple[YamlScalar, YamlNode], ...] = ()
+    product_lines: tuple[tuple[YamlScalar, YamlNode], ...] = ()
     """The lines such as `backup` that became items of `third_party`, and say more than a name."""
     unknown_software: tuple[YamlScalar, ...] = ()
     """The names of the programs that no pack knows. A rule may still be about having one on the nodes, such as Outlook."""
@@ -102,7 +102,7 @@ def _may_name_two_products(table: YamlMapping) -> bool:
 
 def _is_usual(prefix: str, key: str, node: YamlNode) -> bool:
     name = prefix + key
-    if key in NOTES or name in ("uses", PROGRAMS, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED):
+    if key in NOTE_KEYS or name in ("uses", PROGRAMS, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED):
         return True
     if name == "nodes":
         return _are_usual_nodes(node)
@@ -116,15 +116,15 @@ def _is_usual(prefix: str, key: str, node: YamlNode) -> bool:
         # Under these usual keys, some values need rewriting all the same.
         if name == "workload.version":
             return node.text.replace(".", "").isdecimal()
-        if name in ("cluster", "application") and OF_EVERY_HOST.fullmatch(node.text):
+        if name in ("cluster", "application") and COMMON_HOST_FEATURES.fullmatch(node.text):
             return False
         if name == "cluster" and "+" in node.text:  # `Patroni + etcd`
             return False
         if name in field_groups() and node.text == "none":
             return True
-    if name in MAIN_FIELD or name in FIELDS:
+    if name in MAIN_FIELD_BY_GROUP or name in FIELDS:
         return True
-    return name in (*USUAL_AT_TOP, "deployment", "nodes.name") or _is_plain_setting(prefix, key, node)
+    return name in (*USUAL_TOP_KEYS, "deployment", "nodes.name") or _is_plain_setting(prefix, key, node)
 
 
 def _lists_releases(node: YamlNode) -> bool:

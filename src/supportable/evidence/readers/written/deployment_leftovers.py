@@ -18,20 +18,20 @@ from supportable.errors import ErrorDetail, Place
 from supportable.evidence.names.acceptance import is_detail
 from supportable.evidence.names.keys import list_keys
 from supportable.evidence.names.single_values import explain_ambiguous_number
-from supportable.evidence.readers.written.deployment_facts import LeftKey, LeftLines, LeftValue, Line, WrittenFacts
-from supportable.evidence.readers.written.deployment_keys import Rewritten
+from supportable.evidence.readers.written.deployment_facts import FactLocation, LeftoverKey, Leftovers, LeftoverValue, WrittenFacts
+from supportable.evidence.readers.written.deployment_keys import RewrittenFile
 from supportable.evidence.readers.written.deployment_mistakes import report_key, report_topic, report_value
 from supportable.evidence.readers.written.deployment_shorthand import record_witness_server
 from supportable.evidence.readers.written.deployment_text import list_open_variants, record_unread, record_value
 from supportable.evidence.readers.written.deployment_words import (
     doubt_beside_products,
-    doubt_unread,
+    doubt_unread_key,
     doubt_value,
     record_feature,
     record_installed,
     record_key,
     record_remark,
-    record_rest,
+    record_unread_words,
 )
 from supportable.facts.field_names import SERVICE, TOPOLOGY
 from supportable.facts.fields import TOPIC_LIST
@@ -44,7 +44,7 @@ _CLUSTER_GROUPS = ("", "workload.", "cluster.", "nodes.", "nodes.os.", "hardware
 """The phrases describe the cluster, and not its witness server or a contract."""
 
 
-def read_leftovers(leftovers: LeftLines, rewritten: Rewritten, facts: WrittenFacts, *, in_pack: bool) -> set[str]:
+def read_leftovers(leftovers: Leftovers, rewritten: RewrittenFile, facts: WrittenFacts, *, in_pack: bool) -> set[str]:
     """Record the facts and mistakes of the lines, and return the keys of the remarks that were read completely.
 
     With `in_pack`, the file is an example in a vendor's rules, which must use the exact names of fields and topics.
@@ -70,7 +70,7 @@ def read_leftovers(leftovers: LeftLines, rewritten: Rewritten, facts: WrittenFac
 
     for name in facts.unknown_software:
         record_installed(name, facts)
-    for key, node in rewritten.with_products:
+    for key, node in rewritten.product_lines:
         doubt_beside_products(key, node, facts)
     unread_keys = set()
     for key, node, _, item in leftovers.remarks:
@@ -79,7 +79,7 @@ def read_leftovers(leftovers: LeftLines, rewritten: Rewritten, facts: WrittenFac
     return {remark.key.text for remark in leftovers.remarks} - unread_keys
 
 
-def _read_with_phrases(leftovers: LeftLines, facts: WrittenFacts, *, in_pack: bool) -> LeftLines:
+def _read_with_phrases(leftovers: Leftovers, facts: WrittenFacts, *, in_pack: bool) -> Leftovers:
     """Record the lines that the phrases read completely, and return the others."""
     unread = leftovers._replace(values=[], features=[], keys=[])
     # The kind of cluster decides what other words mean.
@@ -95,7 +95,7 @@ def _read_with_phrases(leftovers: LeftLines, facts: WrittenFacts, *, in_pack: bo
     return unread
 
 
-def _record_variant(leftover: LeftValue, facts: WrittenFacts) -> None:
+def _record_variant(leftover: LeftoverValue, facts: WrittenFacts) -> None:
     """Record a kind of topology as the variant that another line names, or else as the usual one."""
     value, text, line, item, _ = leftover
     topology = facts.values()[TOPOLOGY]
@@ -104,19 +104,19 @@ def _record_variant(leftover: LeftValue, facts: WrittenFacts) -> None:
     record_value(value, text, line, item=item, facts=facts)
 
 
-def _report_unread(leftovers: LeftLines, facts: WrittenFacts, *, in_pack: bool) -> None:
+def _report_unread(leftovers: Leftovers, facts: WrittenFacts, *, in_pack: bool) -> None:
     for value in leftovers.values:
         _report_unread_value(value, facts)
     for name, node in leftovers.features:
         report_topic(name, facts, in_pack=in_pack)
-        doubt_unread(name, node, facts)
+        doubt_unread_key(name, node, facts)
     for line in leftovers.keys:
         report_key(line, facts)
         if not in_pack and line.prefix in _CLUSTER_GROUPS:
-            doubt_unread(line.key, line.value, facts)
+            doubt_unread_key(line.key, line.value, facts)
 
 
-def _record_key(leftover: LeftKey, facts: WrittenFacts) -> bool:
+def _record_key(leftover: LeftoverKey, facts: WrittenFacts) -> bool:
     key, node, prefix, item = leftover
     if prefix == "replication." and key.text in list_keys("nodes."):
         return False
@@ -125,7 +125,7 @@ def _record_key(leftover: LeftKey, facts: WrittenFacts) -> bool:
 
 def _record_use(name: YamlScalar, value: YamlNode | None, facts: WrittenFacts) -> bool:
     if value is None:
-        return record_feature(name.text, Line(name.place, TOPIC_LIST), facts)
+        return record_feature(name.text, FactLocation(name.place, TOPIC_LIST), facts)
     return isinstance(value, YamlScalar) and record_key(name, value, None, facts, is_use=True)
 
 
@@ -133,15 +133,15 @@ def _describes_cluster(field: str) -> bool:
     return field == _WITNESS or f"{field.rpartition('.')[0]}." in _CLUSTER_GROUPS
 
 
-def _record_value(leftover: LeftValue, facts: WrittenFacts) -> bool:
+def _record_value(leftover: LeftoverValue, facts: WrittenFacts) -> bool:
     value, text, line, item, _ = leftover
     is_ambiguous = any(unread.meanings for unread in value.unread) or bool(explain_ambiguous_number(text))
     if not _describes_cluster(line.key) or is_ambiguous or value.has_typo:
         return False
-    return record_rest(value, " ".join(text.split()), line, item, facts)
+    return record_unread_words(value, " ".join(text.split()), line, item, facts)
 
 
-def _report_unread_value(leftover: LeftValue, facts: WrittenFacts) -> None:
+def _report_unread_value(leftover: LeftoverValue, facts: WrittenFacts) -> None:
     value, text, line, _, error = leftover
     field = line.key
     if error:

@@ -23,9 +23,9 @@ from supportable.evidence.names.aliases import (
 from supportable.evidence.names.keys import feature_called
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import VERSION, KeyLine, join_details
-from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD, NOTES, full_name, is_null
+from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD_BY_GROUP, NOTE_KEYS, full_name, is_null
 from supportable.evidence.readers.written.deployment_node_lists import Pair, split_nodes
-from supportable.evidence.readers.written.deployment_values import DESCRIPTION, IN_NODE, NAME, USES, read_single_value
+from supportable.evidence.readers.written.deployment_values import DESCRIPTION, NAME, NODE_PREFIX, USES_KEY, read_single_value
 from supportable.facts.component_tables import products_in
 from supportable.facts.field_names import (
     HYPERVISOR,
@@ -68,7 +68,7 @@ def read_lines_of_nodes(lines: Sequence[KeyLine]) -> list[KeyLine]:
     for line in lines:
         if line.field == NODES and isinstance(line.value, YamlList):
             items += [item for item in line.value.items if isinstance(item, YamlMapping)]
-    return [line for item in items for line in read_lines(item.pairs, IN_NODE)]
+    return [line for item in items for line in read_lines(item.pairs, NODE_PREFIX)]
 
 
 def _read_line(line: KeyLine) -> Iterator[KeyLine]:
@@ -96,20 +96,20 @@ def _read_line(line: KeyLine) -> Iterator[KeyLine]:
         # `database: [PostgreSQL 16]`
         yield from _read_line(line._replace(value=line.value.items[0]))
     else:
-        whole_line = read_single_value(line, MAIN_FIELD.get(usual_field or "", usual_field), meanings)
+        whole_line = read_single_value(line, MAIN_FIELD_BY_GROUP.get(usual_field or "", usual_field), meanings)
         yield from _split_names(whole_line, meanings) or [whole_line]
 
 
 def _is_never_rewritten(line: KeyLine, usual_field: str | None) -> bool:
     key = line.key.text
-    is_reserved = key.casefold() in NOTES or key in (USES, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED) or line.prefix + key == PROGRAMS
-    is_site = line.prefix == IN_NODE and key.casefold() in _SITE_KEYS
+    is_reserved = key.casefold() in NOTE_KEYS or key in (USES_KEY, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED) or line.prefix + key == PROGRAMS
+    is_site = line.prefix == NODE_PREFIX and key.casefold() in _SITE_KEYS
     is_other_listing = usual_field in LISTINGS and usual_field != NODES
     return is_reserved or is_site or is_other_listing
 
 
 def _lists_nodes(line: KeyLine, usual_field: str | None, meanings: tuple[str, ...]) -> bool:
-    if line.prefix == IN_NODE:
+    if line.prefix == NODE_PREFIX:
         return False
     lists_replicas = usual_field == "workload.replicas" and isinstance(line.value, YamlList)
     return usual_field == NODES or meanings == (NODES,) or lists_replicas
@@ -127,7 +127,7 @@ def _read_zones(line: KeyLine) -> KeyLine:
     if count == "1":
         return line.rewrite(DESCRIPTION)
     if count.isdecimal() and count != "0":
-        return line.rewrite(USES, meanings_of(line.key.text, "zones")[0])
+        return line.rewrite(USES_KEY, meanings_of(line.key.text, "zones")[0])
     return line
 
 
@@ -140,7 +140,7 @@ def _read_software(line: KeyLine, *, is_alone: bool) -> KeyLine:
         return line.rewrite(THIRD_PARTY)
     if is_alone:
         return line.rewrite(field or WORKLOAD_PRODUCT)
-    return line.rewrite(USES if field or feature_called(line.text) else THIRD_PARTY)
+    return line.rewrite(USES_KEY if field or feature_called(line.text) else THIRD_PARTY)
 
 
 def _split_names(line: KeyLine, meanings: tuple[str, ...]) -> list[KeyLine]:
@@ -169,8 +169,8 @@ def _read_mapping(line: KeyLine, table: YamlMapping, usual_field: str | None, me
     is_ambiguous_os = usual_field == "nodes.os" and len(meanings) > 1
     if usual_field in _USUAL_GROUPS and not is_ambiguous_os:
         # A usual group: `cluster: {name: web}`.
-        if line.prefix == IN_NODE:
-            yield line._replace(field=MAIN_FIELD[usual_field or ""])
+        if line.prefix == NODE_PREFIX:
+            yield line._replace(field=MAIN_FIELD_BY_GROUP[usual_field or ""])
         else:
             yield from read_lines(table.pairs, f"{usual_field}.")
     elif head := _find_head(table, usual_field, meanings):
@@ -189,7 +189,7 @@ def _read_mapping(line: KeyLine, table: YamlMapping, usual_field: str | None, me
     elif usual_field is None and meanings:
         yield from _read_field_mapping(line.rename(meanings[-1]), table)
     else:
-        yield from _read_field_mapping(line._replace(field=MAIN_FIELD.get(usual_field or "", usual_field or "")), table)
+        yield from _read_field_mapping(line._replace(field=MAIN_FIELD_BY_GROUP.get(usual_field or "", usual_field or "")), table)
 
 
 def _find_product_in_key(key: str, usual_field: str | None, meanings: tuple[str, ...]) -> ProductKey | None:
@@ -250,10 +250,10 @@ def _read_product_details(head: KeyLine, pairs: Sequence[tuple[YamlScalar, YamlN
     """Read the other lines about a product. A `name` among them is that of the instance, and its `vendor` did not make the hardware."""
     names = [_read_instance_name(KeyLine(key, value, head.prefix), head) for key, value in pairs if key.text.casefold() in _NAME_KEYS]
     others = [(key, value) for key, value in pairs if key.text.casefold() not in _NAME_KEYS]
-    prefix = IN_NODE if head.prefix == IN_NODE else f"{_GROUP_BY_PRODUCT_FIELD.get(head.field, 'cluster')}."
+    prefix = NODE_PREFIX if head.prefix == NODE_PREFIX else f"{_GROUP_BY_PRODUCT_FIELD.get(head.field, 'cluster')}."
     lines = read_lines(others, prefix, head=[head._replace(is_head=True)])
     lines = [_read_hypervisor_version(line) if head.field == HYPERVISOR else line for line in lines]
-    return [line._replace(about=(head.field,)) if line.field == NODES else line for line in (*lines, *names)]
+    return [line._replace(product_fields=(head.field,)) if line.field == NODES else line for line in (*lines, *names)]
 
 
 def _read_instance_name(line: KeyLine, head: KeyLine) -> KeyLine:
@@ -264,14 +264,14 @@ def _read_instance_name(line: KeyLine, head: KeyLine) -> KeyLine:
 
 def _read_hypervisor_version(line: KeyLine) -> KeyLine:
     """Read a version that did not complete the hypervisor's name as one more name, or else as its version."""
-    if line.detail != VERSION or line.about or not line.text:
+    if line.detail != VERSION or line.product_fields or not line.text:
         return line
     return line.rewrite(HYPERVISOR if choose_field(line.text, (HYPERVISOR,)) else HYPERVISOR_VERSION)
 
 
 def _read_field_mapping(line: KeyLine, table: YamlMapping) -> Iterator[KeyLine]:
     """Read a mapping for one field, such as `fencing: {enabled: yes, agent: SBD}`."""
-    if line.field in ("", THIRD_PARTY, *NOTES) or not table.pairs:
+    if line.field in ("", THIRD_PARTY, *NOTE_KEYS) or not table.pairs:
         yield line
         return
     other_pairs = []

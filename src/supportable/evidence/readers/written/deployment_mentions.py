@@ -10,15 +10,15 @@ from collections.abc import Iterable, Iterator
 from fnmatch import fnmatch
 
 from supportable.evidence.names.aliases import words_of
-from supportable.evidence.readers.written.deployment_facts import LeftKey
-from supportable.evidence.readers.written.deployment_keys import NOTES
+from supportable.evidence.readers.written.deployment_facts import LeftoverKey
+from supportable.evidence.readers.written.deployment_keys import NOTE_KEYS
 from supportable.facts.fact import Source
 from supportable.facts.programs import Presence, Program
 from supportable.facts.vocabulary import table
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 
-def list_mentions(tree: YamlMapping, unknown_keys: Iterable[LeftKey]) -> Iterator[Program]:
+def list_mentions(tree: YamlMapping, unknown_keys: Iterable[LeftoverKey]) -> Iterator[Program]:
     """Yield each release that may still run. The answer ignores those that are current, and those that the file also states."""
     texts = list(_list_texts(tree, include_all=False))
     for line in unknown_keys:
@@ -48,7 +48,7 @@ def _list_texts(node: YamlNode, *, include_all: bool) -> Iterator[YamlScalar]:
     """Yield the values below a key for notes, or with `include_all` all values."""
     if isinstance(node, YamlMapping):
         for key, child in node.pairs:
-            yield from _list_texts(child, include_all=include_all or key.text.casefold() in NOTES)
+            yield from _list_texts(child, include_all=include_all or key.text.casefold() in NOTE_KEYS)
     elif isinstance(node, YamlList):
         for item in node.items:
             yield from _list_texts(item, include_all=include_all)

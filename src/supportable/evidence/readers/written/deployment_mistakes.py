@@ -14,9 +14,9 @@ from supportable.evidence.names.keys import list_keys
 from supportable.evidence.names.single_values import explain_ambiguous_number
 from supportable.evidence.names.typos import is_misspelling
 from supportable.evidence.names.written import PRODUCT_FIELDS
-from supportable.evidence.readers.written.deployment_facts import LeftKey, LeftValue, Line, WrittenFacts
+from supportable.evidence.readers.written.deployment_facts import FactLocation, LeftoverKey, LeftoverValue, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import (
-    USUAL_AT_TOP,
+    USUAL_TOP_KEYS,
     is_null,
 )
 from supportable.facts.fact import ParsedPhrase
@@ -55,10 +55,10 @@ def report_topic(key: YamlScalar, facts: WrittenFacts, *, in_pack: bool) -> None
         hint = f"did you mean `{suggestion}`? {_TOPICS_HINT}" if suggestion else _TOPICS_HINT
         facts.problems.append(ErrorDetail(f"unknown topic `{key.text}`", key.place, hint))
     else:
-        facts.add(ParsedPhrase(key.text, suggestion or "", (), Line(key.place, TOPIC_LIST).source, field=TOPIC_LIST))
+        facts.add(ParsedPhrase(key.text, suggestion or "", (), FactLocation(key.place, TOPIC_LIST).source, field=TOPIC_LIST))
 
 
-def report_key(leftover: LeftKey, facts: WrittenFacts) -> None:
+def report_key(leftover: LeftoverKey, facts: WrittenFacts) -> None:
     """Report a misspelt key, and leave any other unread. Only the key is kept, because its value could be a secret."""
     key, node, prefix, _ = leftover
     if (prefix + key.text).casefold() in ("waiver", "waivers"):
@@ -76,10 +76,10 @@ def report_key(leftover: LeftKey, facts: WrittenFacts) -> None:
     if suggestion or denies_software or facts.is_strict:
         facts.problems.append(error)
     elif not is_empty:
-        facts.leave_unread(key.text, Line(key.place, UNKNOWN_KEY), error)
+        facts.leave_unread(key.text, FactLocation(key.place, UNKNOWN_KEY), error)
 
 
-def report_value(leftover: LeftValue, facts: WrittenFacts) -> None:
+def report_value(leftover: LeftoverValue, facts: WrittenFacts) -> None:
     """Report a misspelt identifier or an impossible number, and leave any other value unread."""
     text, line, field = leftover.text, leftover.line, FIELDS[leftover.line.key]
     if field.kind == "integer" and (readings := explain_ambiguous_number(text)):
@@ -121,7 +121,7 @@ def _find_meant_key(key: str, prefix: str) -> str | None:
             group = field.removeprefix(prefix).partition(".")[0]
             suggestion_by_spelling |= {field.removeprefix(prefix): field, group: prefix + group}
     if not prefix:
-        suggestion_by_spelling |= {name: name for name in (*LISTINGS, *USUAL_AT_TOP, "deployment", TOPIC_LIST, ACCEPT_UNCHECKED)}
+        suggestion_by_spelling |= {name: name for name in (*LISTINGS, *USUAL_TOP_KEYS, "deployment", TOPIC_LIST, ACCEPT_UNCHECKED)}
     if letters == letters_of(ACCEPT_UNCHECKED):
         return ACCEPT_UNCHECKED
     # `contacts` is a plural and `server_a` a name, however near they are to other keys.

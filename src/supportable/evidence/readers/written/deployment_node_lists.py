@@ -36,7 +36,7 @@ def split_nodes(value: YamlNode) -> tuple[list[YamlNode], list[Pair]]:
     return [value], []
 
 
-def choose_list(lists: list[YamlNode], problems: list[ErrorDetail]) -> list[YamlNode]:
+def choose_node_list(lists: list[YamlNode], problems: list[ErrorDetail]) -> list[YamlNode]:
     """Return at most one of a file's lists and numbers of nodes. Any other is a problem, unless it only repeats that one's length."""
     lists = [nodes for nodes in lists if not (isinstance(nodes, YamlScalar) and nodes.text == "null")]
     if len(lists) < 2:

@@ -26,9 +26,9 @@ from supportable.evidence.phrases.keyed_words import list_words
 from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.parts import DENYING, find_key_kinds, find_witness, remove_details
 from supportable.evidence.readers.written.deployment_components import record_components
-from supportable.evidence.readers.written.deployment_facts import LeftLines, LeftValue, Line, WrittenFacts
+from supportable.evidence.readers.written.deployment_facts import FactLocation, Leftovers, LeftoverValue, WrittenFacts
 from supportable.evidence.readers.written.deployment_inference import add_usual_software
-from supportable.evidence.readers.written.deployment_words import list_values, record_meaning, record_rest
+from supportable.evidence.readers.written.deployment_words import list_values, record_meaning, record_unread_words
 from supportable.facts.component_tables import products_in
 from supportable.facts.field_names import ORDINARY_PARTS, REPLICATION, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_LIST, TOPICS
@@ -54,7 +54,7 @@ _NAME = re.compile(r"[^\s,]+(?:, ?[^\s,]+)*")
 _VALUES_MAX = 50
 
 
-def read_ordinary_parts(leftovers: LeftLines, cluster_groups: Collection[str], facts: WrittenFacts) -> LeftLines:
+def read_ordinary_parts(leftovers: Leftovers, cluster_groups: Collection[str], facts: WrittenFacts) -> Leftovers:
     """Record the lines that name parts, and return the others. Only the keys in `cluster_groups` describe the cluster."""
     still_unread = leftovers._replace(values=[], features=[], keys=[])
     # Shared storage comes first, because what the nodes share decides what their other disks are.
@@ -71,7 +71,7 @@ def read_ordinary_parts(leftovers: LeftLines, cluster_groups: Collection[str], f
     return still_unread
 
 
-def _record_field(leftover: LeftValue, facts: WrittenFacts) -> bool:
+def _record_field(leftover: LeftoverValue, facts: WrittenFacts) -> bool:
     """Record a field's value, if its unknown words name a part.
 
     In `storage: HPE Nimble iSCSI`, the known name `iSCSI` has been recorded already, and `HPE Nimble` is unknown so far.
@@ -134,7 +134,7 @@ def _fits_key(meaning: WordsMeaning, field: str, name_facts: Fields, system: Fie
     return field == TOPOLOGY or is_software_of_hosts
 
 
-def _record_without_details(leftover: LeftValue, facts: WrittenFacts) -> bool:
+def _record_without_details(leftover: LeftoverValue, facts: WrittenFacts) -> bool:
     """Record a value as if the harmless details at its end had not been written: `witness: qdevice at another site` as `qdevice`."""
     line, item, full_text = leftover.line, leftover.item, leftover.text
     field = line.key
@@ -160,11 +160,11 @@ def _record_without_details(leftover: LeftValue, facts: WrittenFacts) -> bool:
     return record_meaning(name_facts, full_text, line._replace(words=full_text), item, facts)
 
 
-def _record_beyond_names(shortened: LeftValue, facts: WrittenFacts) -> bool:
+def _record_beyond_names(shortened: LeftoverValue, facts: WrittenFacts) -> bool:
     """Record what the phrases or else the parts find in a value without its details, and return whether all of it is understood."""
     value = shortened.value
     # The phrases come first, because they may add to a known name: `iSCSI LUNs` also states a SAN.
-    if record_rest(value, shortened.text, shortened.line, shortened.item, facts):
+    if record_unread_words(value, shortened.text, shortened.line, shortened.item, facts):
         return True
     if value.stated and not value.unread:
         # `qdevice` is only a known name, so there is nothing to add.
@@ -182,7 +182,7 @@ def _record_use(name: YamlScalar, node: YamlNode | None, facts: WrittenFacts) ->
     meaning = read_parts(name.text, add_usual_software(facts.values()))
     if meaning is None:
         return False
-    return record_meaning(meaning, name.text, Line(name.place, TOPIC_LIST, name.text), None, facts)
+    return record_meaning(meaning, name.text, FactLocation(name.place, TOPIC_LIST, name.text), None, facts)
 
 
 def _record_product(name: YamlScalar, facts: WrittenFacts) -> bool:
@@ -218,7 +218,7 @@ def _record_key(key: YamlScalar, node: YamlNode, item: str | None, facts: Writte
             meaning = WordsMeaning({ORDINARY_PARTS: True}, {})
             # The value may be the name of a machine or an account, which the answer does not need.
             quotation = whole_key
-        if meaning is None or not record_meaning(meaning, quotation, Line(value.place, key.text, quotation), item, facts):
+        if meaning is None or not record_meaning(meaning, quotation, FactLocation(value.place, key.text, quotation), item, facts):
             are_all_read = False
     return are_all_read
 

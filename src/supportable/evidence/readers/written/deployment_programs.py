@@ -11,7 +11,7 @@ system has can be written down, and read again.
 from __future__ import annotations
 
 from supportable.errors import ErrorDetail
-from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
+from supportable.evidence.readers.written.deployment_facts import FactLocation, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import is_null
 from supportable.facts.fields import PROGRAMS, UNKNOWN_KEY
 from supportable.facts.programs import NAME_MAX, Presence, Program
@@ -31,7 +31,7 @@ def record_programs(node: YamlNode, facts: WrittenFacts) -> None:
             facts.add(program)
         else:
             error = ErrorDetail(f"this is not an item of `{PROGRAMS}`", item.place, _HINT)
-            facts.leave_unread(PROGRAMS, Line(item.place, UNKNOWN_KEY), error)
+            facts.leave_unread(PROGRAMS, FactLocation(item.place, UNKNOWN_KEY), error)
 
 
 def _read_program(item: YamlNode) -> Program | None:
@@ -45,4 +45,6 @@ def _read_program(item: YamlNode) -> Program | None:
     presence = _PRESENCES.get(texts.get("presence", Presence.RUNNING).casefold())
     if presence is None or not texts.get("name"):
         return None
-    return Program(texts["name"], Line(item.place, PROGRAMS).source, presence, version=texts.get("version", ""), node=texts.get("node", ""))
+    return Program(
+        texts["name"], FactLocation(item.place, PROGRAMS).source, presence, version=texts.get("version", ""), node=texts.get("node", "")
+    )

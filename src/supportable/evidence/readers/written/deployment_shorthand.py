@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 
 from supportable.errors import nearest
-from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
+from supportable.evidence.readers.written.deployment_facts import FactLocation, WrittenFacts
 from supportable.facts.field_names import TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import family_of
 from supportable.facts.item_names import item_key
@@ -26,7 +26,7 @@ _KIND_WORDS = ("disk", "cloud", "azure", "blob", "lun", "none", "quorum", "major
 _KIND_SIMILARITY_MIN = 0.7
 
 
-def record_witness_server(name: str, line: Line, facts: WrittenFacts) -> bool:
+def record_witness_server(name: str, line: FactLocation, facts: WrittenFacts) -> bool:
     """Read a host name such as `fs01` as the witness server of a database availability group, and return whether it was one."""
     if facts.values().get(TOPOLOGY) != "database-availability-group" or not _HOST.fullmatch(name):
         return False
@@ -46,10 +46,10 @@ def _is_exchange(facts: WrittenFacts) -> bool:
 
 def _record_membership(witness: YamlScalar, facts: WrittenFacts) -> None:
     if item_key("nodes", witness.text) in {item_key("nodes", node) for node in facts.nodes()}:
-        facts.record("cluster.witness.is_member", None, True, Line(witness.place, "cluster.witness.server"))
+        facts.record("cluster.witness.is_member", None, True, FactLocation(witness.place, "cluster.witness.server"))
 
 
-class Shorthand:
+class SiteAndWitnessNames:
     """The names of sites and of the witness so far. Offer it lines with `keep_name` and `keep_witness`, and call `record` at the end."""
 
     def __init__(self) -> None:
@@ -84,7 +84,7 @@ class Shorthand:
     def keep_witness(self, value: YamlScalar, facts: WrittenFacts) -> bool:
         """Keep the value of `witness` if it is the path of a share or a server's full name or address, and return whether it was."""
         if share := _SHARE.fullmatch(value.text):
-            facts.record("cluster.witness.kind", None, "file-share", Line(value.place, "cluster.witness.kind", value.text))
+            facts.record("cluster.witness.kind", None, "file-share", FactLocation(value.place, "cluster.witness.kind", value.text))
             self._witness = value._replace(text=share[1])
         elif _SERVER.fullmatch(value.text) or _ADDRESS.fullmatch(value.text):
             self._witness = value
@@ -97,7 +97,7 @@ class Shorthand:
         nodes = facts.nodes()
         sites = {site.text.casefold() for site in self._sites}
         if sites:
-            line = Line(self._sites[-1].place, "cluster.sites")
+            line = FactLocation(self._sites[-1].place, "cluster.sites")
             if self._lists_all_sites or (self._nodes_with_site >= set(nodes) and facts.lists_all_nodes()):
                 facts.record("cluster.sites", None, len(sites), line)
             elif len(sites) > 1:
@@ -105,4 +105,4 @@ class Shorthand:
         if self._witness is not None:
             _record_membership(self._witness, facts)
             if _ADDRESS.fullmatch(self._witness.text) and _is_exchange(facts):
-                facts.record("uses.witness-by-ip-address", None, True, Line(self._witness.place, "cluster.witness.server"))
+                facts.record("uses.witness-by-ip-address", None, True, FactLocation(self._witness.place, "cluster.witness.server"))

@@ -14,7 +14,7 @@ from supportable.evidence.names.applications import read_application, split_list
 from supportable.evidence.names.keys import feature_called
 from supportable.evidence.names.written import OTHER, Facts, is_system_role, read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
-from supportable.evidence.readers.written.deployment_values import USES
+from supportable.evidence.readers.written.deployment_values import USES_KEY
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -23,7 +23,7 @@ from supportable.facts.fields import FIELDS, THIRD_PARTY
 _NAME_LENGTH_MAX = 100
 _NUMBERED_NAME = re.compile(r"\.?[A-Za-z].* v?\d.*")
 _STORE = "cluster.configuration_store"
-_FALLBACK_FIELDS = (WORKLOAD_PRODUCT, THIRD_PARTY, USES)
+_FALLBACK_FIELDS = (WORKLOAD_PRODUCT, THIRD_PARTY, USES_KEY)
 """The fields that a name of software gets if it is no value of another."""
 _SEPARATORS = ",;+"
 
@@ -47,7 +47,7 @@ def _is_program(line: KeyLine, system: Facts) -> bool:
     return line.field == _STORE and _has_dates(line.text)
 
 
-def list_stating_facts(programs: Sequence[KeyLine], lines: Sequence[KeyLine]) -> list[KeyLine]:
+def list_programs_with_facts(programs: Sequence[KeyLine], lines: Sequence[KeyLine]) -> list[KeyLine]:
     """Return those lines of programs that rules read too: a component, a store, or a setting such as `.NET 4.7.2` for Exchange."""
     if not programs:
         return []
@@ -67,10 +67,10 @@ def list_stating_facts(programs: Sequence[KeyLine], lines: Sequence[KeyLine]) ->
 
 def rewrite_as_fact(line: KeyLine) -> KeyLine:
     """Return the line of a program that rules read too, under the key that gives them its fact."""
-    return line if line.field == _STORE or products_in(line.text) else line.rewrite(USES)
+    return line if line.field == _STORE or products_in(line.text) else line.rewrite(USES_KEY)
 
 
-def split_numbered(text: str) -> list[str]:
+def split_versioned_names(text: str) -> list[str]:
     """Return the pieces of a text such as `SQL Server 2022, Tomcat 9`, if each is a name with a version; nothing for any other."""
     if set(text).isdisjoint(_SEPARATORS):
         return []

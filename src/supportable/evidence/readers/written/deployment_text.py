@@ -13,7 +13,7 @@ from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.descriptions import describe_choices, describe_values
 from supportable.evidence.names.written import PRODUCT_FIELDS, WrittenValue
-from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
+from supportable.evidence.readers.written.deployment_facts import FactLocation, WrittenFacts
 from supportable.facts.fact import ParsedPhrase
 from supportable.facts.field_names import TOPOLOGY
 from supportable.facts.fields import FIELDS
@@ -51,7 +51,7 @@ def list_open_variants(value: WrittenValue, text: str) -> list[str]:
     return [other for other in FIELDS[TOPOLOGY].values if name_of(TOPOLOGY, other).startswith(f"{kind}, ")]
 
 
-def record_value(value: WrittenValue, text: str, line: Line, *, item: str | None, facts: WrittenFacts) -> None:
+def record_value(value: WrittenValue, text: str, line: FactLocation, *, item: str | None, facts: WrittenFacts) -> None:
     """Record the facts of a value that was written for the field `line.key`, with its interpretation."""
     field, typed = line.key, " ".join(text.split())
     line = line._replace(words=typed)
@@ -63,7 +63,7 @@ def record_value(value: WrittenValue, text: str, line: Line, *, item: str | None
         facts.add(ParsedPhrase(typed, describe_values(value.facts), tuple(value.facts.items()), line.source, warning=warning))
 
 
-def record_unread(value: WrittenValue, line: Line, facts: WrittenFacts) -> None:
+def record_unread(value: WrittenValue, line: FactLocation, facts: WrittenFacts) -> None:
     """Record the words of a value that gave no fact."""
     for unread in value.unread:
         facts.add(ParsedPhrase(unread.words, describe_choices(unread.meanings), (), line.source, field=line.key))

@@ -32,9 +32,9 @@ from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_
 from supportable.facts.fields import FIELDS, THIRD_PARTY, topic_called
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar
 
-IN_NODE = "nodes."
+NODE_PREFIX = "nodes."
 """The prefix of a line inside an item of `nodes`."""
-NAME, USES, DESCRIPTION = "deployment", "uses", "description"
+NAME, USES_KEY, DESCRIPTION = "deployment", "uses", "description"
 VOTER = "voter"
 """Stands in for a field on a line that shows a machine to be a witness and no node."""
 _WITNESS_SERVER = "cluster.witness.server"
@@ -54,7 +54,7 @@ def read_single_value(line: KeyLine, usual_field: str | None, meanings: tuple[st
         if usual_field == "nodes.domain_role" and (role := meanings_of(text, "node roles")):
             return line.rewrite(role[0])
         if text and meanings_of(key, "licences") and not _names_an_edition(text):
-            return line.rewrite(USES)
+            return line.rewrite(USES_KEY)
     if text == "none" and usual_field:
         return unchanged
     if meanings:
@@ -73,7 +73,7 @@ def _read_yes_or_no(line: KeyLine, usual_field: str | None, meanings: tuple[str,
     """Rewrite a line whose value is yes or no. Return `None` for any other value, or if the key needs no such rewriting."""
     key, text = line.key.text, line.text
     if not is_understood and meanings_of(key, "features") and truth_of(text):
-        return line.rewrite(USES, key.replace("_", " "))
+        return line.rewrite(USES_KEY, key.replace("_", " "))
     if not is_understood and meanings_of(key, "kinds") and truth_of(text):
         return line.rewrite("notes")
     opposite = meanings_of(key, "opposites")
@@ -124,14 +124,14 @@ def _choose_meaning(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
         # The key completes the value: `replication: streaming`.
         return line.rewrite(TOPOLOGY, f"{line.text} {line.key.text}")
     if line.is_understood:
-        return line._replace(named=chosen_field or "")
+        return line._replace(field_by_value=chosen_field or "")
     if chosen_field is None and fallback != "cluster.storage":
         # A key that is also a field or a topic keeps a value that chose nothing.
         if usual_field in FIELDS:
             return line
         if topic_called(line.key.text) and fallback != "notes":
             return line
-    if chosen_field == WORKLOAD_PRODUCT and line.prefix == IN_NODE and is_read_whole(line.text, NODE_WORKLOAD_RELEASE):
+    if chosen_field == WORKLOAD_PRODUCT and line.prefix == NODE_PREFIX and is_read_whole(line.text, NODE_WORKLOAD_RELEASE):
         chosen_field = NODE_WORKLOAD_RELEASE
     return line if chosen_field == usual_field else line.rewrite(chosen_field or fallback)
 
@@ -147,7 +147,7 @@ def _read_detail(line: KeyLine) -> KeyLine | None:
         return None
     meanings = meanings_of(subject)
     if meanings and meanings[0] in PRODUCT_KINDS:
-        return line._replace(detail=kinds[0], about=tuple(field for field in meanings if field in PRODUCT_KINDS))
+        return line._replace(detail=kinds[0], product_fields=tuple(field for field in meanings if field in PRODUCT_KINDS))
     product = product_key(subject)
     # `cluster service version` is a field's label, although "Cluster Service" is also a product.
     if product is None or full_name(line.prefix, subject) == SERVICE:
@@ -157,7 +157,7 @@ def _read_detail(line: KeyLine) -> KeyLine | None:
         return None
     if kinds[0] == VERSION:
         return _read_product(line, product)
-    return line._replace(detail=kinds[0], about=(product.field,))
+    return line._replace(detail=kinds[0], product_fields=(product.field,))
 
 
 def _read_product(line: KeyLine, product: ProductKey) -> KeyLine:
@@ -171,7 +171,7 @@ def _read_product(line: KeyLine, product: ProductKey) -> KeyLine:
     text = f"{product.name} {line.text}"
     if not line.text[0].isdigit() and choose_field(line.text, (product.field,)) and not is_read_whole(text, product.field):
         text = line.text  # The value is a whole name by itself.
-    if product.field == WORKLOAD_PRODUCT and line.prefix == IN_NODE and is_read_whole(text, NODE_WORKLOAD_RELEASE):
+    if product.field == WORKLOAD_PRODUCT and line.prefix == NODE_PREFIX and is_read_whole(text, NODE_WORKLOAD_RELEASE):
         return line.rewrite(NODE_WORKLOAD_RELEASE, text)
     return line.rewrite(product.field, text)
 

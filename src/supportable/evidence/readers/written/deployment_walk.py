@@ -17,16 +17,23 @@ from collections.abc import Collection, Iterator
 
 from supportable.errors import ErrorDetail, Place
 from supportable.evidence.names.written import PRODUCT_FIELDS, UnreadWords, identifier_value, read_named_version, read_value, read_values
-from supportable.evidence.readers.written.deployment_facts import Entry, LeftKey, LeftLines, LeftValue, Line, WrittenFacts
+from supportable.evidence.readers.written.deployment_facts import (
+    FactLocation,
+    FileEntry,
+    LeftoverKey,
+    Leftovers,
+    LeftoverValue,
+    WrittenFacts,
+)
 from supportable.evidence.readers.written.deployment_keys import (
-    MAIN_FIELD,
-    NOTES,
-    Rewritten,
+    MAIN_FIELD_BY_GROUP,
+    NOTE_KEYS,
+    RewrittenFile,
     full_name,
     is_null,
 )
 from supportable.evidence.readers.written.deployment_programs import record_programs
-from supportable.evidence.readers.written.deployment_shorthand import Shorthand
+from supportable.evidence.readers.written.deployment_shorthand import SiteAndWitnessNames
 from supportable.facts.fact import ABSENT, NameList, Observation, ParsedPhrase, Source, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.facts.fields import (
@@ -53,21 +60,21 @@ _COUNT_FIELD_SUFFIXES = ("databases", "sbd_devices")
 _OS_GROUPS = ("nodes.os", "cluster.witness.os")
 
 
-class Walk:
+class DeploymentWalk:
     """The reading of one deployment file. Call `read` once; mistakes are appended to `problems`.
 
     With `in_pack`, the file is an example in a vendor's rules, which must be exact. In the methods, `item` is the name of the item that
     a line stands in, if any, and `parent` is the mapping that holds the line.
     """
 
-    def __init__(self, rewritten: Rewritten, problems: list[ErrorDetail], *, in_pack: bool, is_strict: bool = False) -> None:
-        self.written = rewritten
+    def __init__(self, rewritten: RewrittenFile, problems: list[ErrorDetail], *, in_pack: bool, is_strict: bool = False) -> None:
+        self.rewritten = rewritten
         self.problems = problems
         self.in_pack = in_pack
         self.facts = WrittenFacts(problems, is_strict=is_strict or in_pack)
         self.facts.unknown_software += rewritten.unknown_software
-        self.shorthand = Shorthand()
-        self.left = LeftLines(values=[], features=[], keys=[], remarks=[])
+        self.shorthand = SiteAndWitnessNames()
+        self.leftovers = Leftovers(values=[], features=[], keys=[], remarks=[])
         self.remarks = {key.place: key for key in rewritten.remarks}
         self.read_keys: Collection[str] = ()
         """The keys of the remarks that were read completely."""
@@ -75,17 +82,17 @@ class Walk:
     def add_problem(self, message: str, place: Place, hint: str) -> None:
         self.problems.append(ErrorDetail(message, place, hint))
 
-    def read(self) -> Iterator[Entry]:
+    def read(self) -> Iterator[FileEntry]:
         """Return all observations in the file."""
-        tree, problem_count = self.written.tree, len(self.problems)
+        tree, problem_count = self.rewritten.tree, len(self.problems)
         for key, node in tree.pairs:
             self._read_top_key(key, node, tree)
         self.shorthand.record(self.facts)
-        if any(self.left) or self.facts.unknown_software or self.written.with_products:
+        if any(self.leftovers) or self.facts.unknown_software or self.rewritten.product_lines:
             # Imported lazily for fast startup: most files need no phrases.
             from supportable.evidence.readers.written.deployment_leftovers import read_leftovers, sort_as_written
 
-            self.read_keys = read_leftovers(self.left, self.written, self.facts, in_pack=self.in_pack)
+            self.read_keys = read_leftovers(self.leftovers, self.rewritten, self.facts, in_pack=self.in_pack)
             self.problems[problem_count:] = sort_as_written(self.problems[problem_count:], tree)
         if tree.get(ASSUMED) or tree.get(UNCLEAR):
             self._read_unconfirmed(tree)
@@ -144,7 +151,7 @@ class Walk:
     def _read_topic(self, key: YamlScalar, value: YamlNode | None) -> None:
         name = topic_called(key.text) or _feature_called(key.text)
         if name is None:
-            self.left.features.append((key, value))
+            self.leftovers.features.append((key, value))
         elif value is None and FIELDS[name].kind != "boolean":
             self.add_problem(f"the topic `{key.text}` needs a value", key.place, f"write `{{{key.text}: VALUE}}` ({TOPICS[name].meaning})")
         else:
@@ -154,8 +161,8 @@ class Walk:
         """Read one key of the group `prefix`."""
         if key.text == "notes" and key.place in self.remarks:
             # A line such as `memory: 64 GB` was rewritten to `notes`. It is read later, under its original key.
-            self.left.remarks.append(LeftKey(self.remarks[key.place], node, prefix, item))
-        if key.text.casefold() in NOTES or self.shorthand.keep_name(prefix, key, node, item):
+            self.leftovers.remarks.append(LeftoverKey(self.remarks[key.place], node, prefix, item))
+        if key.text.casefold() in NOTE_KEYS or self.shorthand.keep_name(prefix, key, node, item):
             return
         path = prefix + key.text
         name = path if path in FIELDS else full_name(prefix, key.text)
@@ -179,7 +186,9 @@ class Walk:
             self.add_problem(f"`{name}` must be set on an item of `{field.listing}`", key.place, hint)
         elif _names_a_maker(field, path, node):
             hint = "write the maker with its product, as in `platform: VMware vSphere 8` or `hardware: {vendor: Dell}`"
-            self.facts.leave_unread(key.text, Line(key.place, UNKNOWN_KEY), ErrorDetail(f"`{key.text}` is not a key here", key.place, hint))
+            self.facts.leave_unread(
+                key.text, FactLocation(key.place, UNKNOWN_KEY), ErrorDetail(f"`{key.text}` is not a key here", key.place, hint)
+            )
         else:
             self._read_field(field, node, item, parent)
 
@@ -195,7 +204,7 @@ class Walk:
 
         full_key, suggestion = prefix + key.text, correct_misplaced_key(prefix, key.text)
         if suggestion is None:
-            self.left.keys.append(LeftKey(key, node, prefix, item))
+            self.leftovers.keys.append(LeftoverKey(key, node, prefix, item))
         elif not is_null(node):
             self.facts.add(
                 ParsedPhrase(
@@ -210,7 +219,7 @@ class Walk:
             return
         takes_several_names = field.or_else or name == "workload.file_system"
         if takes_several_names and (texts := _list_texts(node)):
-            self._read_names(texts, Line(node.place, name), item, {}, f"`{', '.join(texts)}` is not a value of `{name}`")
+            self._read_names(texts, FactLocation(node.place, name), item, {}, f"`{', '.join(texts)}` is not a value of `{name}`")
             return
         names = _list_texts(node) if name.endswith(_COUNT_FIELD_SUFFIXES) else None
         if names and " " not in "".join(names):
@@ -221,7 +230,7 @@ class Walk:
             self._read_name_with_details(field, node, item)
         else:
             error = ErrorDetail(f"`{name}` takes a single value", node.place, field.meaning)
-            self.facts.leave_unread(_quote_value(node, name), Line(node.place, name), error)
+            self.facts.leave_unread(_quote_value(node, name), FactLocation(node.place, name), error)
 
     def _read_scalar(self, name: str, node: YamlScalar, item: str | None, parent: YamlNode) -> None:
         """Read the single value of the field `name` as an identifier, or else as a name."""
@@ -231,7 +240,7 @@ class Walk:
         product = _find_product_in(parent) if is_bare_release or is_year else {}
         if product:
             name = "workload.release"
-        line = Line(node.place, name)
+        line = FactLocation(node.place, name)
         if name == "workload.edition" and _is_of_another_product(node.text, parent):
             self.facts.add(ParsedPhrase(node.text, "", (), line.source, field=name))
             return
@@ -257,13 +266,13 @@ class Walk:
 
     def _read_version(self, field: Field, key: YamlScalar, node: YamlNode, item: str | None) -> None:
         version = FIELDS.get(f"{field.name}_version") or FIELDS.get(f"{field.name.rpartition('.')[0]}.version")
-        if version is not None and (version.name.startswith(field.name) or field.name in MAIN_FIELD.values()):
+        if version is not None and (version.name.startswith(field.name) or field.name in MAIN_FIELD_BY_GROUP.values()):
             self._read_field(version, node, item, node)
         else:
             error = ErrorDetail(f"`{field.name}` has no version", key.place, "write it after the name")
-            self.facts.leave_unread(f"{field.name}.{key.text}", Line(key.place, UNKNOWN_KEY), error)
+            self.facts.leave_unread(f"{field.name}.{key.text}", FactLocation(key.place, UNKNOWN_KEY), error)
 
-    def _read_names(self, texts: list[str], line: Line, item: str | None, known_facts: dict[str, Value], error: str) -> None:
+    def _read_names(self, texts: list[str], line: FactLocation, item: str | None, known_facts: dict[str, Value], error: str) -> None:
         """Read values that are no identifiers, and report `error` if they cannot be meant. `known_facts` has the product beside them."""
         # Imported lazily for fast startup: a file of identifiers needs no names.
         from supportable.evidence.readers.written.deployment_components import record_products
@@ -277,7 +286,7 @@ class Walk:
         text = ", ".join(remaining_texts)
         value = read_value(text, field.name, known_facts) if len(remaining_texts) == 1 else read_values(remaining_texts, field.name)
         if is_mistake(value, text, field.name):
-            self.left.values.append(LeftValue(value, text, line, item, error))
+            self.leftovers.values.append(LeftoverValue(value, text, line, item, error))
             return
         may_be_a_server = field.name == "cluster.witness.kind" and not value.facts and value.unread == (UnreadWords(text),)
         if may_be_a_server and self.shorthand.keep_witness(YamlScalar(text, line.place), self.facts):
@@ -285,27 +294,27 @@ class Walk:
         if list_open_variants(value, text):
             # Any other line may name the variant.
             self.facts.imply(value.facts, item, line)
-            self.left.values.append(LeftValue(value, text, line, item))
+            self.leftovers.values.append(LeftoverValue(value, text, line, item))
             return
         record_value(value, text, line, item=item, facts=self.facts)
         # Names skip the place in `file share on a node`, and do not tell `shared SAS` from `SAS`.
         may_say_more = (" on " in text and field.name not in PRODUCT_FIELDS) or value.stated.get("cluster.storage") == "sas"
         if value.unread or may_say_more:
-            self.left.values.append(LeftValue(value, text, line, item))
+            self.leftovers.values.append(LeftoverValue(value, text, line, item))
 
     def _read_group(self, name: str, node: YamlNode, item: str | None) -> None:
         if isinstance(node, YamlScalar) and node.text == "none":
             for field in FIELDS:
                 if field.startswith(name + "."):
-                    self.facts.record(field, item, ABSENT, Line(node.place, name))
-        elif isinstance(node, YamlScalar) and name in MAIN_FIELD and node.text.strip():
-            self._read_field(FIELDS[MAIN_FIELD[name]], node, item, node)
+                    self.facts.record(field, item, ABSENT, FactLocation(node.place, name))
+        elif isinstance(node, YamlScalar) and name in MAIN_FIELD_BY_GROUP and node.text.strip():
+            self._read_field(FIELDS[MAIN_FIELD_BY_GROUP[name]], node, item, node)
         elif isinstance(node, YamlMapping):
             for key, child in _join_release(name, node):
                 self._read_key(key, child, name + ".", item, parent=node)
         else:
             error = ErrorDetail(f"`{name}` must be a group of fields", node.place, f"write its fields under it, or `{name}: none`")
-            self.facts.leave_unread(_quote_value(node, name), Line(node.place, MAIN_FIELD.get(name, UNKNOWN_KEY)), error)
+            self.facts.leave_unread(_quote_value(node, name), FactLocation(node.place, MAIN_FIELD_BY_GROUP.get(name, UNKNOWN_KEY)), error)
 
     def _read_listing(self, listing: str, node: YamlNode) -> None:
         """Read a listing: a list, or `{partial: true, items: LIST}` if there may be more items."""
@@ -360,7 +369,7 @@ class Walk:
         error = ErrorDetail(f"`{listing}` must be a list of items with fields", place, hint)
         typed = _quote_value(items, listing)
         if any(map(str.isalpha, typed)):
-            self.facts.leave_unread(typed, Line(place, listing if listing == "nodes" else UNKNOWN_KEY), error)
+            self.facts.leave_unread(typed, FactLocation(place, listing if listing == "nodes" else UNKNOWN_KEY), error)
         else:
             self.problems.append(error)
 
@@ -379,7 +388,7 @@ class Walk:
             # Imported lazily for fast startup: a host name has no space.
             from supportable.evidence.readers.written.deployment_doubts import doubt_name
 
-            doubt_name(name, Line(entry.place, listing), self.facts)
+            doubt_name(name, FactLocation(entry.place, listing), self.facts)
         # Record the item even if it has no fields.
         self.facts.add(Observation(field=listing, value=name, source=_source(entry.place, listing), item=name))
         for key, child in entry.pairs if isinstance(entry, YamlMapping) else ():

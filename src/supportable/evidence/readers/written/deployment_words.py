@@ -29,8 +29,8 @@ from supportable.evidence.phrases.features import WORDS_MAX, WordsMeaning, read_
 from supportable.evidence.phrases.idioms import blank_spans
 from supportable.evidence.phrases.keyed_words import list_words, read_line
 from supportable.evidence.phrases.matching import Fields
-from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
-from supportable.evidence.readers.written.deployment_keys import NOTES, is_null
+from supportable.evidence.readers.written.deployment_facts import FactLocation, WrittenFacts
+from supportable.evidence.readers.written.deployment_keys import NOTE_KEYS, is_null
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, ParsedPhrase, SourceKind, UnclearInput
 from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, SERVICE, TOPOLOGY, VIRTUAL
@@ -44,7 +44,7 @@ _ANY_MACHINE_FIELDS = PRODUCT_FIELDS | {VIRTUAL, "cluster.storage", "cluster.sha
 """Under a key such as `backup`, these describe another machine."""
 
 
-def record_feature(name: str, line: Line, facts: WrittenFacts) -> bool:
+def record_feature(name: str, line: FactLocation, facts: WrittenFacts) -> bool:
     """Record an item of `uses`, such as `dynamic memory on all nodes`. The name of a feature wins, unless one phrase reads it all."""
     meaning = read_words(name, facts.values())
     if not meaning.is_one_phrase and (feature := feature_named(name)):
@@ -54,7 +54,7 @@ def record_feature(name: str, line: Line, facts: WrittenFacts) -> bool:
     return record_meaning(meaning, name, line._replace(words=name), None, facts)
 
 
-def record_rest(value: WrittenValue, text: str, line: Line, item: str | None, facts: WrittenFacts) -> bool:
+def record_unread_words(value: WrittenValue, text: str, line: FactLocation, item: str | None, facts: WrittenFacts) -> bool:
     """Record a value of the field `line.key`, if phrases read the words that known names left unread or skipped.
 
     `value` has what the names in `text` gave. In `cluster: Patroni with HAProxy` they gave Patroni, and a phrase reads HAProxy.
@@ -125,7 +125,7 @@ def record_key(key: YamlScalar, value: YamlScalar, item: str | None, facts: Writ
     if meaning.unread or not is_key_read or not states_something:
         return False
     quotation = f"{key.text}: {value.text}"
-    if record_meaning(meaning, quotation, Line(value.place, key.text, value.text), item, facts):
+    if record_meaning(meaning, quotation, FactLocation(value.place, key.text, value.text), item, facts):
         return True
     if is_use:
         return False
@@ -133,7 +133,7 @@ def record_key(key: YamlScalar, value: YamlScalar, item: str | None, facts: Writ
     return True  # The line was understood, so it is not to be reported as unknown as well.
 
 
-def doubt_unread(key: YamlScalar, node: YamlNode | None, facts: WrittenFacts) -> None:
+def doubt_unread_key(key: YamlScalar, node: YamlNode | None, facts: WrittenFacts) -> None:
     """Record what an unread key or feature might mean, so that accepting it hides no fault. Its value is never quoted."""
     if node is None:
         _doubt_line("", key.text, key, facts)
@@ -142,14 +142,14 @@ def doubt_unread(key: YamlScalar, node: YamlNode | None, facts: WrittenFacts) ->
         _doubt_line(" ".join((*inner_keys, key.text)), value.text, key, facts)
 
 
-def doubt_value(text: str, line: Line, facts: WrittenFacts) -> None:
+def doubt_value(text: str, line: FactLocation, facts: WrittenFacts) -> None:
     """Record what a value of the field `line.key` might mean beside the names in it."""
     _doubt_line(label(line.key), text, YamlScalar(text, line.place), facts)
 
 
 def _doubt_line(key: str, value: str, quoted: YamlScalar, facts: WrittenFacts) -> None:
     meanings = [meaning for meaning in read_line(key, value, facts.values()) if _is_about_the_cluster(meaning, key, value)]
-    _record_doubts(meanings, _quote(quoted.text), Line(quoted.place, SourceKind.REMARK.value), facts)
+    _record_doubts(meanings, _quote(quoted.text), FactLocation(quoted.place, SourceKind.REMARK.value), facts)
 
 
 def record_remark(key: YamlScalar, node: YamlNode, item: str | None, facts: WrittenFacts) -> bool:
@@ -157,7 +157,7 @@ def record_remark(key: YamlScalar, node: YamlNode, item: str | None, facts: Writ
     are_all_read = True
     for inner_keys, value in list_values(node):
         quotation = _quote(": ".join((key.text, *inner_keys, value.text)))
-        line = Line(value.place, SourceKind.REMARK.value, value.text)
+        line = FactLocation(value.place, SourceKind.REMARK.value, value.text)
         all_meanings = read_line(" ".join((*inner_keys, key.text)), value.text, facts.values(item))
         meanings = [meaning for meaning in all_meanings if _is_about_the_cluster(meaning, key.text, value.text)]
         # The key, `type` and `mode` need no meaning of their own: `memory: dynamic type`.
@@ -176,7 +176,7 @@ def record_remark(key: YamlScalar, node: YamlNode, item: str | None, facts: Writ
     return are_all_read
 
 
-def _doubt_feature(name: str, quotation: str, line: Line, facts: WrittenFacts) -> None:
+def _doubt_feature(name: str, quotation: str, line: FactLocation, facts: WrittenFacts) -> None:
     """Record a doubt if a value is the name of a feature. It is no fact, because `backup: BitLocker` may describe another machine."""
     feature = topic_called(name) or feature_called(name)
     if feature and FIELDS[feature].kind == "boolean" and feature not in facts.values():
@@ -208,7 +208,7 @@ def doubt_beside_products(key: YamlScalar, node: YamlNode, facts: WrittenFacts) 
         remaining_text = blank_spans(value.text, [(start, end) for start, end, _ in products_in(value.text)])
         meaning = read_words(f"{key.text}: {remaining_text}", facts.values())
         if _is_about_the_cluster(meaning, key.text, remaining_text):
-            _record_doubts([meaning], _quote(f"{key.text}: {value.text}"), Line(value.place, SourceKind.REMARK.value), facts)
+            _record_doubts([meaning], _quote(f"{key.text}: {value.text}"), FactLocation(value.place, SourceKind.REMARK.value), facts)
 
 
 def record_installed(name: YamlScalar, facts: WrittenFacts) -> None:
@@ -216,7 +216,7 @@ def record_installed(name: YamlScalar, facts: WrittenFacts) -> None:
 
     The phrases know such topics from questions, so the name is put into the words that a question would use.
     """
-    line, system = Line(name.place, THIRD_PARTY, name.text), facts.values()
+    line, system = FactLocation(name.place, THIRD_PARTY, name.text), facts.values()
     _doubt_feature(name.text, _quote(name.text), line, facts)
     on_server = read_words(f"{name.text} on the same server", system)
     # The first word must be among those read: `Acme for Outlook` is no Outlook.
@@ -245,7 +245,7 @@ def list_values(node: YamlNode, keys: tuple[str, ...] = ()) -> Iterator[tuple[tu
     """Yield each value in a list or mapping, with the keys above it."""
     if isinstance(node, YamlMapping):
         for key, child in node.pairs:
-            if key.text.casefold() not in NOTES:
+            if key.text.casefold() not in NOTE_KEYS:
                 yield from list_values(child, (*keys, key.text))
     elif isinstance(node, YamlList):
         for child in node.items:
@@ -269,7 +269,7 @@ def _is_about_the_cluster(meaning: WordsMeaning, key: str, value: str) -> bool:
     return _ANY_MACHINE_FIELDS.isdisjoint(meaning.stated) and not meaning.names_another_thing
 
 
-def _record_doubts(meanings: Iterable[WordsMeaning], quotation: str, line: Line, facts: WrittenFacts) -> None:
+def _record_doubts(meanings: Iterable[WordsMeaning], quotation: str, line: FactLocation, facts: WrittenFacts) -> None:
     for meaning in meanings:
         for field, possible_facts in _list_possibilities(meaning):
             facts.add(UnclearInput((field,), NOT_UNDERSTOOD, line.source, tuple(possible_facts.items()), quotation))
@@ -288,7 +288,7 @@ def _list_possibilities(meaning: WordsMeaning) -> Iterator[tuple[str, Fields]]:
             yield field, {**meaning.implied, field: not value}
 
 
-def record_meaning(meaning: WordsMeaning, quotation: str, line: Line, item: str | None, facts: WrittenFacts) -> bool:
+def record_meaning(meaning: WordsMeaning, quotation: str, line: FactLocation, item: str | None, facts: WrittenFacts) -> bool:
     """Record a meaning and return true. If the file contradicts any of it, record nothing and return false."""
     # `els: no` does not conflict with `eus: yes`. So an offer of extended support that was not bought is only implied.
     offers = {field: value for field, value in meaning.stated.items() if field in EXTENDED_RELEASES}
