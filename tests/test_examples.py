@@ -16,7 +16,7 @@ import pytest
 from doc_examples import PAGES, ROOT, Transcript, Typed, blocks, commands, transcripts
 from supportable.cli import main
 from supportable.cli.commands import command_table, with_default_subcommand
-from supportable.cli.terminal import parser_of
+from supportable.cli.terminal import build_parser
 
 TYPED, TRANSCRIPTS = list(commands()), list(transcripts())
 COMMANDS = command_table().every_command()
@@ -102,7 +102,7 @@ def test_every_documented_command_and_option_exists():
         if path is None:
             wrong += [str(typed)] if typed.words[0] not in GROUPS or len(typed.words) > 1 else []
             continue
-        options = parser_of("", COMMANDS[path])._option_string_actions
+        options = build_parser("", COMMANDS[path])._option_string_actions
         wrong += [f"{typed}: {word}" for word in typed.words if re.match(r"--?\w", word) and word.partition("=")[0] not in options]
 
     assert wrong == []

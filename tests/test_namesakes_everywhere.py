@@ -12,7 +12,7 @@ from console_in_process import console_in_process
 from prerequisites import INPUTS
 from supportable import Advisor, Case, read_evidence
 from supportable.cli.commands import command_table
-from supportable.cli.terminal import parser_of
+from supportable.cli.terminal import build_parser
 from supportable.evidence.exported_values import values_from
 
 FILES = sorted((INPUTS / "namesakes").iterdir())
@@ -42,7 +42,7 @@ def list_command_lines() -> list[str]:
     """Return the commands that have a system among their arguments, with `{}` in its place."""
     lines = []
     for words, command in command_table().every_command().items():
-        names = "|".join(action.metavar or "" for action in parser_of("", command)._actions if not action.option_strings)
+        names = "|".join(action.metavar or "" for action in build_parser("", command)._actions if not action.option_strings)
         if {"PATH", "SYSTEM"} & set(names.split("|")):
             name = " ".join(words)
             lines += [f"{name} {arguments}" for arguments in ARGUMENTS.get(name, ["{}"])]

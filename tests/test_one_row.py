@@ -282,8 +282,8 @@ def test_init_names_a_system_after_its_file(command, tmp_path):
 def test_each_counts_its_files_and_searches_a_folder_once(run, tmp_path, monkeypatch):
     save(tmp_path, "fine", "warned")
     told, searched = [], []
-    monkeypatch.setattr(check_each, "progress", told.append)
-    monkeypatch.setattr(check_each, "unnamed_beside", lambda path, _: searched.append(path) or [])
+    monkeypatch.setattr(check_each, "set_progress", told.append)
+    monkeypatch.setattr(check_each, "find_unnamed_waivers", lambda path, _: searched.append(path) or [])
 
     notes = run("check --each all/*.yaml").stderr
 

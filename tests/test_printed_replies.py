@@ -19,7 +19,7 @@ from supportable.answer.output.reply_entries import list_open_points
 from supportable.answer.status import VERDICT
 from supportable.authoring.work_lists import load_systems
 from supportable.cli.commands import command_table
-from supportable.cli.terminal import FAILED, USAGE_ERROR, parser_of
+from supportable.cli.terminal import FAILED, USAGE_ERROR, build_parser
 from supportable.evidence.read import read_files
 from supportable.report.example_numbers import find_example_number
 from supportable.report.rendering import render
@@ -79,7 +79,7 @@ def broken_commands(text: str, folder: Path) -> Iterator[str]:
             continue
         name = next(name for name in command_table().every_command() if tuple(arguments[: len(name)]) == name)
         try:
-            parser_of(" ".join(name), command_table().every_command()[name]).parse_args(arguments[len(name) :])
+            build_parser(" ".join(name), command_table().every_command()[name]).parse_args(arguments[len(name) :])
         except SupportableError as error:
             yield f"`{command}` does not parse: {error}"
 

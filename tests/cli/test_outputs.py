@@ -19,7 +19,7 @@ import pytest
 from command_runs import environment
 from every_command import FILES, FLEET, ROOT, THEN
 from supportable.cli.commands import command_table
-from supportable.cli.terminal import parser_of
+from supportable.cli.terminal import build_parser
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.serve.storage.database import upgrade
 
@@ -164,7 +164,7 @@ def write(command, folder):
 def test_each_option_that_names_a_file_is_listed():
     options = set()
     for words, command in command_table().every_command().items():
-        for action in parser_of("", command)._actions:
+        for action in build_parser("", command)._actions:
             if re.search(r"\b(FILE|FOLDER|DIR|PATH|PLACE|OUT)\b", str(action.metavar)) or "-o" in action.option_strings:
                 options.add(" ".join([*words, (action.option_strings or [action.dest])[-1]]))
     writing = {option for option in options if not ONLY_READ.fullmatch(option) and not STORES.fullmatch(option)}

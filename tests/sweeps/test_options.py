@@ -17,7 +17,7 @@ from option_systems import DAY, ROWS, System
 from schema_checks import validator
 from supportable.answer.groups import Group
 from supportable.cli.commands import command_table
-from supportable.cli.terminal import parser_of
+from supportable.cli.terminal import build_parser
 from supportable.evidence.names import issuer_name
 
 TESTS = Path(__file__).parents[1]
@@ -423,7 +423,7 @@ def test_each_option_of_a_judging_command_has_a_relation():
     missing = []
     for path, command in command_table().every_command().items():
         name = " ".join(path)
-        options = [action.option_strings for action in parser_of("", command)._actions if action.dest not in ("help", "color")]
+        options = [action.option_strings for action in build_parser("", command)._actions if action.dest not in ("help", "color")]
         if ["--as-of"] in options and not name.startswith(JUDGE_NO_SYSTEM):
             missing += [(name, names) for names in options if names and COVERED.isdisjoint((name, option) for option in names)]
 

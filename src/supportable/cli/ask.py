@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from supportable.cli.given_system import is_description, spell_arguments, spell_command
-from supportable.cli.question import question_arguments, question_of
+from supportable.cli.question import policy_query_arguments, read_policy_query
 from supportable.cli.terminal import MET, colour, exit_code, print_note, print_report, read_line, require_choice, settings, width
 from supportable.errors import UsageError
 from supportable.files.save import free_name
@@ -41,7 +41,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
         nargs="*",
         help='the question, such as "Exchange SE on Windows Server 2025, 4-node DAG on VMware"; omit it to answer questions interactively',
     )
-    question_arguments(parser)
+    policy_query_arguments(parser)
     parser.add_argument(
         "--issuer", action="append", default=[], metavar="NAME", help="check only this vendor's rules, such as microsoft (repeatable)"
     )
@@ -133,7 +133,7 @@ def _plan_command(judgement: Judgement, file: Path | None, options: argparse.Nam
 
     if judgement.answer is None or not (judgement.answer.next_steps or judgement.answer.half_upgraded):
         return ""
-    parsed = parse(judgement.asked, question_of(options).as_of)
+    parsed = parse(judgement.asked, read_policy_query(options).as_of)
     if file is not None:
         return spell_command("plan", [str(file)], options, day=parsed.day)
     if len(parsed.systems) > 1:
@@ -159,7 +159,7 @@ def _answer_about_change(words: str, options: argparse.Namespace) -> int | None:
         return None
     from supportable.cli.check_change import run_for_question
 
-    return run_for_question(change_question, options, question_of(options))
+    return run_for_question(change_question, options, read_policy_query(options))
 
 
 def _reply_by_documents(words: str, options: argparse.Namespace) -> Judgement:
@@ -170,7 +170,7 @@ def _reply_by_documents(words: str, options: argparse.Namespace) -> Judgement:
     from supportable.evidence.plain_values import with_answers
     from supportable.evidence.read import Reading
 
-    question = question_of(options)
+    question = read_policy_query(options)
     parsed = parse(redact_typed(words), question.as_of)
     if len(parsed.systems) > 1:
         raise UsageError("`--document` checks one system, and the question names several", hint="ask about each of them")
@@ -187,7 +187,7 @@ def _reply(words: str, options: argparse.Namespace) -> Judgement:
     from supportable.policy.load import compiled_packs
     from supportable.search.index import index_for
 
-    question = question_of(options)
+    question = read_policy_query(options)
     stated_answers = _parse_answers(options.answer)
     cache = Cache(question.cache)
     packs = partial(compiled_packs, cache=cache)
@@ -263,7 +263,7 @@ def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
     from supportable.advisor import Advisor
     from supportable.cli.interview import Interview
 
-    question = question_of(options)
+    question = read_policy_query(options)
     advisor = Advisor(packs=question.packs)
     file = _choose_answers_file(options.keep)
     interview = Interview(

@@ -36,27 +36,27 @@ from supportable.case.summaries import with_present_step, with_store_in_commands
 from supportable.cli import case_advise, case_entries, case_letter
 from supportable.cli.case_shared import (
     FORMATS,
-    PLAIN,
-    cache,
+    TEXT_OR_JSON,
     case_arguments,
+    case_reports,
     component_argument,
     entry_arguments,
     judging_arguments,
-    load,
     load_instead_of_file,
+    load_named_case,
     may_name_case,
-    missing_issue,
     note_unknown_cluster,
     open_store,
+    pack_cache,
     read_attached,
     read_case,
-    report_in,
+    read_case_system,
+    remind_of_issue,
     store_arguments,
     store_location,
-    system_given,
 )
 from supportable.cli.given_system import is_description
-from supportable.cli.question import question_of
+from supportable.cli.question import read_policy_query
 from supportable.cli.terminal import (
     FAILED,
     MET,
@@ -131,7 +131,7 @@ def _open_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _open(options: argparse.Namespace) -> int:
     current_time = now()
-    question = question_of(options)
+    question = read_policy_query(options)
     require_choice(options.related, RELATED, "answer")
     if options.priority:
         require_choice(options.priority, PRIORITIES, "priority")
@@ -152,7 +152,7 @@ def _open(options: argparse.Namespace) -> int:
     with open_store(options) as store:
         earlier_cases = store.cases()
         case = casework.open_case(store, opening, current_time, EntryDetails(person(options.person), files), contents)
-    print_report(report_in(options).opened(case))
+    print_report(case_reports(options).opened(case))
     duplicate_summary = {"title": case.opening["title"], "deployment": case.deployment.name, "status": "open"}
     for row in earlier_cases:
         if duplicate_summary.items() <= row.summary.items():
@@ -161,7 +161,7 @@ def _open(options: argparse.Namespace) -> int:
 
 
 def _read_system_with_notes(arguments: list[str], question: PolicyQuery) -> Reading:
-    reading = system_given(arguments, question)
+    reading = read_case_system(arguments, question)
     note_unknown_cluster(reading)
     if is_description(arguments):
         unrecognised = [phrase.typed for phrase in reading.deployment.parsed_phrases if not phrase.values]
@@ -192,10 +192,10 @@ def _list(options: argparse.Namespace) -> int:
     if owner == "":
         raise UsageError("your user name is not known", hint="set SUPPORTABLE_PERSON to your name, or use `--owner NAME`")
     with open_store(options) as store:
-        rows = [with_present_step(store, row, cache()) for row in summaries.listed(store)]
+        rows = [with_present_step(store, row, pack_cache()) for row in summaries.listed(store)]
         rows = [with_store_in_commands(store, row) for row in rows]
     matching = [row for row in rows if brief.matches_filters(row.summary, today(), owner=owner, is_open=options.open, late=options.late)]
-    print_report(report_in(options).listing(brief.by_urgency(matching, today()), _shown_location(options), today(), store.option))
+    print_report(case_reports(options).listing(brief.by_urgency(matching, today()), _shown_location(options), today(), store.option))
     return MET
 
 
@@ -208,7 +208,7 @@ def _shown_location(options: argparse.Namespace) -> str:
 
 def _show(options: argparse.Namespace) -> int:
     case = read_case(options)
-    print_report(report_in(options).show(case))
+    print_report(case_reports(options).show(case))
     return MET
 
 
@@ -224,7 +224,7 @@ def _next(options: argparse.Namespace) -> int:
     case = read_case(options)
     party = require_party(case, options.party) if options.party else ""
     duties = case.next_acts(only_of_the_case=options.format != "json")
-    print_report(report_in(options).next_acts(case, duties, party, options.all))
+    print_report(case_reports(options).next_acts(case, duties, party, options.all))
     return MET
 
 
@@ -237,7 +237,7 @@ def _conduct(options: argparse.Namespace) -> int:
     until = parse_date(options.as_of) if options.as_of else today()
     case = read_case(options)
     problems = case.conduct(until)
-    print_report(report_in(options).conduct(case, problems, until))
+    print_report(case_reports(options).conduct(case, problems, until))
     return NOT_MET if problems else MET
 
 
@@ -249,11 +249,11 @@ def _rehearse_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _rehearse(options: argparse.Namespace) -> int:
-    report = report_in(options)
+    report = case_reports(options)
     if may_name_case(options.paths):
         rehearsal = rehearsal_setup.rehearse_case(load_instead_of_file(options.paths[0], options))
     else:
-        question = question_of(options)
+        question = read_policy_query(options)
         system = _read_system_with_notes(options.paths, question) if is_description(options.paths) else options.paths
         rehearsal = rehearsal_setup.rehearse_evidence(system, question, options.issuer, options.component)
     print_report(report.rehearsal(rehearsal))
@@ -262,16 +262,16 @@ def _rehearse(options: argparse.Namespace) -> int:
 
 def _verify_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
-    store_arguments(parser, PLAIN)
+    store_arguments(parser, TEXT_OR_JSON)
     parser.add_argument("--receipt", metavar="N:DIGEST", default="", help="also check against a receipt saved from `case show`")
 
 
 def _verify(options: argparse.Namespace) -> int:
     with open_store(options) as store:
-        verification = casework.verify_case(store, options.case, options.receipt, cache())
+        verification = casework.verify_case(store, options.case, options.receipt, pack_cache())
         if not verification.problems:
             _note_secrets(store, options.case)
-    print_report(report_in(options).verified(verification, bool(options.receipt)))
+    print_report(case_reports(options).verified(verification, bool(options.receipt)))
     return FAILED if verification.problems else MET
 
 
@@ -283,7 +283,7 @@ def _note_secrets(store: CaseStore, name: str) -> None:
 def _export_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
     parser.add_argument("-o", "--output", metavar="FILE", help="the file to write (default: standard output)")
-    store_arguments(parser, PLAIN)
+    store_arguments(parser, TEXT_OR_JSON)
 
 
 def _export(options: argparse.Namespace) -> int:
@@ -301,12 +301,12 @@ def _export(options: argparse.Namespace) -> int:
 
 def _import_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("file", metavar="FILE", help="a file written by `supportable case export`")
-    store_arguments(parser, PLAIN)
+    store_arguments(parser, TEXT_OR_JSON)
 
 
 def _import(options: argparse.Namespace) -> int:
     with open_store(options) as store:
-        imported = casework.import_case(store, Path(options.file), cache())
+        imported = casework.import_case(store, Path(options.file), pack_cache())
     if imported.was_there:
         outcome = "already exists with the same events"
     elif imported.before:
@@ -333,7 +333,7 @@ def _packet_arguments(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--mapping", metavar="FILE", help="write the names and their pseudonyms to FILE, for your own use")
     parser.add_argument("--force", action="store_true", help="overwrite existing files")
-    store_arguments(parser, PLAIN)
+    store_arguments(parser, TEXT_OR_JSON)
 
 
 def _packet(options: argparse.Namespace) -> int:
@@ -345,7 +345,7 @@ def _packet(options: argparse.Namespace) -> int:
     mapping = Path(options.mapping) if options.mapping else None
     check_output_paths([output, mapping] if mapping else [output], options.force)
     with open_store(options) as store:
-        case = _view_for_recipient(load(store, options), options.to)
+        case = _view_for_recipient(load_named_case(store, options), options.to)
         recipient = resolve_party(case, options.to)
         require_choice(recipient, packets.RECIPIENTS, "packet recipient")
         build = partial(packets.packet, store, case, recipient, options.keep_names)
@@ -358,7 +358,7 @@ def _packet(options: argparse.Namespace) -> int:
     from supportable.case.packets import packet_files
 
     print_report(packet_files.describe(packet, options.output, options.format))
-    for line in missing_issue(case):
+    for line in remind_of_issue(case):
         print_note(line)
     return MET
 
@@ -396,7 +396,7 @@ def _files_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _files(options: argparse.Namespace) -> int:
     with open_store(options) as store:
-        digests = files_of(load(store, options))
+        digests = files_of(load_named_case(store, options))
         _note_secrets(store, options.case)
         to_save = []
         if options.output:

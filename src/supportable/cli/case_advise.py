@@ -26,19 +26,19 @@ from supportable.case.log.command_types import EntryDetails
 from supportable.case.output.json import SCHEMA, case_of
 from supportable.cli import case_entries
 from supportable.cli.case_shared import (
-    PLAIN,
+    TEXT_OR_JSON,
+    case_reports,
     judging_arguments,
     load_instead_of_file,
     may_name_case,
-    missing_issue,
     note_unknown_cluster,
     open_store,
-    report_in,
+    read_case_system,
+    remind_of_issue,
     store_arguments,
-    system_given,
 )
 from supportable.cli.given_system import is_description
-from supportable.cli.question import question_of
+from supportable.cli.question import read_policy_query
 from supportable.cli.terminal import MET, Command, print_note, print_report, require_choice, width
 from supportable.errors import SupportableError, UsageError, reason_of
 from supportable.facts.component import Component
@@ -76,7 +76,7 @@ def _arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--issue", metavar="TEXT", default="", help="with `--open`: what does not work (default: the mail's subject)")
     parser.add_argument("--name", metavar="CASE", default="", help="with `--open`: the id of the case")
     judging_arguments(parser)
-    store_arguments(parser, PLAIN)
+    store_arguments(parser, TEXT_OR_JSON)
 
 
 class _AdviceSubject(NamedTuple):
@@ -148,7 +148,7 @@ def _show_advice(options: argparse.Namespace, mail: MailFacts | None, reading: R
     case = None
     # With `choices`, the user must first say which product or vendor is meant.
     if options.open and not advice.choices:
-        opening = casework.Opening(reading, options.issue, question_of(options), name=options.name)
+        opening = casework.Opening(reading, options.issue, read_policy_query(options), name=options.name)
         if mail:
             opening = opening._replace(issue=options.issue or mail.issue, when=mail.sent, ticket=mail.ticket)
         with open_store(options) as store:
@@ -184,7 +184,7 @@ def _answer_unclear_demand(options: argparse.Namespace, mail: MailFacts | None) 
     reading, table, lines = _make_table(options, mail)
     case = None
     if options.open and not table.choices:
-        opening = casework.Opening(reading, options.issue, question_of(options), name=options.name)
+        opening = casework.Opening(reading, options.issue, read_policy_query(options), name=options.name)
         with open_store(options) as store:
             case = open_unclear_case(store, table, split_report(text).said or text, opening, now(), EntryDetails(person(None)))
         lines += ["", "A case was opened with a note of these words. No demand was recorded:"]
@@ -224,7 +224,7 @@ def _make_table(options: argparse.Namespace, mail: MailFacts | None) -> tuple[Re
     from supportable.case.advice.table_forms import table_lines
     from supportable.report.rendering import render
 
-    question = question_of(options)
+    question = read_policy_query(options)
     packs = compiled_packs(question)
     subject = _read_subject(options, mail, packs, for_table=True)
     table = make_table(subject.reading, question, packs, component=subject.component, issuer=subject.issuer, doubts=subject.doubts)
@@ -267,7 +267,7 @@ def _judge(reading: Reading, options: argparse.Namespace) -> Judgement:
     from supportable.ask.reply import reply
     from supportable.search.index import index_for
 
-    text, question = _read_description(options), question_of(options)
+    text, question = _read_description(options), read_policy_query(options)
     if not text or question.documents:
         return checking.add_answer_by_documents(checking.check_reading(reading, question), question, reading)
     return reply(text, question, packs=compiled_packs, index=index_for(question, os.environ), given={}).finish()
@@ -290,15 +290,15 @@ def _read_subject(
     from supportable.case.advice.choices import NO_DOUBTS
     from supportable.case.advice.reported import read_report
 
-    question = question_of(options)
+    question = read_policy_query(options)
     is_described = options.kind or options.maker
     component = component_given(options.component, options.kind, options.maker) if is_described else str(options.component)
     if text := _read_description(options):
         report = read_report(text, question, packs, options.issuer, for_table=for_table)
         return _AdviceSubject(report.reading, component or report.component, report.issuer, NO_DOUBTS)
     if mail is None:
-        return _AdviceSubject(system_given(options.system, question), component, options.issuer, NO_DOUBTS)
-    reading = system_given(options.system, question) if options.system else reading_of_mail(mail, question)
+        return _AdviceSubject(read_case_system(options.system, question), component, options.issuer, NO_DOUBTS)
+    reading = read_case_system(options.system, question) if options.system else reading_of_mail(mail, question)
     issuer = options.issuer or mail.issuer
     mail_component, doubts = meant_in_mail(mail, reading, question, packs, issuer, has_system=bool(options.system))
     return _AdviceSubject(reading, component or mail_component, issuer, doubts)
@@ -308,7 +308,7 @@ def _make_advice(demand: str, options: argparse.Namespace, mail: MailFacts | Non
     from supportable.ask.demands.questions import is_suggestion
     from supportable.case.advice.advice import advise
 
-    question = question_of(options)
+    question = read_policy_query(options)
     packs = compiled_packs(question)
     subject = _read_subject(options, mail, packs)
     only_suggested = mail.only_suggested if mail else is_suggestion(_read_description(options))
@@ -352,7 +352,7 @@ def _print(options: argparse.Namespace, document: Mapping[str, Any], lines: list
     """Print `document` as JSON or `lines` as text, with the case that `--open` opened, if any."""
     if case is not None:
         document = {**document, "case": case_of(case)}
-        lines = [*lines, "", *report_in(options).opened(case).splitlines(), *missing_issue(case)]
+        lines = [*lines, "", *case_reports(options).opened(case).splitlines(), *remind_of_issue(case)]
     elif options.open:
         document = {**document, "case": None}
         lines = [*lines, "No case was opened."]

@@ -29,15 +29,15 @@ from supportable.case.log.commands import EVERY_TIME, REPLIES, ROLES
 from supportable.case.log.date_input import local_time, parse_date
 from supportable.case.log.state import reproduction_of
 from supportable.cli.case_shared import (
-    cache,
+    case_reports,
     component_argument,
     entry_arguments,
-    load,
+    load_named_case,
     open_store,
+    pack_cache,
     read_attached,
     read_case,
-    report_in,
-    system_given,
+    read_case_system,
 )
 from supportable.cli.terminal import MET, Command, print_note, print_report, require_choice, today
 from supportable.errors import UsageError
@@ -83,7 +83,7 @@ def _add_entry(options: argparse.Namespace, entry: Entry, at: str) -> int:
     """Add an entry with its author and attachments, and print the result."""
     files, contents = read_attached(options)
     with open_store(options) as store:
-        case = casework.add(store, load(store, options), entry, at, contents, EntryDetails(person(options.person), files))
+        case = casework.add(store, load_named_case(store, options), entry, at, contents, EntryDetails(person(options.person), files))
     return _print_recorded(options, case)
 
 
@@ -122,7 +122,7 @@ def _parse_due_date(text: str, when: str, *, must_be_future: bool = False) -> st
 
 
 def _print_recorded(options: argparse.Namespace, case: CaseFile) -> int:
-    print_report(report_in(options).recorded(case, case.problems_of_last_entry(today())))
+    print_report(case_reports(options).recorded(case, case.problems_of_last_entry(today())))
     return MET
 
 
@@ -160,7 +160,7 @@ def _refer(options: argparse.Namespace) -> int:
     files, contents = read_attached(options)
     with open_store(options) as store:
         case = casework.add_all(
-            store, load(store, options), [*engaged, referral], at, contents, EntryDetails(person(options.person), files)
+            store, load_named_case(store, options), [*engaged, referral], at, contents, EntryDetails(person(options.person), files)
         )
     return _print_recorded(options, case)
 
@@ -251,7 +251,7 @@ def _judge_again(options: argparse.Namespace, new_evidence: Callable[[CaseFile],
     at = now()
     files, contents = read_attached(options)
     with open_store(options) as store:
-        case = load(store, options)
+        case = load_named_case(store, options)
         case, comparison = evidence.judge_again(
             store,
             case,
@@ -259,11 +259,11 @@ def _judge_again(options: argparse.Namespace, new_evidence: Callable[[CaseFile],
             at=at,
             when=moment(options.at, at),
             by=options.by,
-            today=PolicyQuery(as_of=today(), known=today(), cache=cache()),
+            today=PolicyQuery(as_of=today(), known=today(), cache=pack_cache()),
             entry_details=EntryDetails(person(options.person), files),
             contents=contents,
         )
-    print_report(report_in(options).compared(case.about(component_id), comparison))
+    print_report(case_reports(options).compared(case.about(component_id), comparison))
     return MET
 
 
@@ -284,7 +284,7 @@ def kind_arguments(parser: argparse.ArgumentParser) -> None:
 def _component(options: argparse.Namespace) -> int:
     if not (options.name or options.kind):
         case = read_case(options)
-        print_report(report_in(options).next_acts(case, case.next_acts(), "", False))
+        print_report(case_reports(options).next_acts(case, case.next_acts(), "", False))
         return MET
     component = component_given(options.name, options.kind, options.maker)
 
@@ -335,7 +335,7 @@ def _forget(options: argparse.Namespace) -> int:
         print_note("`--file` was ignored: attach the file to a note instead")
     at = now()
     with open_store(options) as store:
-        case = load(store, options)
+        case = load_named_case(store, options)
         removal, erased = erasure.plan_erasure(case.log, options.events)
         entry = Erase(erased, options.why, options.by, moment(options.at, at))
         case = casework.forget(store, case, entry, at, removal, EntryDetails(person(options.person)))
@@ -376,16 +376,16 @@ def _trial(options: argparse.Namespace) -> int:
     files, contents = read_attached(options)
     file_digests = tuple(file_digest(Path(file)) for file in options.files)
     with open_store(options) as store:
-        case = load(store, options)
-        system = system_given(options.paths, question_of(case.opening))
+        case = load_named_case(store, options)
+        system = read_case_system(options.paths, question_of(case.opening))
         vouched = bool(options.vouched_by)
-        environment, evidence_files = judge_environment(case, store, system, options.environment, options.role, cache(), vouched)
+        environment, evidence_files = judge_environment(case, store, system, options.environment, options.role, pack_cache(), vouched)
         trial = Try(environment, options.outcome, options.by, when, options.count, options.reason, file_digests, (), options.vouched_by)
         entries: list[Entry] = [trial]
         if options.every_time and case.ledger.goal != TrialThresholds(**EVERY_TIME):
             entries.insert(0, Record("goal", options.by, when, EVERY_TIME))
         case = casework.add_all(store, case, entries, at, {**evidence_files, **contents}, EntryDetails(person(options.person), files))
-    print_report(report_in(options).reproduction(case, reproduction_of(case.ledger), case.ledger.has_goal))
+    print_report(case_reports(options).reproduction(case, reproduction_of(case.ledger), case.ledger.has_goal))
     is_unfit = environment.role == "reference" and not environment.is_reference
     if is_unfit and (environment.missing or environment.list_lacking(unstated=True)):
         print_note("To vouch for what the lab's description leaves open: `--vouched-by NAME`.")

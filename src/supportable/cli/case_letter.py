@@ -20,7 +20,7 @@ from supportable.case.log.case_file import CaseFile
 from supportable.case.log.proposals import propose_effort
 from supportable.case.output import ticket_fields
 from supportable.case.output.text import trial_hint
-from supportable.cli.case_shared import missing_issue, read_case, store_arguments
+from supportable.cli.case_shared import read_case, remind_of_issue, store_arguments
 from supportable.cli.terminal import MET, NOT_MET, Command, print_note, print_report, require_choice, width
 from supportable.files.save import check_output_paths, save_files
 from supportable.pages.words import printable, wrap_lines
@@ -116,7 +116,7 @@ def _list_reminders(case: CaseFile, due: Due) -> Iterator[str]:
         advice, command = trial_hint(case)
         yield from wrap_lines(f"When support answers: {advice}", width(), 0, 2)
         yield command
-    yield from missing_issue(case)
+    yield from remind_of_issue(case)
     if not case.ledger.about.ticket:
         yield f"The case has no ticket number yet: {case.command('record', 'ticket', 'NUMBER')}"
 

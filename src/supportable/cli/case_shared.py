@@ -22,7 +22,7 @@ from supportable.case.output.reports import CaseReport, reporter
 from supportable.case.stores.places import users_store
 from supportable.case.stores.store import CaseStore
 from supportable.cli.given_system import is_description, read_system
-from supportable.cli.question import parse_issuer, question_arguments
+from supportable.cli.question import parse_issuer, policy_query_arguments
 from supportable.cli.terminal import print_note, require_choice, width
 from supportable.errors import UnknownCase, UsageError
 from supportable.evidence.names.cluster_software import find_written_software
@@ -32,7 +32,7 @@ from supportable.pages.words import printable
 from supportable.policy.question import PolicyQuery
 
 FORMATS = ("text", "json", "html")
-PLAIN = ("text", "json")
+TEXT_OR_JSON = ("text", "json")
 
 
 def store_arguments(parser: argparse.ArgumentParser, formats: Sequence[str] = FORMATS) -> None:
@@ -84,10 +84,10 @@ def entry_arguments(parser: argparse.ArgumentParser) -> None:
 def judging_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the options that select the vendor, the policies and the dates."""
     parser.add_argument("--issuer", type=parse_issuer, metavar="ISSUER", default="", help="the vendor of the case, if several apply")
-    question_arguments(parser)
+    policy_query_arguments(parser)
 
 
-def system_given(arguments: Sequence[str], question: PolicyQuery) -> Reading:
+def read_case_system(arguments: Sequence[str], question: PolicyQuery) -> Reading:
     """Read a system from evidence, or from a description."""
     return read_system(arguments, question) if is_description(arguments) else casework.read_for_case(arguments)
 
@@ -123,27 +123,27 @@ def open_store(options: argparse.Namespace) -> Iterator[CaseStore]:
         store.close()
 
 
-def cache() -> Path | None:
+def pack_cache() -> Path | None:
     """Return the cache folder for compiled packs."""
     return cache_folder(os.environ)
 
 
-def load(store: CaseStore, options: argparse.Namespace) -> CaseFile:
+def load_named_case(store: CaseStore, options: argparse.Namespace) -> CaseFile:
     """Return the case that the command names, for the component that it names."""
-    return load_case(store, options.case, cache()).about(getattr(options, "component", ""))
+    return load_case(store, options.case, pack_cache()).about(getattr(options, "component", ""))
 
 
 def read_case(options: argparse.Namespace) -> CaseFile:
     """Like `load_named_case`, for a command that needs nothing else from the store."""
     with open_store(options) as store:
-        return load(store, options)
+        return load_named_case(store, options)
 
 
 def load_instead_of_file(name: str, options: argparse.Namespace) -> CaseFile:
     """Load a case whose id was given for an argument that also takes files; the error for an unknown name mentions both."""
     with open_store(options) as store:
         try:
-            return load_case(store, name, cache()).about(options.component)
+            return load_case(store, name, pack_cache()).about(options.component)
         except UnknownCase as error:
             raise UsageError(f"`{name}` is neither a file nor a case", hint=error.hint) from None
 
@@ -156,13 +156,13 @@ def read_attached(options: argparse.Namespace) -> tuple[tuple[tuple[str, str], .
     return files, contents
 
 
-def report_in(options: argparse.Namespace) -> CaseReport:
+def case_reports(options: argparse.Namespace) -> CaseReport:
     """Return the reports in the format that was asked for."""
     require_choice(options.format, options.formats, "format of this command")
     return reporter(options.format, width(), local_time)
 
 
-def missing_issue(case: CaseFile) -> list[str]:
+def remind_of_issue(case: CaseFile) -> list[str]:
     """Return the lines that say how to describe the issue, if the case has no description."""
     command = case.command("record", "issue", "what does not work")
     return [] if case.issue else ["The issue is not described yet. To add it to letters and packets:", f"  {command}"]

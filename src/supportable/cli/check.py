@@ -10,9 +10,9 @@ import argparse
 from collections.abc import Sequence
 from pathlib import Path
 
-from supportable.cli.fail_on import add_fail_on, refuse_without_groups
-from supportable.cli.question import issuers_argument, question_arguments, question_of
-from supportable.cli.terminal import output, outputs_argument, require_choice, settings
+from supportable.cli.fail_on import add_fail_on, refuse_fail_on_with
+from supportable.cli.question import issuers_argument, policy_query_arguments, read_policy_query
+from supportable.cli.terminal import outputs_argument, parse_output, require_choice, settings
 from supportable.errors import SupportableError, UsageError
 from supportable.policy.question import PolicyQuery
 from supportable.report import FORMATS
@@ -34,7 +34,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
     add = parser.add_argument
     add("paths", metavar="PATH", nargs="+", help="a deployment file, evidence file, folder, zip or tar; all form one deployment")
-    question_arguments(parser)
+    policy_query_arguments(parser)
     add(
         "--change",
         action="append",
@@ -70,7 +70,7 @@ def run(options: argparse.Namespace) -> int:
     outputs: list[tuple[str, Path]] = []
     try:
         for text in options.output:
-            outputs.append(output(text, _FORMAT_BY_SUFFIX))
+            outputs.append(parse_output(text, _FORMAT_BY_SUFFIX))
         return _run(options, outputs)
     except BrokenPipeError:
         # The reader of the output has gone (`| head`). The check did not fail.
@@ -84,10 +84,10 @@ def run(options: argparse.Namespace) -> int:
 
 
 def _run(options: argparse.Namespace, outputs: Sequence[tuple[str, Path]]) -> int:
-    query = question_of(options)
+    query = read_policy_query(options)
     require_choice(options.require, _LEVELS, "level")
     require_choice(options.format, _FORMATS, "format")
-    refuse_without_groups(options, {"--document": options.document, "--change": options.change})
+    refuse_fail_on_with(options, {"--document": options.document, "--change": options.change})
     formats = {options.format} | {form for form, _ in outputs}
     if options.document and "jsonl" in formats:
         raise UsageError("`jsonl` has only answers, and `--document` gives none", hint="use `--format json` for the strict verdicts")

@@ -19,9 +19,9 @@ from supportable.cli import check_one
 from supportable.cli.fail_on import note_unknown_passed
 from supportable.cli.given_system import spell_command
 from supportable.cli.repository import deployment_paths, systems_in
-from supportable.cli.system_list import CheckedSystem, Input, SystemList, join_paths
-from supportable.cli.terminal import FAILED, MET, colour, exit_code, print_note, print_report, progress
-from supportable.cli.waiver_paths import covers, unnamed_beside, waivers_to_add
+from supportable.cli.system_list import CheckedSystem, SystemInput, SystemList, join_paths
+from supportable.cli.terminal import FAILED, MET, colour, exit_code, print_note, print_report, set_progress
+from supportable.cli.waiver_paths import covers, find_unnamed_waivers, waivers_to_add
 from supportable.errors import SupportableError, UsageError
 from supportable.evidence.read import Reading, read_for_gate
 from supportable.files.save import save_text
@@ -41,7 +41,7 @@ def run(options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outp
         print_note(f"{printable(path)}: skipped, not a deployment file")
     inputs = []
     for path in paths:
-        inputs += [Input(path, name, [*files, *waivers_to_add(path, waivers)]) for name, files in systems_in(path).items()]
+        inputs += [SystemInput(path, name, [*files, *waivers_to_add(path, waivers)]) for name, files in systems_in(path).items()]
 
     # One system gets its whole report. Only reading a path tells how many it has.
     only_reading = None
@@ -60,7 +60,7 @@ def run(options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outp
 
     system_list = _start_list(options, query, outputs)
     for number, system_input in enumerate(inputs, 1):
-        progress(f"checking {number} of {len(inputs)}")
+        set_progress(f"checking {number} of {len(inputs)}")
         try:
             system_list.check(system_input, only_reading or read_for_gate(system_input.files))
         except SupportableError as error:
@@ -137,7 +137,7 @@ def _note_unused_waivers(paths: Sequence[str], waivers: Sequence[str], not_passe
     one_per_folder = {Path(files[0]).parent: files for files in not_passed}
     unnamed = []
     for files in one_per_folder.values():
-        unnamed += unnamed_beside(files[0], [*waivers, *files])
+        unnamed += find_unnamed_waivers(files[0], [*waivers, *files])
     for file in dict.fromkeys(unnamed):
         print_note(f"{printable(file)}: waivers not applied. To apply them, add this file to the paths (in pre-commit, to `args`).")
 

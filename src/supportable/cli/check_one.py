@@ -73,9 +73,9 @@ def _note_beyond_limits(judgement: Judgement, result: GateResult) -> None:
 
 
 def _write_wrong_answer(judgement: Judgement, file: str) -> None:
-    from supportable.cli.wrong_answer import wrong_answer
+    from supportable.cli.wrong_answer import render_wrong_answer
 
-    write_draft(Path(file), wrong_answer(judgement))
+    write_draft(Path(file), render_wrong_answer(judgement))
     print_note(f"Wrote the facts and the answer, without names, to {file}. Review it, add what is wrong, and send it.")
 
 

@@ -21,7 +21,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from supportable.cli.terminal import MET, NOT_MET, NOTHING, print_note, print_report, progress, require_choice, width
+from supportable.cli.terminal import MET, NOT_MET, NOTHING, print_note, print_report, require_choice, set_progress, width
 from supportable.errors import UsageError, reason_of
 from supportable.evidence.collectors import collect
 from supportable.evidence.collectors.script import script
@@ -226,4 +226,4 @@ def _parse_time_limit(text: str | None) -> float | None:
 
 
 def _show_progress(how: str) -> None:
-    progress(f"collecting: {how}")
+    set_progress(f"collecting: {how}")

@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import NoReturn
 
 from supportable.cli.command_table import CommandTable
-from supportable.cli.question import packs_of, question_arguments, question_of, vocabulary_argument
+from supportable.cli.question import load_extra_packs, policy_query_arguments, read_policy_query, vocabulary_argument
 from supportable.cli.terminal import (
     FAILED,
     MET,
@@ -197,7 +197,7 @@ def _explain_arguments(parser: argparse.ArgumentParser) -> None:
         "with --why-not, evidence as for `check`",
     )
     import_module("supportable.cli.why_not").arguments(parser)
-    question_arguments(parser, as_of="show whether the rule is in effect on this date (default: today)")
+    policy_query_arguments(parser, as_of="show whether the rule is in effect on this date (default: today)")
 
 
 def _explain(options: argparse.Namespace) -> int:
@@ -208,7 +208,7 @@ def _explain(options: argparse.Namespace) -> int:
     if (unused := _find_argument_for_evidence(options)) is not None:
         hint = "for evidence, use `supportable explain --why-not full PATH...`"
         raise UsageError(f"`{unused}` cannot be used when explaining a rule", hint=hint)
-    print_report(explain(options.words, question_of(options), width()))
+    print_report(explain(options.words, read_policy_query(options), width()))
     return MET
 
 
@@ -235,7 +235,7 @@ def _facts_arguments(parser: argparse.ArgumentParser) -> None:
 def _facts(options: argparse.Namespace) -> int:
     from supportable.evidence.output.facts_command import facts_text, fields_text
 
-    packs = packs_of(options)
+    packs = load_extra_packs(options)
     if options.topics and (options.fields or options.why is not None):
         raise UsageError("`--topics` cannot be combined with `--fields` or `--why`", hint="use one of them")
     formats = ("text", "json", "markdown") if options.fields else ("text", "json")

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.cli.command_table import CommandTable
 from supportable.cli.question import packs_today
-from supportable.cli.terminal import MET, Command, parser_of, print_report, require_choice
+from supportable.cli.terminal import MET, Command, build_parser, print_report, require_choice
 
 SCRIPTS = {
     "bash": r"""_supportable() {
@@ -55,7 +55,7 @@ complete -c supportable -f -a '(__supportable_complete)'
 }
 """,
 }
-WHERE = {
+SCRIPT_LOCATIONS = {
     "bash": "~/.local/share/bash-completion/completions/supportable",
     "zsh": "a file `_supportable` in a folder of $fpath",
     "fish": "~/.config/fish/completions/supportable.fish",
@@ -67,7 +67,7 @@ _LISTED_VALUES = re.compile(r"(?:^|: )((?:[a-z][\w-]*(?: \(default\))?(?:, | or 
 
 def arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of `completion`."""
-    places = "; ".join(f"{shell}: {place}" for shell, place in WHERE.items())
+    places = "; ".join(f"{shell}: {place}" for shell, place in SCRIPT_LOCATIONS.items())
     parser.add_argument("shell", metavar="SHELL", help=f"{', '.join(SCRIPTS)}. Where to save the script: {places}")
 
 
@@ -113,7 +113,7 @@ def _list_candidates(before: Sequence[str], last: str, table: CommandTable) -> I
 
 def _arguments(name: str, command: Command, before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
     """Yield the candidates after a command: values of the previous option, options, or identifiers such as rule ids."""
-    options = parser_of("", command)._option_string_actions  # argparse has no public list of a parser's options.
+    options = build_parser("", command)._option_string_actions  # argparse has no public list of a parser's options.
     previous_option = options.get(before[-1]) if before else None
     if previous_option is not None and previous_option.nargs != 0:
         yield from ((value, "") for value in _list_option_values(previous_option))

@@ -35,7 +35,7 @@ def _parse_group(text: str) -> Group:
     return Group(name)
 
 
-def refuse_without_groups(options: argparse.Namespace, others: Mapping[str, object]) -> None:
+def refuse_fail_on_with(options: argparse.Namespace, others: Mapping[str, object]) -> None:
     """Raise `UsageError` if `--fail-on` comes with an option whose result has no groups. `others` has their values by name."""
     for name, is_given in others.items():
         if options.fail_on and is_given:

@@ -21,11 +21,11 @@ from pathlib import Path
 from supportable.answer.gate import GateResult, groups_meet
 from supportable.answer.groups import Group
 from supportable.cli import fleet_over_time
-from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_without_groups
+from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_fail_on_with
 from supportable.cli.fleet_shared import (
-    BY_EXTENSION,
+    FORMAT_DEFAULT_HELP,
     choose_report,
-    different_argument,
+    distinct_limit_argument,
     fleet_arguments,
     fleet_question,
     full_argument,
@@ -37,7 +37,7 @@ from supportable.cli.fleet_shared import (
     show_progress,
 )
 from supportable.cli.given_system import spell_command
-from supportable.cli.question import packs_of, vocabulary_argument
+from supportable.cli.question import load_extra_packs, vocabulary_argument
 from supportable.cli.terminal import MET, NOTHING, Command, colour, exit_code, print_note, print_report, require_choice, width, write_draft
 from supportable.errors import UsageError
 from supportable.files.cache import cache_folder
@@ -83,7 +83,7 @@ def _init_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _init(options: argparse.Namespace) -> int:
-    packs_of(options)  # Loads the fields and products that the mapping may use.
+    load_extra_packs(options)  # Loads the fields and products that the mapping may use.
     text = judging.start_mapping(options.inventory)
     if options.output is None:
         print_report(text)
@@ -109,7 +109,7 @@ def _normalise(options: argparse.Namespace) -> int:
     if Path(options.output).suffix.lower() != ".parquet":
         raise UsageError(f"`{options.output}` does not end in .parquet", hint="the normalised inventory is written as one Parquet file")
     report = judging.normalise(
-        judging.FleetQuestion(options.inventory, mapping_file(options.mapping), packs=packs_of(options)), Path(options.output)
+        judging.FleetQuestion(options.inventory, mapping_file(options.mapping), packs=load_extra_packs(options)), Path(options.output)
     )
     counts = f"{many(report.deployments)} from {many(report.rows, 'row')}; {many(report.rows_set_aside, 'row')} skipped"
     print_report("".join(f"{printable(line)}\n" for line in (f"{options.output}: {counts}", *report.omissions, *report.proposal)))
@@ -148,12 +148,12 @@ def _check_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="OUT",
         help="write one row per system with its group, findings and fixes: a workbook (.xlsx), or a destination as for -o",
     )
-    different_argument(parser)
+    distinct_limit_argument(parser)
     full_argument(parser)
     parser.add_argument(
         "--deciding", action="store_true", help="also find the missing facts that would decide the most results (several times slower)"
     )
-    parser.add_argument("--format", metavar="FORMAT", help=f"the format of the summary: text, json or html {BY_EXTENSION}")
+    parser.add_argument("--format", metavar="FORMAT", help=f"the format of the summary: text, json or html {FORMAT_DEFAULT_HELP}")
     parser.add_argument("--report", metavar="FILE", help="where to write the summary (default: standard output)")
     add_fail_on(parser, "0 all supported without assumptions; 10 some not supported, or limited; 11 some undecided, or with assumptions")
     parser.add_argument("--exit-zero", action="store_true", help="exit with 0 regardless of the result")
@@ -163,9 +163,9 @@ def _check(options: argparse.Namespace) -> int:
     choose_report(options, ("text", "json", "html"))
     _refuse_conflicting_options(options)
     if options.change:
-        from supportable.cli.fleet_change import report_and_code
+        from supportable.cli.fleet_change import check_fleet_change
 
-        report, code = report_and_code(options, fleet_question(options), show_progress)
+        report, code = check_fleet_change(options, fleet_question(options), show_progress)
         save_or_print(report, options.report)
         return MET if options.exit_zero else code
 
@@ -200,7 +200,7 @@ def _refuse_conflicting_options(options: argparse.Namespace) -> None:
     if options.master and options.remote:
         raise UsageError("`--master` and `--remote` cannot be used together", hint="a Spark Connect server has its own master")
     without_groups = {"--document": options.document, "--change": options.change, "--different": options.different != NO_LIMIT}
-    refuse_without_groups(options, without_groups)
+    refuse_fail_on_with(options, without_groups)
 
 
 def _question_for_check(options: argparse.Namespace, *, full: bool) -> judging.FleetQuestion:

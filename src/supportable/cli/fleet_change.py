@@ -15,7 +15,7 @@ from supportable.fleet.reports.rollout import as_json, as_text
 from supportable.fleet.rollout import check_rollout
 
 
-def report_and_code(options: argparse.Namespace, question: FleetQuestion, on_progress: Progress) -> tuple[str, int]:
+def check_fleet_change(options: argparse.Namespace, question: FleetQuestion, on_progress: Progress) -> tuple[str, int]:
     """Return the report, and the exit code of the worst effect."""
     incompatible = {
         "--output": options.output,

@@ -13,12 +13,12 @@ import sys
 from collections import Counter
 from pathlib import Path
 
-from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_without_groups
+from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_fail_on_with
 from supportable.cli.fleet_shared import (
-    BY_EXTENSION,
+    FORMAT_DEFAULT_HELP,
     choose_format,
     choose_report,
-    different_argument,
+    distinct_limit_argument,
     fleet_arguments,
     fleet_question,
     full_argument,
@@ -28,7 +28,7 @@ from supportable.cli.fleet_shared import (
     save_or_print,
     show_progress,
 )
-from supportable.cli.question import documents_argument, issuers_argument, packs_of
+from supportable.cli.question import documents_argument, issuers_argument, load_extra_packs
 from supportable.cli.terminal import (
     MET,
     NOT_MET,
@@ -62,11 +62,13 @@ def _plan_arguments(parser: argparse.ArgumentParser) -> None:
         "--allow", action="append", default=[], metavar="FIELD=VALUES", help="restrict this field to these comma-separated values"
     )
     parser.add_argument("--cost", metavar="FILE", help="your own model of changes and costs, which overrides the built-in one")
-    different_argument(parser)
+    distinct_limit_argument(parser)
     parser.add_argument(
         "-o", "--output", metavar="OUT", help="write one row per system to a workbook (.xlsx), a file or a table, as in `fleet check`"
     )
-    parser.add_argument("--format", metavar="FORMAT", help=f"text, json, html, or csv for the rows instead of the summary {BY_EXTENSION}")
+    parser.add_argument(
+        "--format", metavar="FORMAT", help=f"text, json, html, or csv for the rows instead of the summary {FORMAT_DEFAULT_HELP}"
+    )
     parser.add_argument("--report", metavar="FILE", help="where to write the report (default: standard output)")
 
 
@@ -108,9 +110,9 @@ def _plan(options: argparse.Namespace) -> int:
 def _forecast_arguments(parser: argparse.ArgumentParser) -> None:
     fleet_arguments(parser)
     parser.add_argument("--until", metavar="DATE", help="the last date of the forecast (default: three years ahead)")
-    different_argument(parser)
+    distinct_limit_argument(parser)
     full_argument(parser)
-    parser.add_argument("--format", metavar="FORMAT", help=f"text, json, html, or ics for a calendar {BY_EXTENSION}")
+    parser.add_argument("--format", metavar="FORMAT", help=f"text, json, html, or ics for a calendar {FORMAT_DEFAULT_HELP}")
     parser.add_argument("-o", "--output", metavar="FILE", help="the output file (default: standard output)")
 
 
@@ -140,15 +142,15 @@ def _diff_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--known", metavar="DATE[..DATE]", help="use only policies published by these dates, before and after (default: today)"
     )
-    different_argument(parser)
+    distinct_limit_argument(parser)
     full_argument(parser)
-    parser.add_argument("--format", metavar="FORMAT", help=f"text, json or html {BY_EXTENSION}")
+    parser.add_argument("--format", metavar="FORMAT", help=f"text, json or html {FORMAT_DEFAULT_HELP}")
     parser.add_argument("-o", "--output", metavar="FILE", help="the output file (default: standard output)")
     add_fail_on(parser, "0 whatever changed", which="a system that is new or worse")
 
 
 def _diff(options: argparse.Namespace) -> int:
-    refuse_without_groups(options, {"--document": options.document, "--different": options.different != NO_LIMIT})
+    refuse_fail_on_with(options, {"--document": options.document, "--different": options.different != NO_LIMIT})
     options.format, options.output = choose_format(options.format, options.output, ("text", "json", "html"))
     earlier, later = _make_sides(options)
     if earlier == later and options.before == options.after:
@@ -176,7 +178,7 @@ def _make_sides(options: argparse.Namespace) -> tuple[judging.FleetQuestion, jud
         inventory=options.inventory,
         mapping=mapping_file(options.mapping),
         documents=tuple(options.document),
-        packs=packs_of(options),
+        packs=load_extra_packs(options),
         as_of=earlier_as_of,
         known=earlier_known,
         different_max=options.different,

@@ -13,14 +13,14 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from supportable.cli.progress import bar
-from supportable.cli.question import question_arguments, question_of
-from supportable.cli.terminal import print_report, progress, require_choice
+from supportable.cli.progress import draw_bar
+from supportable.cli.question import policy_query_arguments, read_policy_query
+from supportable.cli.terminal import print_report, require_choice, set_progress
 from supportable.files.save import save_text
 from supportable.fleet import judging
 from supportable.fleet.answered import NO_LIMIT, Steps
 
-BY_EXTENSION = "(default: by the file's extension, or else text)"
+FORMAT_DEFAULT_HELP = "(default: by the file's extension, or else text)"
 
 
 def inventory_argument(parser: argparse.ArgumentParser) -> None:
@@ -42,7 +42,7 @@ def fleet_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments that `fleet_question` reads."""
     inventory_argument(parser)
     mapping_argument(parser)
-    question_arguments(parser, as_of="the date to check for (default: today)")
+    policy_query_arguments(parser, as_of="the date to check for (default: today)")
 
 
 def full_argument(parser: argparse.ArgumentParser) -> None:
@@ -50,7 +50,7 @@ def full_argument(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--full", action="store_true", help="show all details, and the results for each vendor without assumptions")
 
 
-def different_argument(parser: argparse.ArgumentParser) -> None:
+def distinct_limit_argument(parser: argparse.ArgumentParser) -> None:
     """Add `--different`, which trades detail for speed in a fleet with many distinct configurations."""
     parser.add_argument(
         "--different",
@@ -75,7 +75,7 @@ def mapping_file(path: str | None) -> Path:
 
 def fleet_question(options: argparse.Namespace) -> judging.FleetQuestion:
     """Return the inventory, mapping, policies and dates that the options name."""
-    question = question_of(options)
+    question = read_policy_query(options)
     return judging.FleetQuestion(
         inventory=options.inventory,
         mapping=mapping_file(options.mapping),
@@ -89,11 +89,11 @@ def fleet_question(options: argparse.Namespace) -> judging.FleetQuestion:
 def show_progress(so_far: int | str) -> None:
     """Show progress: a number of deployments, or a message."""
     if isinstance(so_far, Steps):
-        progress(f"{bar(so_far.done, so_far.total)} {so_far}")
+        set_progress(f"{draw_bar(so_far.done, so_far.total)} {so_far}")
     elif isinstance(so_far, str):
-        progress(so_far)
+        set_progress(so_far)
     else:
-        progress(f"{so_far:,} systems checked".replace(",", " "))
+        set_progress(f"{so_far:,} systems checked".replace(",", " "))
 
 
 def choose_format(format_option: str | None, file: str | None, formats: tuple[str, ...]) -> tuple[str, str | None]:

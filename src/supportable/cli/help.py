@@ -41,7 +41,7 @@ EXAMPLES = {
     "supportable check --each *.yaml --fail-on ends-soon": "Fail if a system needs action now, or loses support within 90 days.",
     "supportable plan cluster.yaml": "Find the cheapest changes that make the cluster supported.",
 }
-ABOUT_MAX = 10
+MATCHES_MAX = 10
 """How many matches each section of a search shows."""
 
 
@@ -90,10 +90,10 @@ def search_help(words: list[str], table: CommandTable, width: int) -> str:
     for title, matches, command_for_all in sections:
         if matches:
             lines += ["", title]
-        for name, description in matches[:ABOUT_MAX]:
+        for name, description in matches[:MATCHES_MAX]:
             lines += [f"  {name}", *wrap_lines(description, width, 6, 6)]
-        if len(matches) > ABOUT_MAX:
-            lines += wrap_lines(f"{len(matches) - ABOUT_MAX} more: {command_for_all}", width, 2, 4)
+        if len(matches) > MATCHES_MAX:
+            lines += wrap_lines(f"{len(matches) - MATCHES_MAX} more: {command_for_all}", width, 2, 4)
     return "\n".join(lines[1:]) + "\n" if lines else ""
 
 

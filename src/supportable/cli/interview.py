@@ -33,7 +33,7 @@ from supportable.plan.rewrite.deployment import parse_located
 from supportable.plan.rewrite.rewriting import FieldEdit, rewrite_text
 from supportable.plan.rewrite.spelling import with_node_mappings
 
-Given = list[dict[str, Value | None]]
+AnswerHistory = list[dict[str, Value | None]]
 """The answers so far, one entry per question, so that the last can be undone."""
 
 SHOWN_MAX = 21
@@ -52,7 +52,7 @@ class Dialogue:
 
     def __init__(self, advise: Callable[[Answers], Advice], *, write: Callable[[str], None], read_line: Callable[[str], str]) -> None:
         self.advise, self.write, self.read_line = advise, write, read_line
-        self.replies: Given = []
+        self.replies: AnswerHistory = []
         self.history: list[NextQuestion] = []
         """The question of each entry in `replies`."""
 

@@ -17,17 +17,17 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from supportable.cli.given_system import SYSTEM_HELP, read_requested_plan, read_system, spell_command
-from supportable.cli.question import issuers_argument, question_arguments, question_of
+from supportable.cli.question import issuers_argument, policy_query_arguments, read_policy_query
 from supportable.cli.terminal import (
     colour,
     exit_code,
-    output,
     outputs_argument,
     parse_date,
+    parse_output,
     print_report,
-    progress,
     read_line,
     require_choice,
+    set_progress,
     width,
 )
 from supportable.errors import ContradictionError, UsageError
@@ -67,7 +67,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--apply-to", metavar="FILE", help="show the changes to this deployment file and offer to write them")
     parser.add_argument("--yes", action="store_true", help="with --apply-to: write without asking")
-    question_arguments(parser)
+    policy_query_arguments(parser)
     parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(FORMATS)} (default: text)")
     outputs_argument(parser, "also write FILE, in the format given by its extension or as FORMAT:FILE (repeatable)")
 
@@ -78,13 +78,13 @@ def run(options: argparse.Namespace) -> int:
     from supportable.plan import make
     from supportable.policy.engine.clauses import Level
 
-    question = question_of(options)
+    question = read_policy_query(options)
     if any(map(str.isdigit, options.to)):
         hint = "name a release with `--want workload.release=RELEASE` or `--want os=RELEASE`"
         raise UsageError(f"`--to` takes a support level, full or limited, and not `{options.to}`", hint=hint)
     require_choice(options.to, _LEVELS, "target level")
     require_choice(options.format, make.FORMATS, "format")
-    outputs = [output(target, _FORMAT_BY_SUFFIX) for target in options.output]
+    outputs = [parse_output(target, _FORMAT_BY_SUFFIX) for target in options.output]
     described_plan = read_requested_plan(options.paths, question)
     reading = described_plan.reading if described_plan else read_system(options.paths, question)
     keep = tuple(make.parse_field_name(name, reading.deployment) for name in options.keep)
@@ -108,9 +108,9 @@ def run(options: argparse.Namespace) -> int:
     )
     try:
         if described_plan:
-            planned = described_plan.plan(reading, request, question, spell=partial(_spell_plan, options), on_progress=progress)
+            planned = described_plan.plan(reading, request, question, spell=partial(_spell_plan, options), on_progress=set_progress)
         else:
-            planned = make.plan(reading, request, question, progress)
+            planned = make.plan(reading, request, question, set_progress)
     except ContradictionError as error:
         _print_headline(error.headline, options.format)
         raise

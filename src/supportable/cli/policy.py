@@ -15,7 +15,7 @@ from pathlib import Path
 
 from supportable.authoring import packs as policies
 from supportable.cli import policy_feeds, policy_freshness
-from supportable.cli.question import documents_argument, packs_of
+from supportable.cli.question import documents_argument, load_extra_packs
 from supportable.cli.terminal import (
     FAILED,
     MET,
@@ -68,7 +68,7 @@ def _packs_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _list(options: argparse.Namespace) -> int:
-    print_report(policies.policy_list(packs_of(options), width()))
+    print_report(policies.policy_list(load_extra_packs(options), width()))
     return MET
 
 
@@ -79,7 +79,7 @@ def _show_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _show(options: argparse.Namespace) -> int:
     require_choice(options.format, ("text", "json", "html"), "format of `policy show`")
-    print_report(policies.policy_show(options.names, packs_of(options), width(), options.format))
+    print_report(policies.policy_show(options.names, load_extra_packs(options), width(), options.format))
     return MET
 
 
@@ -172,7 +172,7 @@ def _gaps(options: argparse.Namespace) -> int:
     require_choice(options.format, ("text", "json"), "format of `policy gaps`")
     if options.names:
         raise UsageError(f"unexpected argument `{options.names[0]}`", hint="narrow with `--document ID`, add packs with `--pack DIR`")
-    result = policies.policy_gaps(options.document, packs_of(options), _as_of(options), options.format, width())
+    result = policies.policy_gaps(options.document, load_extra_packs(options), _as_of(options), options.format, width())
     _save_witnesses(options, result.witnesses)
     print_report(result.report)
     return NOT_MET if result.witnesses else MET

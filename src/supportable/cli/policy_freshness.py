@@ -10,7 +10,7 @@ import argparse
 import sys
 from pathlib import Path
 
-from supportable.cli.terminal import MET, NOT_MET, UNDECIDED, Command, print_note, print_report, progress, require_choice, today, width
+from supportable.cli.terminal import MET, NOT_MET, UNDECIDED, Command, print_note, print_report, require_choice, set_progress, today, width
 from supportable.errors import UsageError
 from supportable.files.save import check_output_paths, save_text
 from supportable.pages.words import counted, printable
@@ -59,7 +59,7 @@ def _review(options: argparse.Namespace) -> int:
         raise UsageError(f"`{options.output}` is one of the saved pages and would be overwritten", hint="specify another file")
     saved_pages = Path(options.saved) if options.saved else None
     # A run takes minutes, so a log gets its progress too.
-    show_progress = progress if sys.stderr.isatty() else print_note
+    show_progress = set_progress if sys.stderr.isatty() else print_note
     review = reviewer.compare(
         fetch=options.fetch,
         saved=saved_pages,

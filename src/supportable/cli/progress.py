@@ -10,16 +10,16 @@ from collections.abc import Callable
 BAR_WIDTH = 16
 
 
-def bar(done: int, total: int) -> str:
+def draw_bar(done: int, total: int) -> str:
     """Return a progress bar, in characters that every terminal has.
 
-    >>> bar(1, 4)
+    >>> draw_bar(1, 4)
     '[####------------]'
     """
     return f"[{'#' * (BAR_WIDTH * done // total):-<{BAR_WIDTH}}]"
 
 
-class Line:
+class ProgressLine:
     """The progress line of one run; `width` returns its maximum length."""
 
     def __init__(self, text: str, width: Callable[[], int]) -> None:

@@ -25,14 +25,14 @@ if TYPE_CHECKING:
 _KB = re.compile(r"(?:KB)?[ -]?([0-9]{5,8})", re.IGNORECASE)
 
 
-def question_arguments(
+def policy_query_arguments(
     parser: argparse.ArgumentParser,
     *,
     by_document: bool = True,
     as_of: str = "the date to check for (default: today)",
     known: str = "use only documents published by this date (default: today)",
 ) -> None:
-    """Add the arguments that `question_of` reads; `as_of` and `known` are what their help says."""
+    """Add the arguments that `read_policy_query` reads; `as_of` and `known` are what their help says."""
     if by_document:
         documents_argument(parser, "use only this document (repeatable)")
     else:
@@ -53,24 +53,24 @@ def issuers_argument(parser: argparse.ArgumentParser, about: str) -> None:
 
 
 def vocabulary_argument(parser: argparse.ArgumentParser) -> None:
-    """Add `--pack` to a command that judges nothing; `packs_of` then makes the pack's products known."""
+    """Add `--pack` to a command that judges nothing; `load_extra_packs` then makes the pack's products known."""
     parser.add_argument(
         "--pack", action="append", default=[], metavar="DIR", help="also load the products and fields of the pack in DIR (repeatable)"
     )
 
 
-def question_of(options: argparse.Namespace, *, known_words: Sequence[str] = ()) -> PolicyQuery:
+def read_policy_query(options: argparse.Namespace, *, known_words: Sequence[str] = ()) -> PolicyQuery:
     """Return the question that the arguments ask; `known_words` are what `--known` takes beside a date."""
     from supportable.files.cache import cache_folder
 
-    packs = packs_of(options)
+    packs = load_extra_packs(options)
     as_of = parse_date(options.as_of) if options.as_of else today()
     known = _parse_known(options.known, known_words) if options.known else today()
     now = "" if options.as_of else time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     return PolicyQuery(documents=tuple(options.document), packs=packs, as_of=as_of, known=known, now=now, cache=cache_folder(os.environ))
 
 
-def packs_of(options: argparse.Namespace) -> tuple[Path | str, ...]:
+def load_extra_packs(options: argparse.Namespace) -> tuple[Path | str, ...]:
     """Return the additional packs: those installed by `policy update` and those named by `--pack`.
 
     This also loads the products and fields that they define, so call it before any file about a system is read.
@@ -88,7 +88,7 @@ def packs_today() -> list[Pack]:
     from supportable.files.cache import cache_folder
     from supportable.policy.load import compiled_packs
 
-    packs = packs_of(argparse.Namespace(pack=[]))
+    packs = load_extra_packs(argparse.Namespace(pack=[]))
     return [pack.pack for pack in compiled_packs(PolicyQuery(packs=packs, as_of=today(), known=today(), cache=cache_folder(os.environ)))]
 
 

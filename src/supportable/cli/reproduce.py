@@ -18,17 +18,17 @@ from supportable.case.log.causes import attribution_of
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.log.state import reproduction_of
 from supportable.cli.case_shared import (
-    PLAIN,
-    cache,
+    TEXT_OR_JSON,
     case_arguments,
+    case_reports,
     format_argument,
-    load,
+    load_named_case,
     open_store,
+    pack_cache,
     read_case,
-    report_in,
     store_arguments,
 )
-from supportable.cli.terminal import MET, UNDECIDED, Command, print_note, print_report, progress, require_choice, today
+from supportable.cli.terminal import MET, UNDECIDED, Command, print_note, print_report, require_choice, set_progress, today
 from supportable.policy.engine.clauses import PARTIES
 from supportable.trials.decision import UNDECIDED as NOT_DECIDED
 from supportable.trials.decision import plan_trials
@@ -62,14 +62,14 @@ def _plan_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _plan(options: argparse.Namespace) -> int:
     planned = plan_trials(TrialThresholds(rate=options.rate, alpha=options.alpha, beta=options.beta, background=options.background))
-    print_report(report_in(options).plan(planned))
+    print_report(case_reports(options).plan(planned))
     return MET
 
 
 def _status(options: argparse.Namespace) -> int:
     case = read_case(options)
     environments = reproduction_of(case.ledger)
-    print_report(report_in(options).reproduction(case, environments))
+    print_report(case_reports(options).reproduction(case, environments))
     if not environments:
         return UNDECIDED
     return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in environments) else MET
@@ -80,7 +80,7 @@ def _run_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("-o", "--output", metavar="FOLDER", required=True, help="the folder for the results; run again to resume")
     parser.add_argument("--case", metavar="CASE", help="record the trials in this case")
     parser.add_argument("--by", metavar="PARTY", default="support-provider", help="the party that runs them (default: support-provider)")
-    store_arguments(parser, PLAIN)
+    store_arguments(parser, TEXT_OR_JSON)
 
 
 def _run(options: argparse.Namespace) -> int:
@@ -89,11 +89,11 @@ def _run(options: argparse.Namespace) -> int:
     if options.case:
         with open_store(options) as store:
             lab_run, _ = reproduction.run_lab_for_case(
-                lab, folder, store, options.case, options.by, _show_progress, now, seed, cache(), EntryDetails(person(None))
+                lab, folder, store, options.case, options.by, _show_progress, now, seed, pack_cache(), EntryDetails(person(None))
             )
     else:
-        lab_run = reproduction.run_lab(lab, folder, _show_progress, now, seed, cache(), today())
-    print_report(report_in(options).run(lab_run.lab.name, lab_run.environments, options.output, options.case or "", lab_run.recorded))
+        lab_run = reproduction.run_lab(lab, folder, _show_progress, now, seed, pack_cache(), today())
+    print_report(case_reports(options).run(lab_run.lab.name, lab_run.environments, options.output, options.case or "", lab_run.recorded))
     return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in lab_run.environments) else MET
 
 
@@ -102,17 +102,17 @@ def _show_progress(state: Progress) -> None:
     if state.sentence:
         print_note(f"{state.environment}: {state.sentence}")
     filled = 20 * state.finished // max(1, state.at_most)
-    progress(f"[{'#' * filled}{'.' * (20 - filled)}] {state.finished} of at most {state.at_most}  {state.environment}: {state.step}")
+    set_progress(f"[{'#' * filled}{'.' * (20 - filled)}] {state.finished} of at most {state.at_most}  {state.environment}: {state.step}")
 
 
 def _attribute_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
-    store_arguments(parser, PLAIN)
+    store_arguments(parser, TEXT_OR_JSON)
 
 
 def _attribute(options: argparse.Namespace) -> int:
     with open_store(options) as store:
-        case = load(store, options)
+        case = load_named_case(store, options)
         attribution = attribution_of(store, case.ledger, case=case.id)
-    print_report(report_in(options).attribution(case, attribution.differences, attribution.step))
+    print_report(case_reports(options).attribution(case, attribution.differences, attribution.step))
     return MET if attribution.step.causes is not None or attribution.step.contradiction else UNDECIDED

@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 import os
 
-from supportable.cli.question import question_arguments, question_of
+from supportable.cli.question import policy_query_arguments, read_policy_query
 from supportable.cli.terminal import MET, NOTHING, colour, print_report, require_choice, width
 
 FORMATS = ("text", "json")
@@ -15,7 +15,7 @@ SCHEMA = "supportable/search/1"
 def arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
     parser.add_argument("words", metavar="WORDS", nargs="*", help="keywords, a question, a whole post, or a document such as KB 810986")
-    question_arguments(parser, by_document=False, as_of="rank the rules in effect on this date first (default: today)")
+    policy_query_arguments(parser, by_document=False, as_of="rank the rules in effect on this date first (default: today)")
     parser.add_argument("--issuer", action="append", default=[], metavar="NAME", help="search only this vendor's rules (repeatable)")
     parser.add_argument("--limit", type=int, default=10, metavar="N", help="print at most N rules (default: 10)")
     parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(FORMATS)} (default: text)")
@@ -34,7 +34,7 @@ def run(options: argparse.Namespace) -> int:
     from supportable.verdict.issuers import select_issuers
 
     require_choice(options.format, FORMATS, "format")
-    question = question_of(options)
+    question = read_policy_query(options)
     chosen_packs = select_issuers(compiled_packs(question), options.issuer) if options.issuer else ()
     issuers = {compiled.pack.issuer for compiled in chosen_packs}
     rules = search(index_for(question, os.environ), " ".join(options.words), question, limit=options.limit, issuers=issuers).rules

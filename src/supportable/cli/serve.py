@@ -15,13 +15,13 @@ from pathlib import Path
 from threading import Thread
 from typing import TYPE_CHECKING
 
-from supportable.cli.question import packs_of
+from supportable.cli.question import load_extra_packs
 from supportable.cli.serve_data import (
     absolute_path,
     data_arguments,
     data_commands,
-    folder_of,
     folder_options,
+    read_data_folder,
     repeated_options,
     store_arguments,
 )
@@ -53,7 +53,7 @@ def commands() -> Mapping[str, Command]:
         "notify-test": NOTIFY_TEST,
         **data_commands(),
         "site": Command("write the policy pages as a static site", _site_arguments, _site),
-        "unit": Command("print a systemd unit that runs the console for your user", _unit_arguments, _unit, machine=True),
+        "unit": Command("print a systemd unit that runs the console for your user", _unit_arguments, _unit, is_for_programs=True),
     }
 
 
@@ -128,8 +128,8 @@ def _start(options: argparse.Namespace) -> int:
     from supportable.policy.question import PolicyQuery
     from supportable.serve.running.server import run_server
 
-    folder, cache = folder_of(options), cache_folder(os.environ)
-    question = PolicyQuery(packs=tuple(map(absolute_path, packs_of(options))), cache=cache and absolute_path(cache))
+    folder, cache = read_data_folder(options), cache_folder(os.environ)
+    question = PolicyQuery(packs=tuple(map(absolute_path, load_extra_packs(options))), cache=cache and absolute_path(cache))
     host = "0.0.0.0" if options.in_container else _LOOPBACK.get(options.host, options.host)  # noqa: S104 - requested by the option
 
     def ready(port: int) -> None:
@@ -171,7 +171,7 @@ def _new_link(options: argparse.Namespace, folder: Folder) -> str:
 def _link(options: argparse.Namespace) -> int:
     from supportable.serve.storage.backup import require_console
 
-    folder = folder_of(options)
+    folder = read_data_folder(options)
     require_console(folder)
     print_report(f"{_new_link(options, folder)}\n")
     return MET
@@ -203,7 +203,7 @@ def _token(options: argparse.Namespace) -> int:
     scope = {name: " ".join((getattr(options, name) or "").split()) for name in ("deployment", "owner")}
     if len(scope["deployment"]) > 120 or len(scope["owner"]) > 200:
         raise UsageError("the name is too long", hint="a deployment has up to 120 characters, an owner up to 200")
-    folder = folder_of(options)
+    folder = read_data_folder(options)
     schema_version = require_console(folder)
     has_current_schema = schema_version == len(STEPS)
     who = _current_user(options, options.name)
@@ -237,7 +237,7 @@ def _site(options: argparse.Namespace) -> int:
 
     folder = Path(options.folder)
     as_of = parse_date(options.as_of) if options.as_of else ""
-    policies = policies_of(whole_packs(packs_of(options), ()))
+    policies = policies_of(whole_packs(load_extra_packs(options), ()))
     files = [(folder / name, data) for name, data in site_files(policies, as_of).items()]
     folder.mkdir(parents=True, exist_ok=True)
     paths = [path for path, _ in files]
@@ -253,7 +253,7 @@ def _site(options: argparse.Namespace) -> int:
 def _unit(options: argparse.Namespace) -> int:
     from supportable.serve.running.unit import unit_for
 
-    command = [*launch_command(), "serve", "--no-link", f"--port={_checked_port(options)}", *folder_options(folder_of(options))]
+    command = [*launch_command(), "serve", "--no-link", f"--port={_checked_port(options)}", *folder_options(read_data_folder(options))]
     url = _settings(options).url
     if url:
         command += [f"--url={url}", f"--host={options.host}"]

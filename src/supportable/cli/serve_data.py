@@ -57,7 +57,7 @@ def store_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--store", metavar="PLACE", help=text)
 
 
-def folder_of(options: argparse.Namespace) -> Folder:
+def read_data_folder(options: argparse.Namespace) -> Folder:
     """Return where the options and the environment say that the data is."""
     return _folder(options, _database_url(options))
 
@@ -123,7 +123,7 @@ def _backup_arguments(parser: argparse.ArgumentParser) -> None:
 def _backup(options: argparse.Namespace) -> int:
     from supportable.serve.storage.backup import save_backup
 
-    folder = _with_last_used_store(options, folder_of(options))
+    folder = _with_last_used_store(options, read_data_folder(options))
     contents = save_backup(folder, Path(options.file), replace=options.force)
     print_report(f"{options.file}: {_describe_contents(contents)}, from {folder.shown}\n")
     return MET
@@ -144,7 +144,7 @@ def _restore(options: argparse.Namespace) -> int:
         backup = check_backup(Path(options.file))
         print_report(f"{options.file}: {_describe_contents(backup.contents)}; nothing was restored\n")
     else:
-        folder = folder_of(options)
+        folder = read_data_folder(options)
         backup = restore_backup(Path(options.file), folder, with_tokens=options.with_tokens)
         print_report(f"{folder.shown}: {_describe_contents(backup.contents)}.\n")
     print_report(_describe_tokens(backup.tokens, with_tokens=options.with_tokens, is_check=options.check))
@@ -181,7 +181,7 @@ def _token_line(token: SavedToken) -> str:
 def _check(options: argparse.Namespace) -> int:
     from supportable.serve.storage.backup import check_folder
 
-    folder = _with_last_used_store(options, folder_of(options))
+    folder = _with_last_used_store(options, read_data_folder(options))
     contents = check_folder(folder)
     upgrade = f"The next start {'' if folder.url else 'copies it, then '}upgrades it to schema {len(STEPS)}"
     print_report(

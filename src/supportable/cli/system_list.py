@@ -18,7 +18,7 @@ from supportable.answer.judgement import Judgement
 from supportable.checking import check_reading
 from supportable.cli.given_system import find_file
 from supportable.cli.repository import evidence_paths, repository_path
-from supportable.cli.terminal import colour, print_note, progress, width
+from supportable.cli.terminal import colour, print_note, set_progress, width
 from supportable.errors import SupportableError
 from supportable.evidence.opening.stray_inventories import fleet_command
 from supportable.evidence.read import Reading
@@ -35,7 +35,7 @@ from supportable.several_systems import judge_systems
 _UNREAD_MAX = 5
 
 
-class Input(NamedTuple):
+class SystemInput(NamedTuple):
     """Paths that are read together. `path` is the one to report, and `name` is empty if no path stands for them all."""
 
     path: str
@@ -56,9 +56,9 @@ class CheckedSystem(NamedTuple):
     """Why it fails `--require limited`, if its support is limited."""
 
 
-def join_paths(paths: Sequence[str]) -> Input:
+def join_paths(paths: Sequence[str]) -> SystemInput:
     """Return the input of a check without `--each`."""
-    return Input(paths[0], paths[0] if len(paths) == 1 else "", paths)
+    return SystemInput(paths[0], paths[0] if len(paths) == 1 else "", paths)
 
 
 def describe_inventory(name: str, paths: Sequence[str]) -> str:
@@ -80,7 +80,7 @@ class SystemList:
         self._suites: list[Element] = []
         self._json_lines: list[str] = []
 
-    def check(self, system_input: Input, reading: Reading) -> None:
+    def check(self, system_input: SystemInput, reading: Reading) -> None:
         """Add each system of a reading, and name its inventories, whose systems get no row."""
         for inventory in reading.inventories:
             print_note(describe_inventory(inventory, system_input.files))
@@ -90,7 +90,7 @@ class SystemList:
             return
         _note_unread(reading, system_input)
         for number, (part, judgement) in enumerate(judge_systems(reading, self._judge), 1):
-            progress(f"checking {number} of {len(reading.systems)} in {printable(system_input.name) or 'the input'}")
+            set_progress(f"checking {number} of {len(reading.systems)} in {printable(system_input.name) or 'the input'}")
             if any(part is whole for whole in reading.together):
                 # A plain `check` reads these files as one system, so that reading gets a row too.
                 self._add(judgement, f"{system_input.name or 'all files'} (read together)", [], system_input)
@@ -101,7 +101,7 @@ class SystemList:
     def _judge(self, reading: Reading) -> Judgement:
         return check_reading(reading, self._query, issuers=self._options.issuer)
 
-    def _add(self, judgement: Judgement, name: str, files: Sequence[str], system_input: Input) -> None:
+    def _add(self, judgement: Judgement, name: str, files: Sequence[str], system_input: SystemInput) -> None:
         options = self._options
         result = answer_meets(judgement, options.require, accept_assumptions=options.accept_assumptions, fail_on=options.fail_on)
         named_judgement = judgement._replace(deployment=judgement.deployment.with_name(name))
@@ -122,7 +122,7 @@ class SystemList:
         if "text" in self._formats and not files:
             self.whole_answers.append(render(named_judgement, "text", width=width(), colour=colour(), full=options.full))
 
-    def add_error(self, system_input: Input, error: SupportableError) -> None:
+    def add_error(self, system_input: SystemInput, error: SupportableError) -> None:
         """Add an input that could not be checked, so that no report looks complete without it."""
         self.errors.append(printable(f"{system_input.name}: could not be checked: {str(error).splitlines()[0]}"))
         self._runs.append(sarif.failed_run(_report_path(system_input.path), error))
@@ -156,7 +156,7 @@ class SystemList:
         return [system.line.rstrip("\n") for system in self.systems if system.row is None]
 
 
-def _note_unread(reading: Reading, system_input: Input) -> None:
+def _note_unread(reading: Reading, system_input: SystemInput) -> None:
     """Name the files among several systems that were not read. Their rows have no room for that."""
     # The first entry only says that there are several systems.
     unread = reading.unread[1:]
@@ -168,7 +168,7 @@ def _note_unread(reading: Reading, system_input: Input) -> None:
         print_note(printable(f"Not fully read: {names}. To see why: `supportable facts FILE`."))
 
 
-def _name_part(system: Reading, system_input: Input) -> tuple[str, Sequence[str]]:
+def _name_part(system: Reading, system_input: SystemInput) -> tuple[str, Sequence[str]]:
     """Return the name of one of the systems in an input, and its own paths if it consists of deployment and waiver files."""
     deployment_files = [find_file(file, system_input.files) for file, reader in system.read if reader == "deployment-file"]
     waiver_files = [find_file(file, system_input.files) for file, reader in system.read if reader == "waiver-file"]

@@ -26,7 +26,7 @@ from supportable.files.settings import COLOR_MODES, Settings, read_settings
 
 if TYPE_CHECKING:
     from supportable.answer.gate import GateResult
-    from supportable.cli.progress import Line
+    from supportable.cli.progress import ProgressLine
 
 MET = 0  # Success, or the system has the required level of support.
 FAILED = 1
@@ -96,7 +96,7 @@ class Command(NamedTuple):
     help: str
     arguments: Callable[[argparse.ArgumentParser], None]
     run: Callable[[argparse.Namespace], int]
-    machine: bool = False
+    is_for_programs: bool = False
     """Whether a program reads its output."""
 
 
@@ -126,11 +126,11 @@ def run_chosen_command(program: str, about: str, commands: Mapping[str, Command]
 
 
 def _run_command(name: str, command: Command, arguments: Sequence[str]) -> int:
-    options = parser_of(name, command).parse_args(arguments)
+    options = build_parser(name, command).parse_args(arguments)
     _display["color"] = options.color or ""
     if options.color is not None:
         require_choice(options.color, COLOR_MODES, "value of `--color`")
-    is_for_programs = command.machine or getattr(options, "format", None) not in (None, "text")
+    is_for_programs = command.is_for_programs or getattr(options, "format", None) not in (None, "text")
     if is_for_programs and isinstance(sys.stdout, TextIOWrapper):
         # Output for programs has the same bytes on every system.
         sys.stdout.reconfigure(encoding="utf-8", newline="\n")
@@ -143,7 +143,7 @@ def _run_command(name: str, command: Command, arguments: Sequence[str]) -> int:
         return command.run(options)
 
 
-def parser_of(program: str, command: Command) -> Parser:
+def build_parser(program: str, command: Command) -> Parser:
     """Return the parser of a command."""
     parser = Parser(prog=program, description=command.help[:1].upper() + command.help[1:] + ".")
     command.arguments(parser)
@@ -153,7 +153,7 @@ def parser_of(program: str, command: Command) -> Parser:
 
 _display: dict[str, str] = {"color": ""}
 """The display options given on this run's command line."""
-_lines: list[Line] = []
+_lines: list[ProgressLine] = []
 """The progress line, if one is shown."""
 
 
@@ -164,16 +164,16 @@ def _progress_shown(activity: str) -> Iterator[None]:
         yield
         return
     # Imported here so that scripts do not pay for importing `threading`.
-    from supportable.cli.progress import Line
+    from supportable.cli.progress import ProgressLine
 
-    _lines[:] = [Line(activity, width)]
+    _lines[:] = [ProgressLine(activity, width)]
     try:
         yield
     finally:
         clear_progress()
 
 
-def progress(text: str) -> None:
+def set_progress(text: str) -> None:
     """Update the progress line."""
     for line in _lines:
         line.show(text)
@@ -236,7 +236,7 @@ def outputs_argument(parser: argparse.ArgumentParser, about: str) -> None:
     parser.add_argument("-o", "--output", action="append", default=[], metavar="FILE", help=about)
 
 
-def output(text: str, by_suffix: Mapping[str, str]) -> tuple[str, Path]:
+def parse_output(text: str, by_suffix: Mapping[str, str]) -> tuple[str, Path]:
     """Return the format and path of FILE or FORMAT:FILE; `by_suffix` maps extensions to formats."""
     form, colon, name = text.partition(":")
     if colon and form in by_suffix.values():

@@ -8,8 +8,8 @@ from __future__ import annotations
 import argparse
 
 from supportable.cli.given_system import SYSTEM_HELP, read_requested_plan, read_system
-from supportable.cli.question import question_arguments, question_of
-from supportable.cli.terminal import MET, NOTHING, output, outputs_argument, parse_date, print_report, require_choice, width
+from supportable.cli.question import policy_query_arguments, read_policy_query
+from supportable.cli.terminal import MET, NOTHING, outputs_argument, parse_date, parse_output, print_report, require_choice, width
 from supportable.errors import UsageError
 
 _FORMAT_BY_SUFFIX = {".txt": "text", ".json": "json", ".html": "html", ".ics": "ics"}
@@ -23,7 +23,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--past", action="store_true", help="include the past instead of starting today (JSON and calendars always do)")
     parser.add_argument("--from", dest="since", metavar="DATE", help="the first date to show")
     parser.add_argument("--until", metavar="DATE", help="the last date to show (default: after the last known date)")
-    question_arguments(
+    policy_query_arguments(
         parser,
         as_of='the date to treat as "now" (default: today)',
         known="use policy data as of this date (default: today); `each-day`: use the data available on each date",
@@ -42,8 +42,8 @@ def run(options: argparse.Namespace) -> int:
     from supportable.verdict.spans import EACH_DAY
 
     require_choice(options.format, make.FORMATS, "format")
-    outputs = [output(argument, _FORMAT_BY_SUFFIX) for argument in options.output]
-    question = question_of(options, known_words=(EACH_DAY,))
+    outputs = [parse_output(argument, _FORMAT_BY_SUFFIX) for argument in options.output]
+    question = read_policy_query(options, known_words=(EACH_DAY,))
     since = None if options.since is None else parse_date(options.since)
     until = None if options.until is None else parse_date(options.until)
     if since is not None and until is not None and until < since:

@@ -9,7 +9,7 @@ import argparse
 import sys
 from pathlib import Path
 
-from supportable.cli.question import question_arguments, question_of
+from supportable.cli.question import policy_query_arguments, read_policy_query
 from supportable.cli.terminal import MET, Command, print_report, require_choice, write_draft
 from supportable.cli.why_not import LEVELS
 
@@ -23,7 +23,7 @@ def _request_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("clause", metavar="CLAUSE", help="the id of a blocking rule, as listed by `supportable explain --why-not`")
     parser.add_argument("paths", metavar="PATH", nargs="+", help="evidence of one deployment, as for `check`")
     parser.add_argument("--to", metavar="LEVEL", default="full", help="the level to request: full or limited (default: full)")
-    question_arguments(parser)
+    policy_query_arguments(parser)
     parser.add_argument("-o", "--output", metavar="FILE", help="write the letter to FILE instead of standard output")
 
 
@@ -32,7 +32,7 @@ def _request(options: argparse.Namespace) -> int:
     from supportable.waivers import why_not
 
     require_choice(options.to, LEVELS, "support level to request")
-    letter = why_not.request(options.clause, options.paths, Level[options.to.upper()], question_of(options))
+    letter = why_not.request(options.clause, options.paths, Level[options.to.upper()], read_policy_query(options))
     if options.output:
         write_draft(Path(options.output), letter.text)
     else:

@@ -47,7 +47,7 @@ def waivers_to_add(deployment: str, waiver_files: Sequence[str]) -> list[str]:
     return [file for file in covering if not _location_of(file).is_relative_to(_location_of(deployment))]
 
 
-def unnamed_beside(deployment: str, waiver_files: Sequence[str]) -> list[str]:
+def find_unnamed_waivers(deployment: str, waiver_files: Sequence[str]) -> list[str]:
     """Return the waiver files next to a deployment that are not among the named ones."""
     named = set(map(_location_of, waiver_files))
     siblings = sorted(Path(deployment).parent.glob("*"))

@@ -8,7 +8,7 @@ from __future__ import annotations
 import argparse
 
 from supportable.cli.given_system import spell_arguments
-from supportable.cli.question import question_of
+from supportable.cli.question import read_policy_query
 from supportable.cli.terminal import MET, NOTHING, print_report, require_choice, width
 
 LEVELS = ("full", "limited")
@@ -29,6 +29,6 @@ def run(options: argparse.Namespace) -> int:
 
     require_choice(options.why_not, LEVELS, "support level")
     require_choice(options.format, why_not.FORMATS, "format")
-    result = why_not.why_not(options.words, Level[options.why_not.upper()], question_of(options))
+    result = why_not.why_not(options.words, Level[options.why_not.upper()], read_policy_query(options))
     print_report(why_not.render(result, options.format, width(), spell_arguments(options.words, options)))
     return MET if result.is_covered else NOTHING

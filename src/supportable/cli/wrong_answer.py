@@ -31,7 +31,7 @@ This is the answer of `supportable check` for the facts below. Names were replac
 """
 
 
-def wrong_answer(judgement: Judgement) -> str:
+def render_wrong_answer(judgement: Judgement) -> str:
     """Return the text of the report."""
     packs = [pack for verdict in judgement.verdicts for pack in verdict.packs]
     deployment = _anonymise(judgement, packs)

@@ -20,7 +20,7 @@ from supportable.case.letters.letter_parts import person_from
 from supportable.case.loading import load_case
 from supportable.case.log.command_types import Close, Correct, Perform, Record
 from supportable.case.log.state import ledger_of
-from supportable.cli.case_shared import cache
+from supportable.cli.case_shared import pack_cache
 
 MAIL = Path(__file__).parents[2] / "scenarios" / "cases" / "mail.yaml"
 OPEN = f"case open {MAIL} --name c --issue 'The store stays offline' --related yes --ticket 4711 --as-of 2009-03-02 --at 2009-03-02"
@@ -38,7 +38,7 @@ def enter(typed):
     """Open the case `c`; each call adds entries to it, and returns it."""
     typed(OPEN)
     with closing(casework.store_at("cases.sqlite")) as store:
-        case = load_case(store, "c", cache())
+        case = load_case(store, "c", pack_cache())
 
         def add(*commands):
             nonlocal case

@@ -8,7 +8,7 @@ from supportable.case import casework
 from supportable.case.entries import now
 from supportable.case.loading import load_case
 from supportable.case.log.command_types import Record, Reply
-from supportable.cli.case_shared import cache
+from supportable.cli.case_shared import pack_cache
 
 MAIL = Path(__file__).parents[2] / "scenarios" / "cases" / "mail.yaml"
 
@@ -20,7 +20,7 @@ def test_a_ticket_has_what_its_system_needs_and_fits_its_fields(typed):
     notes = [Record("note", "customer", now(), {"text": f"note {number} {long}"}) for number in range(12)]
     with closing(casework.store_at("cases.sqlite")) as store:
         casework.add_all(
-            store, load_case(store, "c", cache()), [Reply("cluster-vendor", "accepted", notes[0].when, "7" * 300), *notes], now()
+            store, load_case(store, "c", pack_cache()), [Reply("cluster-vendor", "accepted", notes[0].when, "7" * 300), *notes], now()
         )
 
     def ticket(options):

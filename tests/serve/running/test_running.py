@@ -19,13 +19,13 @@ from doc_examples import ROOT, blocks
 from prerequisites import program
 from running_console import Console
 from supportable.cli.commands import command_table, with_default_subcommand
-from supportable.cli.terminal import parser_of
+from supportable.cli.terminal import build_parser
 
 PAGE, API_PAGE = ROOT / "docs" / "server/operation.md", ROOT / "docs" / "programs/api.md"
 
 
 def start_options(words):
-    return parser_of("", command_table().every_command()["serve", "start"]).parse_args(with_default_subcommand(words)[2:])
+    return build_parser("", command_table().every_command()["serve", "start"]).parse_args(with_default_subcommand(words)[2:])
 
 
 @pytest.mark.system("needs curl")
