@@ -18,7 +18,7 @@ from supportable.checking import check
 from supportable.facts.deployment import Listing
 from supportable.facts.fact import Absent, Fact, Known
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.report.content import against
+from supportable.report.content import list_failing_facts
 from supportable.verdict.judge import Verdict
 
 DAY = "2026-11-25"
@@ -177,7 +177,7 @@ def _answers(judgement: Judgement) -> Iterator[str]:
     for ends, issuers in perhaps.items():
         yield f"may apply, {ends}: {', '.join(issuers)}"
     for verdict in speaking:
-        failing = [finding.clause.id for finding in verdict.open if against(finding)]
+        failing = [finding.clause.id for finding in verdict.open if list_failing_facts(finding)]
         if failing:
             yield f"  {verdict.issuer}, fails where it applies: {', '.join(failing)}"
 

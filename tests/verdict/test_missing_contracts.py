@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from supportable import Advisor
-from supportable.report.content import advice_state
+from supportable.report.content import describe_advice_state
 
 PARTIES = ("hardware-vendor", "cluster-vendor", "hypervisor-vendor", "storage-vendor")
 NODE = {"name": "A", "virtual": True, "hypervisor": "vmware", "third_party_storage_software": True}
@@ -15,7 +15,7 @@ def state(contracts, service="veritas-cluster-server"):
     """Return the reported status of the KB 810986 recommendation for a cluster with products from all four vendors."""
     facts = {"workload": {"product": "exchange-server"}, "cluster": {"service": service}, "nodes": [NODE], "contracts": contracts}
     verdicts = Advisor().check(facts, as_of="2009-06-30").judgement.verdicts
-    return advice_state(
+    return describe_advice_state(
         next(finding for verdict in verdicts for finding in verdict.findings if finding.clause.id == "kb810986.support-relationships")
     )
 

@@ -111,7 +111,7 @@ class SystemList:
         path = files[0] if files else system_input.path
         if "sarif" in self._formats:
             self._runs.append(
-                sarif.run_of(judgement, options.full, evidence_paths(system_input.files, judgement), result, _report_path(path))
+                sarif.build_run(judgement, options.full, evidence_paths(system_input.files, judgement), result, _report_path(path))
             )
         if "junit" in self._formats:
             self._suites.append(
@@ -125,7 +125,7 @@ class SystemList:
     def add_error(self, system_input: SystemInput, error: SupportableError) -> None:
         """Add an input that could not be checked, so that no report looks complete without it."""
         self.errors.append(printable(f"{system_input.name}: could not be checked: {str(error).splitlines()[0]}"))
-        self._runs.append(sarif.failed_run(_report_path(system_input.path), error))
+        self._runs.append(sarif.build_failed_run(_report_path(system_input.path), error))
         self._suites.append(junit.make_failed_suite(system_input.name, _report_path(system_input.path), error))
         self._json_lines.append(json_lines.render_failure(system_input.path, error, self._query.as_of))
 

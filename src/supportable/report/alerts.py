@@ -24,7 +24,7 @@ OWN_RULES = {
 }
 """The rules for alerts that do not come from a clause."""
 
-NO_FACT = "Nothing to check: no facts were found"
+NO_FACTS_TEXT = "Nothing to check: no facts were found"
 _LEVELS = {NOT_SUPPORTED: "unsupported", LIMITED: "limited"}
 
 
@@ -52,7 +52,7 @@ def alerts_of(judgement: Judgement) -> list[Alert]:
     """Return the alerts of an answer, the worst first."""
     answer = judgement.answer
     if answer is None:
-        return [Alert(NO_ANSWER, f"{NO_FACT}.", ("Specify a deployment file, or evidence that `supportable facts` can read.",))]
+        return [Alert(NO_ANSWER, f"{NO_FACTS_TEXT}.", ("Specify a deployment file, or evidence that `supportable facts` can read.",))]
     vendors = {problem.issuer for problem in answer.findings}
     verdicts = [verdict for verdict in judgement.verdicts if verdict.issuer in vendors]
     findings = {finding.clause.id: finding for verdict in verdicts for finding in verdict.opened_findings}
@@ -63,16 +63,16 @@ def alerts_of(judgement: Judgement) -> list[Alert]:
     return alerts
 
 
-def of_involved(judgement: Judgement) -> Judgement:
+def with_involved_vendors(judgement: Judgement) -> Judgement:
     """Return a judgement with only the verdicts of the vendors whose products the system is known to run."""
     involved = judgement.answer.involved if judgement.answer is not None else ()
     return judgement._replace(verdicts=tuple(verdict for verdict in judgement.verdicts if verdict.issuer in involved))
 
 
-def not_checked(judgement: Judgement) -> list[tuple[str, str]]:
+def list_not_checked(judgement: Judgement) -> list[tuple[str, str]]:
     """Return what an answer did not check, with reasons. Rules that their dates exclude are left out: most are for other products."""
     excluded = {entry for verdict in judgement.verdicts for entry in verdict.set_aside}
-    return [entry for entry in list_unchecked_sources(of_involved(judgement)) if entry not in excluded]
+    return [entry for entry in list_unchecked_sources(with_involved_vendors(judgement)) if entry not in excluded]
 
 
 def default_result(judgement: Judgement) -> GateResult:
@@ -83,7 +83,7 @@ def default_result(judgement: Judgement) -> GateResult:
     return results.get(judgement.answer.status, GateResult.UNDECIDED)
 
 
-def unaccepted(judgement: Judgement, outcome: GateResult | None) -> str:
+def explain_not_passed(judgement: Judgement, outcome: GateResult | None) -> str:
     """Explain why an answer does not pass although its status is accepted; empty for any other answer."""
     if reason := describe_beyond_limits(judgement, outcome):
         return reason

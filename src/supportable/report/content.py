@@ -22,19 +22,19 @@ from supportable.facts.truth import Truth
 from supportable.pages.words import counted, day_in_words, days_in_words, joined, printable, shortened
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.report.content_parts import (
+    ClauseReason,
+    ClauseRow,
+    ClauseSentence,
+    DetailedReport,
     Disagreement,
+    DocumentEntry,
     FactLine,
     FactSource,
-    Gap,
     IssuerReport,
-    Party,
-    Reason,
+    MissingFact,
+    PartyDuties,
     Recommendation,
-    Report,
-    Row,
-    Sentence,
-    Text,
-    Waived,
+    WaiverEntry,
 )
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.waivers import WaiverStatus
@@ -62,7 +62,7 @@ SCOPE_FACTS_MAX = 2
 STRICT_TITLE = "Strict verdicts: nothing is assumed, so a missing fact can leave them undecided"
 
 
-def outline(judgement: Judgement, every_clause: bool = True, *, by_vendor: bool = True) -> Report:
+def build_report(judgement: Judgement, every_clause: bool = True, *, by_vendor: bool = True) -> DetailedReport:
     """Return the content of the report for a judgement.
 
     Without `every_clause`, skipped packs are not loaded: `rows` and `documents` stay empty, as does `excluding_facts` unless no vendor
@@ -76,7 +76,7 @@ def outline(judgement: Judgement, every_clause: bool = True, *, by_vendor: bool 
         sections = _issuer_reports(judgement, every_clause=every_clause)
         left_out = [(what, _long_dates(why)) for what, why in list_unchecked_sources(judgement)]
     attested = attestation_ages(judgement.deployment.facts, judgement.as_of)
-    return Report(
+    return DetailedReport(
         deployment=printable(judgement.deployment.name),
         as_of=judgement.as_of,
         known=judgement.known,
@@ -127,12 +127,12 @@ def _long_dates(text: str) -> str:
     return _ISO_DATE.sub(in_words, text)
 
 
-def _describe_waiver(waiver_status: WaiverStatus, judgement: Judgement) -> Waived:
+def _describe_waiver(waiver_status: WaiverStatus, judgement: Judgement) -> WaiverEntry:
     waiver = waiver_status.waiver
     details = f"{issuer_name(waiver.issuer)}, {waiver.reference}, " + _long_dates(f"granted {waiver.granted} until {waiver.until}")
     details += f", approved by {waiver.approver}: {waiver.reason}"
     state = describe_waiver_status(waiver_status, judgement.verdicts)
-    return Waived(
+    return WaiverEntry(
         clause=printable(waiver.clause),
         state=printable(_long_dates(state)),
         counts=waiver_status.counts,
@@ -154,14 +154,14 @@ def _issuer_report(verdict: Verdict, every_clause: bool, with_excluding_facts: b
         worst=verdict.worst.word if verdict.worst is not None else "",
         best=verdict.best.word if verdict.best is not None else "",
         why=_list_reasons(verdict),
-        because=_list_excluding_facts(verdict) if with_excluding_facts else (),
+        excluding_facts=_list_excluding_facts(verdict) if with_excluding_facts else (),
         contradictions=tuple(_disagreements(verdict)),
         deciding_sentence=deciding_sentence(verdict) if deciding else "",
         deciding=_list_deciding_facts(verdict) if deciding else (),
         open=tuple(_reason(finding, can_fail=True) for finding in verdict.open),
         recommended=tuple(_recommendations(verdict)),
         parties=_parties(verdict),
-        not_claimed=tuple(_statements(verdict)),
+        vendor_notes=tuple(_statements(verdict)),
         rows=tuple(map(_row, verdict.findings)) if every_clause else (),
         documents=_documents(verdict) if every_clause else (),
         documents_judged=len(verdict.cited),
@@ -185,14 +185,14 @@ def _recommendations(verdict: Verdict) -> Iterator[Recommendation]:
     for finding in verdict.opened_findings:
         clause = finding.clause
         if clause.kind == "recommendation" and finding.outcome in ("false", "unknown"):
-            yield Recommendation(clause.id, printable(clause.says), _long_dates(advice_state(finding)))
+            yield Recommendation(clause.id, printable(clause.says), _long_dates(describe_advice_state(finding)))
 
 
-def _statements(verdict: Verdict) -> Iterator[Sentence]:
+def _statements(verdict: Verdict) -> Iterator[ClauseSentence]:
     for finding in relevant_findings(verdict):
         clause = finding.clause
         if clause.kind == "statement" and finding.outcome == "true" and not clause.part_of:
-            yield Sentence(clause.id, printable(clause.says))
+            yield ClauseSentence(clause.id, printable(clause.says))
 
 
 def tone_of(verdict: Verdict) -> str:
@@ -202,7 +202,7 @@ def tone_of(verdict: Verdict) -> str:
     return verdict.level.word if verdict.level is not None else "open"
 
 
-def _list_reasons(verdict: Verdict) -> tuple[Reason, ...]:
+def _list_reasons(verdict: Verdict) -> tuple[ClauseReason, ...]:
     """Return the failed rules. If there are none and the verdict is decided, return the requirements that are met."""
     if verdict.failed:
         return tuple(_reason(finding, can_fail=True) for finding in verdict.failed)
@@ -212,22 +212,22 @@ def _list_reasons(verdict: Verdict) -> tuple[Reason, ...]:
     return tuple(_reason(finding, can_fail=False) for finding in requirements if finding.outcome == "true")
 
 
-def _reason(finding: Finding, *, can_fail: bool) -> Reason:
+def _reason(finding: Finding, *, can_fail: bool) -> ClauseReason:
     tier = finding.pack.tier(finding.clause.caps or "")
     quote, place = cite_clause(finding.clause, finding.pack)
     says = finding.clause.says
     if finding.outcome == "false" and not finding.error:
         says = describe_failure(finding.clause, finding.pack, finding.explainer.deployment)
     is_unknown = finding.outcome == "unknown"
-    failing_facts = against(finding) if is_unknown else ()
+    failing_facts = list_failing_facts(finding) if is_unknown else ()
     related_rows = describe_table_rows(finding, if_it_applies=bool(failing_facts))
     level = label = status = ""
     if can_fail:
         level, label, status = tier.level.word, printable(tier.label), tier_in_words(tier)
-    return Reason(
+    return ClauseReason(
         facts=() if is_unknown else fact_lines(finding.facts),
-        missing=gaps(finding.missing),
-        beside=tuple(map(_long_dates, related_rows)),
+        missing=list_gaps(finding.missing),
+        table_rows=tuple(map(_long_dates, related_rows)),
         against=failing_facts,
         clause=printable(finding.clause.id),
         says=printable(says),
@@ -240,7 +240,7 @@ def _reason(finding: Finding, *, can_fail: bool) -> Reason:
     )
 
 
-def against(finding: Finding) -> tuple[FactLine, ...]:
+def list_failing_facts(finding: Finding) -> tuple[FactLine, ...]:
     """Return the facts that would fail a clause if it applies; empty for an unconditional prohibition."""
     if finding.error or finding.clause.requires is None:
         return ()
@@ -261,19 +261,19 @@ def _list_excluding_facts(verdict: Verdict) -> tuple[FactLine, ...]:
     return fact_lines(dict.fromkeys(reads))
 
 
-def _list_deciding_facts(verdict: Verdict) -> tuple[Gap, ...]:
+def _list_deciding_facts(verdict: Verdict) -> tuple[MissingFact, ...]:
     """Return the missing facts that would decide a verdict, starting with those that most requirements need."""
     missing = [FactUsed(field, item, Unknown("")) for field, item in verdict.deciding.fact_refs]
     rules_waiting: Counter[str] = Counter()
     for finding in verdict.open:
         rules_waiting.update({read.field for read in finding.missing})
-    deciding = sorted(gaps(missing), key=lambda gap: -rules_waiting[gap.name])
+    deciding = sorted(list_gaps(missing), key=lambda gap: -rules_waiting[gap.name])
     if verdict.surely_applies:
         return tuple(deciding)
     return _put_scope_first(deciding, verdict)
 
 
-def _put_scope_first(deciding: list[Gap], verdict: Verdict) -> tuple[Gap, ...]:
+def _put_scope_first(deciding: list[MissingFact], verdict: Verdict) -> tuple[MissingFact, ...]:
     """Begin with the facts that tell whether the vendor's rules apply at all. Then come those that could lower support the most."""
     scope_reads: Counter[str] = Counter()
     worst_rank: dict[str, int] = {}
@@ -291,28 +291,32 @@ def _put_scope_first(deciding: list[Gap], verdict: Verdict) -> tuple[Gap, ...]:
     return (*first, *rest)
 
 
-def _parties(verdict: Verdict) -> tuple[Party, ...]:
-    by_party: dict[str, list[Sentence]] = {}
+def _parties(verdict: Verdict) -> tuple[PartyDuties, ...]:
+    by_party: dict[str, list[ClauseSentence]] = {}
     for party, text, finding in list_applying_duties(verdict):
         name = f"{issuer_name(verdict.issuer)} support" if party == "support-provider" else party.replace("-", " ").capitalize()
-        by_party.setdefault(printable(name), []).append(Sentence(finding.clause.id, printable(text)))
-    return tuple(Party(name, tuple(acts)) for name, acts in by_party.items())
+        by_party.setdefault(printable(name), []).append(ClauseSentence(finding.clause.id, printable(text)))
+    return tuple(PartyDuties(name, tuple(acts)) for name, acts in by_party.items())
 
 
-def _row(finding: Finding) -> Row:
+def _row(finding: Finding) -> ClauseRow:
     clause = finding.clause
     place = f"{clause.citation.document}, {clause.citation.section}"
-    return Row(
-        clause=printable(clause.id), kind=clause.kind, outcome=outcome_words(finding), says=printable(clause.says), place=printable(place)
+    return ClauseRow(
+        clause=printable(clause.id),
+        kind=clause.kind,
+        outcome=describe_outcome(finding),
+        says=printable(clause.says),
+        place=printable(place),
     )
 
 
-def _documents(verdict: Verdict) -> tuple[Text, ...]:
-    texts_by_id: dict[str, Text] = {}
+def _documents(verdict: Verdict) -> tuple[DocumentEntry, ...]:
+    texts_by_id: dict[str, DocumentEntry] = {}
     for finding in verdict.findings:
         document = finding.pack.document(finding.clause.citation.document)
         if document.id not in texts_by_id:
-            texts_by_id[document.id] = Text(
+            texts_by_id[document.id] = DocumentEntry(
                 id=printable(document.id),
                 title=printable(document.title),
                 date=printable(_long_dates(describe_revision(document))),
@@ -323,7 +327,7 @@ def _documents(verdict: Verdict) -> tuple[Text, ...]:
     return tuple(texts_by_id.values())
 
 
-def outcome_words(finding: Finding) -> str:
+def describe_outcome(finding: Finding) -> str:
     """Describe a finding's outcome in words that suit its kind of clause."""
     can_be_met = finding.clause.kind in ("requirement", "recommendation")
     if finding.harmless:
@@ -332,7 +336,7 @@ def outcome_words(finding: Finding) -> str:
     return words[finding.outcome]
 
 
-def advice_state(finding: Finding) -> str:
+def describe_advice_state(finding: Finding) -> str:
     """Return whether a recommendation is known not to be followed, with the rows of tables that have ended and the contracts it lacks."""
     if finding.outcome != "false":
         return "not checked"
@@ -357,7 +361,7 @@ def deciding_sentence(verdict: Verdict) -> str:
     return f"{opening}, unless {issuer} itself leaves it open ({open_rules}): then ask {issuer}"
 
 
-def subject_of(finding: Finding) -> str:
+def describe_subject(finding: Finding) -> str:
     """Return a finding's rule text; for a failed part of a wider clause, the problem, because the rule text covers the whole clause."""
     failed_topic = finding.clause.part_of and finding.outcome == "false"
     return describe_failure(finding.clause, finding.pack, finding.explainer.deployment) if failed_topic else finding.clause.says
@@ -380,7 +384,7 @@ def _describe_source(source: Source, field: str) -> str:
     return printable(where if source.place in (None, field) else f"{where} ({source.place})")
 
 
-def gaps(reads: Iterable[FactUsed]) -> tuple[Gap, ...]:
+def list_gaps(reads: Iterable[FactUsed]) -> tuple[MissingFact, ...]:
     """Return missing facts of the same field as one gap, in the order in which they were first missed."""
     items: dict[str, list[str]] = {}
     reasons: dict[str, list[str]] = {}
@@ -393,6 +397,6 @@ def gaps(reads: Iterable[FactUsed]) -> tuple[Gap, ...]:
             reasons[field].append(printable(fact.reason))
         assert not isinstance(fact, Known)
     return tuple(
-        Gap(describe_fact_ref(field, None), tuple(items[field]), how_to_collect(field), tuple(dict.fromkeys(reasons[field])))
+        MissingFact(describe_fact_ref(field, None), tuple(items[field]), how_to_collect(field), tuple(dict.fromkeys(reasons[field])))
         for field in items
     )

@@ -27,7 +27,7 @@ class FactLine(NamedTuple):
     places: tuple[FactSource, ...]
 
 
-class Gap(NamedTuple):
+class MissingFact(NamedTuple):
     """A missing field, the items that lack it, how to find it, and why the evidence did not settle it."""
 
     name: str
@@ -36,12 +36,12 @@ class Gap(NamedTuple):
     reasons: tuple[str, ...]
 
 
-class Reason(NamedTuple):
+class ClauseReason(NamedTuple):
     """A clause that affects the vendor's verdict, or could, with the facts that it used or lacks."""
 
     facts: tuple[FactLine, ...]
-    missing: tuple[Gap, ...]
-    beside: tuple[str, ...]
+    missing: tuple[MissingFact, ...]
+    table_rows: tuple[str, ...]
     """Describes the rows of the vendor's tables that have expired or nearly match."""
     against: tuple[FactLine, ...]
     """The facts that would fail the clause if it turns out to apply."""
@@ -59,7 +59,7 @@ class Reason(NamedTuple):
     """The status that remains on failure, in words."""
 
 
-class Waived(NamedTuple):
+class WaiverEntry(NamedTuple):
     """A vendor's written exception to a clause. `counts` is whether it is valid for this check."""
 
     clause: str
@@ -77,18 +77,18 @@ class Recommendation(NamedTuple):
     state: str
 
 
-class Sentence(NamedTuple):
+class ClauseSentence(NamedTuple):
     """One sentence with the clause it comes from."""
 
     clause: str
     text: str
 
 
-class Party(NamedTuple):
+class PartyDuties(NamedTuple):
     """A party and its duties."""
 
     name: str
-    acts: tuple[Sentence, ...]
+    acts: tuple[ClauseSentence, ...]
 
 
 class Disagreement(NamedTuple):
@@ -101,7 +101,7 @@ class Disagreement(NamedTuple):
     why: str
 
 
-class Row(NamedTuple):
+class ClauseRow(NamedTuple):
     """One clause with its outcome."""
 
     clause: str
@@ -111,7 +111,7 @@ class Row(NamedTuple):
     place: str
 
 
-class Text(NamedTuple):
+class DocumentEntry(NamedTuple):
     """One document that was applied."""
 
     id: str
@@ -137,28 +137,28 @@ class IssuerReport(NamedTuple):
     worst: str
     best: str
     """With `worst`, the range of levels that missing facts leave possible; both are empty if no rule applies."""
-    why: tuple[Reason, ...]
+    why: tuple[ClauseReason, ...]
     """The failed rules, or else those that are met."""
-    because: tuple[FactLine, ...]
+    excluding_facts: tuple[FactLine, ...]
     """The facts because of which no rule applies."""
     contradictions: tuple[Disagreement, ...]
     deciding_sentence: str
-    deciding: tuple[Gap, ...]
+    deciding: tuple[MissingFact, ...]
     """The missing facts that would decide the verdict."""
-    open: tuple[Reason, ...]
+    open: tuple[ClauseReason, ...]
     """The undecided rules."""
     recommended: tuple[Recommendation, ...]
-    parties: tuple[Party, ...]
-    not_claimed: tuple[Sentence, ...]
+    parties: tuple[PartyDuties, ...]
+    vendor_notes: tuple[ClauseSentence, ...]
     """The section "Vendor notes": statements that require nothing."""
-    rows: tuple[Row, ...]
-    documents: tuple[Text, ...]
+    rows: tuple[ClauseRow, ...]
+    documents: tuple[DocumentEntry, ...]
     documents_judged: int
     tally: OutcomeCounts
     without_waivers: str = ""
 
 
-class Report(NamedTuple):
+class DetailedReport(NamedTuple):
     """The content of a report. `known` is the day after which documents are ignored; `silent` are the files that held no facts."""
 
     deployment: str
@@ -168,7 +168,7 @@ class Report(NamedTuple):
     not_judged: tuple[tuple[str, str], ...]
     unread: tuple[tuple[str, str], ...]
     read: tuple[tuple[str, str], ...]
-    waivers: tuple[Waived, ...] = ()
+    waivers: tuple[WaiverEntry, ...] = ()
     attested: tuple[str, ...] = ()
     silent: tuple[str, ...] = ()
     empty: bool = False

@@ -12,30 +12,30 @@ from supportable.answer.output.html_parts import ANSWER_NAMES
 from supportable.answer.output.servers import servers_of
 from supportable.pages.html import page
 from supportable.policy.engine.clauses import Level
-from supportable.report.content import STRICT_TITLE, outline
-from supportable.report.record import build_record
+from supportable.report.content import STRICT_TITLE, build_report
+from supportable.report.record import build_appendix
 from supportable.report.replies import follow_up_for
 
 _SCALE = tuple(level.word for level in sorted(Level))
 _LEFT, _STEP = 42, 108
 """In the drawing of the scale, the x of the first level and the distance between levels."""
-FEW = 6
+UNFOLDED_MAX = 6
 """Longer lists of locations are collapsed into a `<details>` element."""
 
 
 def render(judgement: Judgement, full: bool = False) -> str:
     """Return the page; with `full`, the outcome of every rule follows the answer."""
     answer = judgement.answer
-    content = outline(judgement, by_vendor=full or answer is None)
+    content = build_report(judgement, by_vendor=full or answer is None)
     servers = servers_of(judgement.deployment) if answer is not None else None
     return page(
         "report/page.html.jinja",
         page=content,
-        record=build_record(judgement, answer, content) if answer is not None else None,
+        record=build_appendix(judgement, answer, content) if answer is not None else None,
         strict_title=STRICT_TITLE,
         asked=judgement.asked,
         scale=scale,
-        few=FEW,
+        few=UNFOLDED_MAX,
         servers=servers,
         full=full,
         interactive=False,

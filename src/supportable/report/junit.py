@@ -25,9 +25,18 @@ from supportable.evidence.output.formatting import format_fact, how_to_collect
 from supportable.evidence.waiver import Waiver
 from supportable.facts.fact import Source
 from supportable.pages.words import printable
-from supportable.report.alerts import NO_FACT, Alert, alerts_of, default_result, is_answered, not_checked, of_involved, unaccepted
-from supportable.report.content import advice_state, subject_of
-from supportable.report.sarif import JUDGED
+from supportable.report.alerts import (
+    NO_FACTS_TEXT,
+    Alert,
+    alerts_of,
+    default_result,
+    explain_not_passed,
+    is_answered,
+    list_not_checked,
+    with_involved_vendors,
+)
+from supportable.report.content import describe_advice_state, describe_subject
+from supportable.report.sarif import JUDGED_KINDS
 from supportable.report.sarif_locations import locate_error, locate_finding
 from supportable.report.system_rows import make_row
 from supportable.verdict.judge import Finding, Verdict
@@ -37,7 +46,7 @@ Locate = Callable[[Finding | None], Source | None]
 """Gives the file and line for a finding, or for the answer as a whole."""
 
 
-class Result(NamedTuple):
+class CaseResult(NamedTuple):
     """The result of a test case: `tag` is failure, error, skipped, or empty for a pass."""
 
     tag: str
@@ -45,7 +54,7 @@ class Result(NamedTuple):
     message: str
 
 
-_PASSED = Result("", "", "")
+_PASSED = CaseResult("", "", "")
 
 
 def render(judgement: Judgement, full: bool = False, outcome: GateResult | None = None, places: Mapping[str, str] | None = None) -> str:
@@ -88,7 +97,9 @@ def render_failure(path: str, error: SupportableError) -> str:
 def make_failed_suite(name: str, path: str, error: SupportableError) -> ElementTree.Element:
     """Return the suite of a deployment that could not be checked: the case `answer` fails."""
     lines = str(error).splitlines()
-    case = _case(name, "answer", Result("failure", "unknown", f"Could not be checked: {lines[0]}"), lines[1:], locate_error(path, error))
+    case = _case(
+        name, "answer", CaseResult("failure", "unknown", f"Could not be checked: {lines[0]}"), lines[1:], locate_error(path, error)
+    )
     return _suite(name, {}, [case], lines)
 
 
@@ -104,18 +115,18 @@ def render_suites(name: str, suites: Sequence[ElementTree.Element]) -> str:
 
 def _suites_of_answer(judgement: Judgement, outcome: GateResult, locate: Locate) -> Iterator[ElementTree.Element]:
     answer, alerts = judgement.answer, alerts_of(judgement)
-    headline = answer.headline if answer is not None else NO_FACT
+    headline = answer.headline if answer is not None else NO_FACTS_TEXT
     properties = _properties(judgement, answer.status if answer is not None else "nothing", headline)
     worst = next((alert.level for alert in alerts if alert.level), "unknown")
-    overall_result = _PASSED if outcome == GateResult.MET else Result("failure", worst, headline)
+    overall_result = _PASSED if outcome == GateResult.MET else CaseResult("failure", worst, headline)
     reasons = [alert.text for alert in alerts]
-    if why_not_accepted := unaccepted(judgement, outcome):
+    if why_not_accepted := explain_not_passed(judgement, outcome):
         reasons.append(why_not_accepted)
     first_finding = alerts[0].finding if alerts else None
     cases = [_case("supportable", "answer", overall_result, reasons, locate(first_finding))]
     cases += [_alert_case(alert, outcome, locate) for alert in alerts if alert.problem is None]
     details = [*answer.details, *(row.sentence for row in describe_stack(answer))] if answer else []
-    notes = [headline, *details, *_list_notes(of_involved(judgement), not_checked(judgement))]
+    notes = [headline, *details, *_list_notes(with_involved_vendors(judgement), list_not_checked(judgement))]
     yield _suite("supportable", properties, cases, notes)
     if answer is None:
         return
@@ -130,7 +141,7 @@ def _suites_of_answer(judgement: Judgement, outcome: GateResult, locate: Locate)
 
 
 def _alert_case(alert: Alert, outcome: GateResult, locate: Locate) -> ElementTree.Element:
-    result = Result("skipped" if outcome == GateResult.MET else "failure", alert.level or "unknown", alert.text)
+    result = CaseResult("skipped" if outcome == GateResult.MET else "failure", alert.level or "unknown", alert.text)
     if alert.problem is None:
         return _case("supportable", f"{alert.rule}: {alert.about}" if alert.about else alert.rule, result, alert.details, locate(None))
     places = []
@@ -150,7 +161,7 @@ def _passed_cases(answer: Answer, verdict: Verdict) -> Iterator[ElementTree.Elem
         return
     for finding in verdict.opened_findings:
         if check := passed.get(finding.clause.id):
-            result = Result("skipped", "waiver", check.text) if check.by_waiver else _PASSED
+            result = CaseResult("skipped", "waiver", check.text) if check.by_waiver else _PASSED
             yield _case(_class_of(finding), check.clause, result)
 
 
@@ -160,7 +171,7 @@ def _strict_suite(verdict: Verdict, judgement: Judgement, locate: Locate) -> Ele
     excusing_waivers = {waiver.clause: waiver for waiver in valid_waivers if not waiver.leaves}
     cases = []
     for finding in verdict.findings:
-        if finding.clause.kind not in JUDGED:
+        if finding.clause.kind not in JUDGED_KINDS:
             continue
         result = _result_of_finding(finding, excusing_waivers.get(finding.clause.id))
         if result.tag in ("failure", "error"):
@@ -190,7 +201,7 @@ def _class_of(finding: Finding) -> str:
     return f"{finding.pack.issuer}.{finding.clause.citation.document}"
 
 
-def _case(classname: str, name: str, result: Result, details: Sequence[str] = (), source: Source | None = None) -> ElementTree.Element:
+def _case(classname: str, name: str, result: CaseResult, details: Sequence[str] = (), source: Source | None = None) -> ElementTree.Element:
     case = _element("testcase", classname=classname, name=name, time="0")
     if result.tag == "skipped":
         case.append(_element("skipped", message=result.message))
@@ -205,27 +216,31 @@ def _case(classname: str, name: str, result: Result, details: Sequence[str] = ()
     return case
 
 
-def _result_of_finding(finding: Finding, waiver: Waiver | None) -> Result:
+def _result_of_finding(finding: Finding, waiver: Waiver | None) -> CaseResult:
     clause = finding.clause
     if waiver is not None and finding.outcome in ("false", "unknown") and not finding.error:
         state = "failed" if finding.outcome == "false" else "not checked"
-        return Result("skipped", "waiver", f"{state}, by waiver {waiver.reference} of {waiver.issuer} until {waiver.until}: {clause.says}")
+        return CaseResult(
+            "skipped", "waiver", f"{state}, by waiver {waiver.reference} of {waiver.issuer} until {waiver.until}: {clause.says}"
+        )
     if finding.error:
-        return Result("error", "clause-error", f"the rule could not be evaluated: {finding.error}")
+        return CaseResult("error", "clause-error", f"the rule could not be evaluated: {finding.error}")
     if finding.outcome == "not-applicable":
-        return Result("skipped", "not-applicable", "does not apply")
+        return CaseResult("skipped", "not-applicable", "does not apply")
     if clause.kind == "recommendation":
         # A recommendation never lowers a level, so it does not fail a build either.
         if finding.outcome == "true":
             return _PASSED
-        return Result("skipped", finding.outcome, f"recommended, {advice_state(finding)}: {clause.says}")
+        return CaseResult("skipped", finding.outcome, f"recommended, {describe_advice_state(finding)}: {clause.says}")
     tier = finding.pack.tier(clause.caps or "")
     if finding.outcome == "false":
-        return Result("failure", tier.level.word, f"failed, support level {tier.level.word} ({tier.label}): {subject_of(finding)}")
+        return CaseResult(
+            "failure", tier.level.word, f"failed, support level {tier.level.word} ({tier.label}): {describe_subject(finding)}"
+        )
     if finding.harmless:
-        return Result("skipped", "unknown", "not known whether it applies, but it cannot fail")
+        return CaseResult("skipped", "unknown", "not known whether it applies, but it cannot fail")
     if finding.outcome == "unknown":
-        return Result("failure", "unknown", f"not checked; if it fails, support level {tier.level.word} ({tier.label}): {clause.says}")
+        return CaseResult("failure", "unknown", f"not checked; if it fails, support level {tier.level.word} ({tier.label}): {clause.says}")
     return _PASSED
 
 

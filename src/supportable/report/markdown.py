@@ -28,8 +28,8 @@ from supportable.answer.output.stack_words import RowText, describe_stack, is_un
 from supportable.answer.status import VERDICT
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import Piece, capitalised, counted, day_in_words, pieces, printable
-from supportable.report.content import outline
-from supportable.report.content_parts import FactLine, Gap, IssuerReport, Reason, Report
+from supportable.report.content import build_report
+from supportable.report.content_parts import ClauseReason, DetailedReport, FactLine, IssuerReport, MissingFact
 from supportable.report.system_rows import SystemRow, describe_urgency
 
 _MARKUP = re.compile(r"([\\`*_{}\[\]<>#~!$&])")
@@ -41,7 +41,7 @@ _LINE_START = re.compile(r"\A(\d*)([-+.)=])")
 
 def render(judgement: Judgement) -> str:
     """Return the report."""
-    report = outline(judgement)
+    report = build_report(judgement)
     if report.answer is not None and report.answer.in_headline.asked_date:
         # The rules for a whole system were not asked about.
         addresses = [problem.address for problem in report.answer.findings] + [end.address for end in report.answer.outlook.end_pages]
@@ -129,7 +129,7 @@ def _cell(markdown: str) -> str:
     return markdown.replace("|", "\\|")
 
 
-def _write_opening(report: Report) -> Iterator[str]:
+def _write_opening(report: DetailedReport) -> Iterator[str]:
     yield f"# {prose(report.deployment)}"
     yield ""
     yield f"{capitalised(report.day)}."
@@ -238,7 +238,7 @@ def _write_answer(answer: Answer) -> Iterator[str]:
     yield ""
 
 
-def _for_each_vendor(report: Report, part: Callable[[IssuerReport], Iterator[str]]) -> list[str]:
+def _for_each_vendor(report: DetailedReport, part: Callable[[IssuerReport], Iterator[str]]) -> list[str]:
     lines: list[str] = []
     for vendor in report.opinions:
         body = list(part(vendor))
@@ -256,17 +256,17 @@ def _write_reasons(vendor: IssuerReport) -> Iterator[str]:
         yield f"- {code(reason.clause)} {state}"
         yield from _cite_rule_and_facts(reason)
     if vendor.tone == "silent":
-        yield "- no rule applies" + (", because of" if vendor.because else "")
-        yield from (f"  - {_describe_fact(line)}" for line in vendor.because)
+        yield "- no rule applies" + (", because of" if vendor.excluding_facts else "")
+        yield from (f"  - {_describe_fact(line)}" for line in vendor.excluding_facts)
     for contradiction in vendor.contradictions:
         yield f"- two documents disagree; {code(contradiction.yielding)} says otherwise: {prose(contradiction.yielding_says)}"
         yield f"  - {code(contradiction.prevailing)} takes precedence ({prose(contradiction.rule)}): {prose(contradiction.why)}"
 
 
-def _cite_rule_and_facts(reason: Reason) -> Iterator[str]:
+def _cite_rule_and_facts(reason: ClauseReason) -> Iterator[str]:
     rule = f"“{prose(reason.quote)}”" if reason.quote else prose(reason.says)
     yield f"  - {rule} — {prose(reason.place)}"
-    yield from (f"  - {prose(row)}" for row in reason.beside)
+    yield from (f"  - {prose(row)}" for row in reason.table_rows)
     if reason.error:
         yield f"  - the rule could not be evaluated: {code(reason.error)}"
     yield from (f"  - {_describe_fact(line)}" for line in (*reason.facts, *reason.against))
@@ -284,7 +284,7 @@ def _describe_fact(line: FactLine) -> str:
     return f"{code(line.name)} = {code(line.value)}" + (f" — {locations}" if locations else "")
 
 
-def _describe_missing_fact(gap: Gap) -> str:
+def _describe_missing_fact(gap: MissingFact) -> str:
     name = code(gap.name) + (f" of {', '.join(map(code, gap.items))}" if gap.items else "")
     return name + "".join(f"; {prose(reason)}" for reason in gap.reasons)
 
@@ -315,10 +315,10 @@ def _write_duties(vendor: IssuerReport) -> Iterator[str]:
 
 
 def _write_vendor_notes(vendor: IssuerReport) -> Iterator[str]:
-    return (f"- {prose(statement.text)} ({code(statement.clause)})" for statement in vendor.not_claimed)
+    return (f"- {prose(statement.text)} ({code(statement.clause)})" for statement in vendor.vendor_notes)
 
 
-def _write_totals(report: Report) -> Iterator[str]:
+def _write_totals(report: DetailedReport) -> Iterator[str]:
     for vendor in report.opinions:
         counts = vendor.tally
         clauses, documents = counted(len(vendor.rows), "rule"), counted(len(vendor.documents), "document")

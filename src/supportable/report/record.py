@@ -31,7 +31,7 @@ from supportable.facts.fact import USER_INPUT, Fact, Source, Unknown
 from supportable.facts.field_names import NODES
 from supportable.facts.fields import THIRD_PARTY, sort_field_names
 from supportable.pages.words import and_more, joined
-from supportable.report.content_parts import Report
+from supportable.report.content_parts import DetailedReport
 from supportable.report.fact_words import fact_label, is_derived, value_in_words
 
 _FILES_MAX = 6
@@ -59,7 +59,7 @@ class NamedSource(NamedTuple):
     address: str
 
 
-class Record(NamedTuple):
+class ReportAppendix(NamedTuple):
     """What follows the answer in a report, as text or HTML."""
 
     nodes: str
@@ -70,7 +70,7 @@ class Record(NamedTuple):
     other_sources: Sequence[NamedSource]
 
 
-def build_record(judgement: Judgement, answer: Answer, report: Report) -> Record:
+def build_appendix(judgement: Judgement, answer: Answer, report: DetailedReport) -> ReportAppendix:
     """Return the record of an answer. It lists facts only if a system was judged: not for a search of rules, or a question for a date."""
     packs = (compiled.pack for compiled in judgement.packs)
     rules = rules_behind(answer)
@@ -79,7 +79,7 @@ def build_record(judgement: Judgement, answer: Answer, report: Report) -> Record
     sources = documents_of(rules, packs)
     waivers = [ListItem(f"{waiver.clause}: {waiver.state}", f"{waiver.description} ({waiver.place})") for waiver in report.waivers]
     has_judged_facts = answer.kind == VERDICT and not answer.in_headline.asked_date
-    return Record(
+    return ReportAppendix(
         nodes=_name_nodes(judgement.deployment),
         reading=list_texts("What was read", _describe_reading(answer, report)),
         facts=_group_facts(judgement.deployment, answer) if has_judged_facts else (),
@@ -89,7 +89,7 @@ def build_record(judgement: Judgement, answer: Answer, report: Report) -> Record
     )
 
 
-def _describe_reading(answer: Answer, report: Report) -> Iterator[str]:
+def _describe_reading(answer: Answer, report: DetailedReport) -> Iterator[str]:
     """Yield the files that were read or not, how the words of a question were understood, and the facts that a person attested."""
     if report.read:
         yield summarise_files_read(report.read, report.silent)

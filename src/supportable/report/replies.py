@@ -31,7 +31,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import UNNAMED_MACHINE
 from supportable.facts.unsettled import list_unread_values
 from supportable.files.installation import shell_word
-from supportable.report.reply_values import Stated, choose_values
+from supportable.report.reply_values import ReplyFact, choose_values
 
 _BESIDE_EVIDENCE = "to a new YAML file, and check it with the evidence"
 _COMMANDS_MAX = 2
@@ -116,7 +116,7 @@ def _spell_lines(judgement: Judgement, file: str, point: OpenPoint) -> Sequence[
     if point.fields == (NODES,) and point.assumption is not None:
         # An example of what the other nodes run.
         systems = [node.values[OS_RELEASE] for node in deployment.nodes if OS_RELEASE in node.values]
-        line = _spell_line(Stated(OS_RELEASE, systems[0], is_example=True), deployment, file) if systems else None
+        line = _spell_line(ReplyFact(OS_RELEASE, systems[0], is_example=True), deployment, file) if systems else None
         return [line] if line else []
     if not file and (command := _find_command(point)):
         return [InputAddition(command, is_command=True)]
@@ -137,7 +137,7 @@ def _find_command(point: OpenPoint) -> str:
     return "` or `".join(commands) if len(commands) <= _COMMANDS_MAX else ""
 
 
-def _spell_line(fact: Stated, deployment: Deployment, file: str) -> InputAddition | None:
+def _spell_line(fact: ReplyFact, deployment: Deployment, file: str) -> InputAddition | None:
     """Return the line that states a fact, and where it goes; `None` if that means editing a file and there is none."""
     field = fact.field
     value = fact.placeholder or _spell_value(field, fact.value)

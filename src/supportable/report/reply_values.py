@@ -51,7 +51,7 @@ _SUBJECTS = {
 """The fields whose label does not say enough in a sentence."""
 
 
-class Stated(NamedTuple):
+class ReplyFact(NamedTuple):
     """A fact of a reply. With a `placeholder`, that is printed instead of the value."""
 
     field: str
@@ -71,7 +71,7 @@ def _name_subject(field: str) -> str:
     return _SUBJECTS.get(field) or label(field)
 
 
-def choose_values(point: OpenPoint, judgement: Judgement) -> Iterator[Stated]:
+def choose_values(point: OpenPoint, judgement: Judgement) -> Iterator[ReplyFact]:
     """Yield the facts that settle a point. No reply settles a fact on which sources disagree."""
     deployment = judgement.deployment
     if not point.fields or deployment.is_disputed(point.fields[0]):
@@ -79,23 +79,23 @@ def choose_values(point: OpenPoint, judgement: Judgement) -> Iterator[Stated]:
     field = point.fields[0]
     assumed = find_assumed(point, deployment)
     if point.value and FIELDS[field].kind == "boolean":
-        yield Stated(field, point.value == "yes")
+        yield ReplyFact(field, point.value == "yes")
     elif point.value:
-        yield Stated(field, point.value)
-        yield from (Stated(*fact) for fact in point.further)
+        yield ReplyFact(field, point.value)
+        yield from (ReplyFact(*fact) for fact in point.further)
     elif field == NODES:
-        yield Stated(field, max(len(deployment.nodes), 2), is_example=True)
+        yield ReplyFact(field, max(len(deployment.nodes), 2), is_example=True)
     elif field not in FIELDS:
         # The name of a whole list, which the example says is empty.
-        yield Stated(field, ABSENT, is_example=True)
+        yield ReplyFact(field, ABSENT, is_example=True)
     elif point.assumption is not None and point.assumption.is_from_line:
         values = deployment.node_views()[0]
-        yield from (Stated(name, values[name]) for name in point.fields if name in values)
+        yield from (ReplyFact(name, values[name]) for name in point.fields if name in values)
     elif isinstance(assumed, bool):
-        yield from (Stated(name, assumed) for name in point.fields if FIELDS[name].kind == "boolean")
+        yield from (ReplyFact(name, assumed) for name in point.fields if FIELDS[name].kind == "boolean")
     elif assumed is not None and FIELDS[field].kind == "name":
         # Other names may meet the condition as well.
-        yield Stated(field, assumed, is_example=True)
+        yield ReplyFact(field, assumed, is_example=True)
     else:
         yield _choose_example(field, judgement)
 
@@ -112,7 +112,7 @@ def find_assumed(point: OpenPoint, deployment: Deployment) -> Value | Absence | 
     return inferred.get(point.fields[0])
 
 
-def _choose_example(field: str, judgement: Judgement) -> Stated:
+def _choose_example(field: str, judgement: Judgement) -> ReplyFact:
     """Return a value that fits the system: a real number if one is known, else a placeholder; for a field with choices, the first."""
     # Imported lazily for fast startup: most replies confirm an assumption.
     from supportable.ask.follow_up.choices import choices_for
@@ -120,7 +120,7 @@ def _choose_example(field: str, judgement: Judgement) -> Stated:
 
     deployment, as_of = judgement.deployment, judgement.as_of
     if field == NODE_WORKLOAD_RELEASE and WORKLOAD_RELEASE in deployment.values:
-        return Stated(field, deployment.values[WORKLOAD_RELEASE], is_example=True)
+        return ReplyFact(field, deployment.values[WORKLOAD_RELEASE], is_example=True)
     # A report that names no machine still shows which operating system the example must fit.
     known = {observation.field: observation.value for observation in deployment.unattributed}
     for view in reversed(deployment.node_views()):
@@ -134,9 +134,9 @@ def _choose_example(field: str, judgement: Judgement) -> Stated:
         if number is None and kind in ("integer", "version"):
             number = find_allowed_number(field, judgement)
         if number is not None:
-            return Stated(field, number, is_example=True)
+            return ReplyFact(field, number, is_example=True)
         placeholder, value = PLACEHOLDERS[kind]
-        return Stated(field, value, is_example=True, placeholder=placeholder)
+        return ReplyFact(field, value, is_example=True, placeholder=placeholder)
     values = [choice.facts[field] for choice in choices_for(field, known) if field in choice.facts]
     if field == OS_RELEASE and find_system_without_release(deployment):
         # For `AIX 7.2`, one of its levels.
@@ -144,7 +144,7 @@ def _choose_example(field: str, judgement: Judgement) -> Stated:
     unreleased = _list_unreleased(field, as_of)
     released_first = sorted(values, key=lambda value: value in unreleased)
     example = next((value for value in released_first if value != "none"), ABSENT)
-    return Stated(field, example, is_example=example != IN_PROGRESS)
+    return ReplyFact(field, example, is_example=example != IN_PROGRESS)
 
 
 def _list_unreleased(field: str, day: str) -> set[Value]:

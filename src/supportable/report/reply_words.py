@@ -22,7 +22,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, IN_PROGRESS, NODES, SERVICE
 from supportable.facts.fields import FIELDS
 from supportable.files.installation import shell_word
-from supportable.report.reply_values import Stated, choose_values, find_assumed
+from supportable.report.reply_values import ReplyFact, choose_values, find_assumed
 
 _WORDS_MAX = 50
 """Nobody types a longer condition again."""
@@ -39,7 +39,7 @@ def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[InputAdditio
     today = max(judgement.as_of, judgement.known)
     before = parse(judgement.asked, today)
 
-    def does_state(words: str, wanted: Sequence[Stated]) -> bool:
+    def does_state(words: str, wanted: Sequence[ReplyFact]) -> bool:
         after = parse(f"{judgement.asked}, {words}", today)
         if after.day != before.day or not reads_as_well(after, before):
             return False
@@ -70,7 +70,7 @@ def spell_ask_command(question: str, options: str, additions: Sequence[InputAddi
     return " ".join(filter(None, ["supportable ask", shell_word(longer), options, *answers]))
 
 
-def _list_assumption_wordings(point: OpenPoint, fact: Stated, deployment: Deployment) -> list[str]:
+def _list_assumption_wordings(point: OpenPoint, fact: ReplyFact, deployment: Deployment) -> list[str]:
     """Return the wordings of an assumption that may state a fact. They name no value that is only an example of a requirement."""
     if point.assumption is None or fact.placeholder:
         return []
@@ -80,7 +80,7 @@ def _list_assumption_wordings(point: OpenPoint, fact: Stated, deployment: Deploy
     return [words for words in wordings if 0 < len(words) <= _WORDS_MAX]
 
 
-def _is_stated(fact: Stated, parsed: Parsed) -> bool:
+def _is_stated(fact: ReplyFact, parsed: Parsed) -> bool:
     """Return whether a parsed question says the fact outright, for every node. It is not enough that the parser inferred it."""
     deployment = parsed.deployment
     if fact.field == NODES:
@@ -93,7 +93,7 @@ def _is_stated(fact: Stated, parsed: Parsed) -> bool:
     return all(value is not None and _spell_value(fact._replace(value=value)) == _spell_value(fact) for value in values)
 
 
-def _spell_value(fact: Stated) -> str:
+def _spell_value(fact: ReplyFact) -> str:
     if fact.value is ABSENT:
         return "none"
     if isinstance(fact.value, bool) or fact.value == IN_PROGRESS:
@@ -102,7 +102,7 @@ def _spell_value(fact: Stated) -> str:
     return name_of(fact.field, fact.value) if is_name else str(fact.value)
 
 
-def _list_forms(fact: Stated, deployment: Deployment) -> Iterator[str]:
+def _list_forms(fact: ReplyFact, deployment: Deployment) -> Iterator[str]:
     """Yield the ways to say a fact, the most natural first; `{}` stands for its value."""
     if fact.field == NODES:
         yield "{} nodes"

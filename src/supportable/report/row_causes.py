@@ -34,7 +34,7 @@ class ComingEnd(NamedTuple):
     """Whether it is that of the hosts below a guest, whose operating system has an end of its own."""
 
 
-class Causes(NamedTuple):
+class RowCauses(NamedTuple):
     """The candidates, each as it would stand inside a sentence. The console stores them in this order."""
 
     problem: str = ""
@@ -53,10 +53,10 @@ class Causes(NamedTuple):
     """Whether only end dates were checked, and no cluster rules."""
 
 
-def find_causes(answer: Answer) -> Causes:
+def find_causes(answer: Answer) -> RowCauses:
     """Return the candidates in an answer."""
     accepted = [f"`{item.words}`" for item in answer.typed_words.not_checked if item.accepted]
-    causes = Causes(
+    causes = RowCauses(
         ends=_list_ends(answer),
         accepted=f"accepted unchecked: {joined(accepted)}" if accepted else "",
         has_only_dates=bool(answer.remarks.machine_life_cycle),

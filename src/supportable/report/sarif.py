@@ -31,23 +31,23 @@ from supportable.pages.words import printable
 from supportable.policy.engine.clauses import Clause, Level, Pack
 from supportable.report.alerts import (
     NO_ANSWER,
-    NO_FACT,
+    NO_FACTS_TEXT,
     OWN_RULES,
     Alert,
     alerts_of,
     describe_beyond_limits,
+    explain_not_passed,
     is_answered,
-    not_checked,
-    of_involved,
-    unaccepted,
+    list_not_checked,
+    with_involved_vendors,
 )
-from supportable.report.content import advice_state, subject_of
+from supportable.report.content import describe_advice_state, describe_subject
 from supportable.report.sarif_locations import ROOT, SystemFiles, artifact_location, locate_error, location_keys
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.waivers import WaiverStatus
 from supportable.verdict.words import answer_for_programs, cite_clause, describe_table_rows, name_fact
 
-JUDGED = ("requirement", "recommendation")
+JUDGED_KINDS = ("requirement", "recommendation")
 """The kinds of clause that a system can meet or fail."""
 _SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 
@@ -68,10 +68,10 @@ def render(
     judgement: Judgement, full: bool = False, places: Mapping[str, str] | None = None, outcome: GateResult | None = None, path: str = ""
 ) -> str:
     """Return the SARIF log of one deployment; the arguments are those of `build_run`."""
-    return _write_log(run_of(judgement, full, places or {}, outcome, path))
+    return _write_log(build_run(judgement, full, places or {}, outcome, path))
 
 
-def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], outcome: GateResult | None, path: str) -> dict[str, Any]:
+def build_run(judgement: Judgement, full: bool, places: Mapping[str, str], outcome: GateResult | None, path: str) -> dict[str, Any]:
     """Return the run of one deployment.
 
     `places` maps evidence files to their paths in the repository, and `outcome` is the status behind the exit code. `path` is the
@@ -80,7 +80,7 @@ def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], outcome:
     files, answer = SystemFiles(judgement, places, path), judgement.answer
     if is_answered(judgement) and not full:
         rules, results = _convert_answer(judgement, files)
-        notifications = list(_notifications(of_involved(judgement), not_checked(judgement), files, outcome))
+        notifications = list(_notifications(with_involved_vendors(judgement), list_not_checked(judgement), files, outcome))
     else:
         rules, results = _convert_verdicts(judgement, files, full=full)
         notifications = list(_notifications(judgement, list_unchecked_sources(judgement), files, outcome))
@@ -96,12 +96,12 @@ def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], outcome:
     category = path if path not in ("", ".") else judgement.deployment.name.replace("/", "-")
     automation: dict[str, Any] = {"id": f"supportable/{printable(category)}/"}
     if answer is not None or judgement.empty:
-        automation["description"] = _message(answer.headline if answer is not None else NO_FACT)
+        automation["description"] = _message(answer.headline if answer is not None else NO_FACTS_TEXT)
     successful = all(entry["level"] != "error" for entry in notifications)
     return {"properties": properties, "automationDetails": automation, **_make_run(rules, results, notifications, successful=successful)}
 
 
-def failed_run(path: str, error: SupportableError) -> dict[str, Any]:
+def build_failed_run(path: str, error: SupportableError) -> dict[str, Any]:
     """Return the run of a deployment that could not be checked: one alert."""
     line = locate_error(path, error).line
     result = {
@@ -119,7 +119,7 @@ def failed_run(path: str, error: SupportableError) -> dict[str, Any]:
 
 def render_failure(path: str, error: SupportableError) -> str:
     """Return the log of a check that ended with an error."""
-    return _write_log({"automationDetails": {"id": f"supportable/{printable(path)}/"}, **failed_run(path, error)})
+    return _write_log({"automationDetails": {"id": f"supportable/{printable(path)}/"}, **build_failed_run(path, error)})
 
 
 def render_together(runs: Sequence[Mapping[str, Any]]) -> str:
@@ -165,7 +165,7 @@ def _convert_verdicts(judgement: Judgement, files: SystemFiles, *, full: bool) -
     results: list[dict[str, Any]] = []
     for verdict in judgement.verdicts:
         for finding in verdict.findings:
-            if finding.clause.kind not in JUDGED:
+            if finding.clause.kind not in JUDGED_KINDS:
                 continue
             if full or (_kind(finding) in ("fail", "open") and finding.clause.id not in waived):
                 results.append(_result_of_finding(judgement, verdict, finding, len(rules), files))
@@ -305,8 +305,8 @@ def _describe_finding(finding: Finding) -> str:
     clause = finding.clause
     state = {"true": "met", "false": "failed", "unknown": "not checked", "not-applicable": "does not apply"}[finding.outcome]
     if clause.kind == "recommendation" and finding.outcome in ("false", "unknown"):
-        state = advice_state(finding)
-    sentences = [f"{state[0].upper()}{state[1:]}: {subject_of(finding)}"]
+        state = describe_advice_state(finding)
+    sentences = [f"{state[0].upper()}{state[1:]}: {describe_subject(finding)}"]
     if clause.caps is not None and finding.outcome in ("false", "unknown") and not finding.harmless:
         tier = finding.pack.tier(clause.caps)
         condition = "" if finding.outcome == "false" else " if it fails"
@@ -328,7 +328,7 @@ def _notifications(
     judgement: Judgement, unchecked: Sequence[tuple[str, str]], files: SystemFiles, outcome: GateResult | None
 ) -> Iterator[dict[str, Any]]:
     """Yield what the user should know beside the results: unaccepted assumptions, unread files, void waivers, gaps and broken rules."""
-    if reason := unaccepted(judgement, outcome):
+    if reason := explain_not_passed(judgement, outcome):
         yield _notification("not-judged" if describe_beyond_limits(judgement, outcome) else "assumptions", "warning", reason)
     for unread in judgement.unread:
         yield {

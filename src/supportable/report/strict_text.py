@@ -15,7 +15,7 @@ from supportable.evidence.output.formatting import summarise_files_read
 from supportable.pages.html import sentence
 from supportable.pages.words import and_more, counted, wrap_lines
 from supportable.report.content import SCOPE_FACTS_MAX
-from supportable.report.content_parts import FactLine, Gap, IssuerReport, Reason, Report, Waived
+from supportable.report.content_parts import ClauseReason, DetailedReport, FactLine, IssuerReport, MissingFact, WaiverEntry
 
 _PLACES_MAX = 4
 _OPEN_MAX = _DECIDING_MAX = 12
@@ -24,7 +24,7 @@ _BOLD = "1"
 _SEVERITY = {"full": 0, "limited": 1, "unsupported": 2}
 
 
-def render(report: Report, width: int, paint: Paint) -> str:
+def render(report: DetailedReport, width: int, paint: Paint) -> str:
     """Return each vendor's level, failures, unchecked rules and responsibilities."""
     lines = list(_write_opening(report, width, paint))
     vendors_shown = _shown_vendors(report)
@@ -54,7 +54,7 @@ def render(report: Report, width: int, paint: Paint) -> str:
     return "\n".join([*lines, "", *_write_totals(report, width)]) + "\n"
 
 
-def summarise_verdicts(report: Report, width: int, paint: Paint) -> Iterator[str]:
+def summarise_verdicts(report: DetailedReport, width: int, paint: Paint) -> Iterator[str]:
     """Yield each vendor's level, its failed rules, and what the evidence left in doubt."""
     problems = {problem.clause for problem in report.answer.findings} if report.answer else set()
     for vendor in report.opinions:
@@ -75,7 +75,7 @@ def _summarise_reasons(vendor: IssuerReport, problems: Collection[str], width: i
     for reason in (*failures, *possible):
         condition = ", if it applies" if reason.against else ""
         yield from wrap_lines(f"{reason.clause}{condition}: {_remaining_level(reason)}", width, 2, 6)
-        for row in reason.beside:
+        for row in reason.table_rows:
             yield from wrap_lines(row, width, 4, 6)
     for reason in vendor.open:
         if reason.error:
@@ -85,19 +85,19 @@ def _summarise_reasons(vendor: IssuerReport, problems: Collection[str], width: i
         yield from _list_gaps(doubts, width)
 
 
-def _find_doubts(vendor: IssuerReport) -> tuple[Gap, ...]:
+def _find_doubts(vendor: IssuerReport) -> tuple[MissingFact, ...]:
     """Return the missing facts that the evidence mentioned but did not settle."""
     gaps = [gap for reason in vendor.open for gap in reason.missing]
     return tuple(dict.fromkeys(gap for gap in gaps if gap.reasons))
 
 
-def _shown_vendors(report: Report) -> tuple[IssuerReport, ...]:
+def _shown_vendors(report: DetailedReport) -> tuple[IssuerReport, ...]:
     """Return the vendors whose rules may apply, or all vendors if there are none."""
     involved = tuple(vendor for vendor in report.opinions if vendor.tone != "silent")
     return involved or report.opinions
 
 
-def _write_opening(report: Report, width: int, paint: Paint) -> Iterator[str]:
+def _write_opening(report: DetailedReport, width: int, paint: Paint) -> Iterator[str]:
     yield from wrap_lines(f"{report.deployment}, {report.day}", width, 0, 2)
     yield ""
     if report.empty:
@@ -140,9 +140,9 @@ def _write_reasons(vendor: IssuerReport, width: int) -> Iterator[str]:
             yield from wrap_lines(f"ok   {reason.clause}", width, 2, 7)
         yield from _cite_rule(reason, width)
         yield from _list_facts(reason.facts, width)
-    if vendor.because:
+    if vendor.excluding_facts:
         yield from wrap_lines(f"no rule of {vendor.issuer} applies, because of", width, 2, 4)
-        yield from _list_facts(vendor.because, width)
+        yield from _list_facts(vendor.excluding_facts, width)
     for contradiction in vendor.contradictions:
         yield from wrap_lines(
             f"two documents disagree; {contradiction.yielding} says otherwise: {contradiction.yielding_says}", width, 2, 4
@@ -150,16 +150,16 @@ def _write_reasons(vendor: IssuerReport, width: int) -> Iterator[str]:
         yield from wrap_lines(f"{contradiction.prevailing} takes precedence ({contradiction.rule}): {contradiction.why}", width, 4, 4)
 
 
-def _remaining_level(reason: Reason) -> str:
+def _remaining_level(reason: ClauseReason) -> str:
     """Return the level that remains after a failure, with the vendor's wording for it."""
     return f"{reason.status} ({reason.label})"
 
 
-def _cite_rule(reason: Reason, width: int) -> Iterator[str]:
+def _cite_rule(reason: ClauseReason, width: int) -> Iterator[str]:
     if reason.quote or not reason.leaves:
         yield from wrap_lines(f'"{reason.quote}"' if reason.quote else reason.says, width, 4, 5)
     yield from wrap_lines(reason.place, width, 4, 4)
-    for row in reason.beside:
+    for row in reason.table_rows:
         yield from wrap_lines(row, width, 4, 6)
     if reason.error:
         yield from wrap_lines(f"the rule could not be evaluated: {reason.error}", width, 4, 4)
@@ -219,26 +219,26 @@ def _list_undecided_rules(vendor: IssuerReport, width: int) -> Iterator[str]:
         yield from _list_gaps(reason.missing, width)
 
 
-def _list_possible_failures(reasons: list[Reason], width: int) -> Iterator[str]:
+def _list_possible_failures(reasons: list[ClauseReason], width: int) -> Iterator[str]:
     """Yield the rules that known facts would fail if the rules turn out to apply."""
     if not reasons:
         return
     yield from wrap_lines("these would fail if they apply:" if len(reasons) > 1 else "this one would fail if it applies:", width, 2, 4)
     for reason in reasons[:_POSSIBLE_FAILURES_MAX]:
         facts = ", ".join(dict.fromkeys(f"{fact.name} = {fact.value}" for fact in reason.against))
-        yield from wrap_lines(f"{reason.clause} ({reason.status}): {'; '.join((facts, *reason.beside))}", width, 4, 6)
+        yield from wrap_lines(f"{reason.clause} ({reason.status}): {'; '.join((facts, *reason.table_rows))}", width, 4, 6)
     if len(reasons) > _POSSIBLE_FAILURES_MAX:
         yield from wrap_lines(f"and {len(reasons) - _POSSIBLE_FAILURES_MAX} more", width, 4, 6)
 
 
-def _list_gaps(gaps: tuple[Gap, ...], width: int) -> Iterator[str]:
+def _list_gaps(gaps: tuple[MissingFact, ...], width: int) -> Iterator[str]:
     for gap in gaps:
         yield from wrap_lines(f"missing: {gap.name}{_name_items([*gap.items])}", width, 4, 6)
         for reason in gap.reasons:
             yield from wrap_lines(reason, width, 6, 6)
 
 
-def _describe_waiver(waiver: Waived, width: int) -> Iterator[str]:
+def _describe_waiver(waiver: WaiverEntry, width: int) -> Iterator[str]:
     yield from wrap_lines(f"{waiver.clause}: {waiver.state}", width, 2, 4)
     yield from wrap_lines(waiver.description, width, 4, 4)
     yield from wrap_lines(waiver.place, width, 4, 4)
@@ -257,11 +257,11 @@ def _write_duties(vendor: IssuerReport, width: int) -> Iterator[str]:
 
 
 def _write_vendor_notes(vendor: IssuerReport, width: int) -> Iterator[str]:
-    for statement in vendor.not_claimed:
+    for statement in vendor.vendor_notes:
         yield from wrap_lines(f"{statement.text} ({statement.clause})", width, 2, 4)
 
 
-def _write_totals(report: Report, width: int) -> Iterator[str]:
+def _write_totals(report: DetailedReport, width: int) -> Iterator[str]:
     for vendor in _shown_vendors(report):
         tally = vendor.tally
         yield from wrap_lines(

@@ -18,7 +18,7 @@ from supportable.answer.output.rule_text import painter
 from supportable.answer.output.stack_text import COLOURS
 from supportable.pages.numbers import many, number
 from supportable.pages.words import capitalised, printable, wrap_lines
-from supportable.report.row_causes import Causes, ComingEnd, find_causes
+from supportable.report.row_causes import ComingEnd, RowCauses, find_causes
 
 PARTLY_CHECKED = "Part of the inventory was not checked."
 ONLY_DATES = "No cluster is known: only end dates were checked."
@@ -63,7 +63,7 @@ def make_row(answer: Answer) -> SystemRow:
     return choose_cause(find_causes(answer), answer.group, answer.as_of)
 
 
-def choose_cause(causes: Causes, group: Group, as_of: str) -> SystemRow:
+def choose_cause(causes: RowCauses, group: Group, as_of: str) -> SystemRow:
     """Return the row on a day. Its cause is the first of: the worst problem, a near end, a doubt, a warning, the next end."""
     # A routine update may be due first, and not count as soon yet.
     near_ends = [end for end in causes.ends if is_soon(end.day, as_of, end.soon_days)]
@@ -193,14 +193,14 @@ def render_table(rows: Sequence[SystemRow], width: int, *, colour: bool = False,
     for row in rows:
         counts[row.group] += row.systems
     for group in Group:
-        shows_every_cause = full or (group in URGENT and names_all_urgent(counts))
+        shows_every_cause = full or (group in URGENT and can_name_all_urgent(counts))
         of_group = [row for row in rows if row.group is group]
         for count, lines in _choose_causes(of_group, width - _GROUP_WIDTH - room - 4, shows_every_cause):
             yield f"{_label(group, colour)}  {number(count):>{room}}  {lines[0]}".rstrip()
             yield from (" " * (_GROUP_WIDTH + room + 4) + line for line in lines[1:])
 
 
-def names_all_urgent(counts: Mapping[Group, int]) -> bool:
+def can_name_all_urgent(counts: Mapping[Group, int]) -> bool:
     """Return whether so few systems are Act now or Ends soon that a list names each of them."""
     return sum(counts.get(group, 0) for group in URGENT) <= ROWS_MAX
 

@@ -16,8 +16,8 @@ from supportable.answer.output.servers import servers_of
 from supportable.answer.status import ONE_SYSTEM, VERDICT
 from supportable.pages.html import sentence
 from supportable.report import strict_text
-from supportable.report.content import STRICT_TITLE, outline
-from supportable.report.record import Record, build_record
+from supportable.report.content import STRICT_TITLE, build_report
+from supportable.report.record import ReportAppendix, build_appendix
 from supportable.report.replies import Invocation, follow_up_for
 
 
@@ -26,10 +26,10 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False, invocati
     answer, deployment, paint = judgement.answer, judgement.deployment, painter(colour)
     # The strict verdicts are shown only if they are about the same thing as the answer.
     by_vendor = answer is None or (answer.kind == VERDICT and answer.about == ONE_SYSTEM and not answer.only_rule)
-    report = outline(judgement, every_clause=False, by_vendor=by_vendor)
+    report = build_report(judgement, every_clause=False, by_vendor=by_vendor)
     if answer is None:
         return strict_text.render(report, width, paint)
-    record = build_record(judgement, answer, report)
+    record = build_appendix(judgement, answer, report)
     bodies = {
         record.reading.title: lay_out_list(record.reading, width),
         "Facts used": _lay_out_facts(record, width),
@@ -44,7 +44,7 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False, invocati
     return "\n".join(join_sections(blocks)) + "\n"
 
 
-def _lay_out_facts(record: Record, width: int) -> Iterator[str]:
+def _lay_out_facts(record: ReportAppendix, width: int) -> Iterator[str]:
     if record.facts and record.nodes:
         yield from indent_paragraphs([f"Nodes: {record.nodes}"], width)
     for origin, facts in record.facts:
@@ -54,7 +54,7 @@ def _lay_out_facts(record: Record, width: int) -> Iterator[str]:
             yield from lay_out_item(ListItem(f"{sentence(fact.label)}: {fact.value}{items}"), width, "  -")
 
 
-def _lay_out_sources(record: Record, width: int) -> Iterator[str]:
+def _lay_out_sources(record: ReportAppendix, width: int) -> Iterator[str]:
     for cited in record.sources:
         title = cited.document.title.rstrip(".")
         yield from lay_out_item(ListItem(f"{title}. {cited.how_read}", cited.document.address), width)

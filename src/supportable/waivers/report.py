@@ -21,7 +21,7 @@ from supportable.evidence.output.formatting import describe_fact_ref
 from supportable.pages.words import and_more, counted, days_in_words, printable, wrap_lines
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.evaluate import FactUsed
-from supportable.report.content import fact_lines, gaps
+from supportable.report.content import fact_lines, list_gaps
 from supportable.verdict.words import cite_clause, describe_strict_level
 from supportable.waivers.readings import BlockingRule, VendorBlockers, list_verdicts_at_level
 from supportable.waivers.words import describe_rule_change
@@ -154,7 +154,7 @@ def _change_lines(blocker: BlockingRule, width: int) -> Iterator[str]:
     for number, change in enumerate(blocker.changes, 1):
         yield from wrap_lines(f"{number}. {describe_rule_change(change, finding.pack)}", width, 4, 7)
         if change.missing:
-            missing_facts = ", ".join(f"{gap.name}{_of_items(gap.items)}" for gap in gaps(change.missing))
+            missing_facts = ", ".join(f"{gap.name}{_of_items(gap.items)}" for gap in list_gaps(change.missing))
             yield from wrap_lines(f"to confirm this, check {missing_facts}", width, 7, 9)
         if change.also:
             yield from wrap_lines(f"this would also resolve {', '.join(change.also)}", width, 7, 9)
@@ -179,7 +179,7 @@ def _unchecked_lines(vendor: VendorBlockers, width: int) -> Iterator[str]:
         requirements_by_field.update({read.field for read in finding.missing})
     requirements_by_name = {describe_fact_ref(field, None): times for field, times in requirements_by_field.items()}
     # The fact that most requirements wait for comes first.
-    ranked = sorted(gaps(list(dict.fromkeys(reads))), key=lambda gap: -requirements_by_name[gap.name])
+    ranked = sorted(list_gaps(list(dict.fromkeys(reads))), key=lambda gap: -requirements_by_name[gap.name])
     for gap in ranked[:_CHECKS_MAX]:
         yield from wrap_lines(f"{gap.name}{_of_items(gap.items)} ({counted(requirements_by_name[gap.name], 'requirement')})", width, 4, 6)
         yield from wrap_lines(f"to collect it: {gap.collect}", width, 6, 6)

@@ -29,7 +29,7 @@ from supportable.case.words import CONDITION_LABELS, cause_rows, event_words, in
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.truth import TRUE
 from supportable.pages.words import counted, printable, shortened
-from supportable.report.content import fact_lines, outline
+from supportable.report.content import build_report, fact_lines
 from supportable.verdict.words import describe_strict_level
 
 TO_FILL = (
@@ -172,7 +172,7 @@ class _Pages(Report):
     def details(self, packet: Packet, events: Sequence[Event]) -> str:
         case = packet.case
         judgement = make_judgement(case.deployment, case.verdict.packs, as_of=case.opening["as_of"], known=case.opening["known"])
-        opinion = outline(judgement).opinions[0]
+        opinion = build_report(judgement).opinions[0]
         reasons = {reason.clause for reason in opinion.why}
         cited_clauses = [finding.clause for finding in case.verdict.findings if finding.clause.id in reasons]
         cited_clauses += [duty.clause for duty in _cited_duties(packet)]

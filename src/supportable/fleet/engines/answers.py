@@ -31,7 +31,7 @@ from supportable.fleet.statement import FindAccepted, ListedSystem, count_first_
 from supportable.pages.html import sentence
 from supportable.pages.numbers import number
 from supportable.policy.engine.compile import Compiled
-from supportable.report.system_rows import ROWS_MAX, SystemRow, make_row, names_all_urgent
+from supportable.report.system_rows import ROWS_MAX, SystemRow, can_name_all_urgent, make_row
 
 LISTED_MAX = 5_000
 """The summary lists each deployment for fleets up to this size."""
@@ -243,7 +243,7 @@ class AnswerCollector:
         if self._rows_taken <= ROWS_MAX:
             report_rows = tuple(rows[index]._replace(names=(key,), owner=owner or "") for key, owner, index in listed_systems)
         else:
-            report_rows = self._merge_rows(rows, names_urgent=names_all_urgent(totals.urgency))
+            report_rows = self._merge_rows(rows, names_urgent=can_name_all_urgent(totals.urgency))
         each_by_status = sorted(system_answers, key=lambda system: (STATUSES.index(system.status), system.whose or "", system.key))
         return totals._replace(
             rows=report_rows,

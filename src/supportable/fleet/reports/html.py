@@ -72,7 +72,7 @@ from supportable.pages.numbers import many
 from supportable.pages.parts import FILTERS
 from supportable.pages.pictures import Part, bar
 from supportable.pages.words import days_in_words
-from supportable.report.system_rows import ROWS_MAX, list_names, names_all_urgent
+from supportable.report.system_rows import ROWS_MAX, can_name_all_urgent, list_names
 
 FOLDED_AFTER = 20
 LISTED_AT_MOST = 200
@@ -123,7 +123,7 @@ def render_check(result: FleetCheck) -> str:
     opening, notes_with_advice = split_advice(after_headline(result))
     missing = list(summary.describe_missing_data(result.report)) if below else []
     has_problems = bool(answers and answers.problems)
-    unfolded_groups = URGENT if answers and names_all_urgent(answers.urgency) else ()
+    unfolded_groups = URGENT if answers and can_name_all_urgent(answers.urgency) else ()
     whole_fleet = summary.whole_row(answers) if answers is not None else None
     owners = summary.owner_rows(answers) if answers is not None else []
     return _render_page(

@@ -39,7 +39,7 @@ from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Basis
 from supportable.policy.tables.products import release_fields
 from supportable.program_dates.table import shipped_table
-from supportable.report.row_causes import Causes, ComingEnd, find_causes
+from supportable.report.row_causes import ComingEnd, RowCauses, find_causes
 from supportable.report.system_rows import SystemRow, choose_cause
 
 STATUSES = {
@@ -138,7 +138,7 @@ class Summary(NamedTuple):
     known: KnownFields = KnownFields()
     has_doubt: bool = False
     """Whether something keeps the system out of the group Fine even if it is supported."""
-    causes: Causes = Causes()
+    causes: RowCauses = RowCauses()
     blind_spots: tuple[str, ...] = ()
     may_lack_fixes: bool = False
     asked_fields: tuple[str, ...] = ()
@@ -348,8 +348,8 @@ def summary_from_json(text: str) -> Summary:
     if "causes" not in plain:
         # An earlier version stored it. The headline stands in until the answer is renewed, which an upgrade starts.
         has_doubt = any(plain.get(name) for name in ("gap", "warning", "has_unnamed_release", "may_lack_fixes"))
-        return summary._replace(has_doubt=has_doubt, causes=Causes(condition=summary.headline))
-    causes = Causes(*plain["causes"])
+        return summary._replace(has_doubt=has_doubt, causes=RowCauses(condition=summary.headline))
+    causes = RowCauses(*plain["causes"])
     return summary._replace(causes=causes._replace(ends=tuple(ComingEnd(*fields) for fields in causes.ends)))
 
 

@@ -17,7 +17,7 @@ from supportable.pages.html import sentence, shown_safely
 from supportable.pages.parts import FILTERS
 from supportable.pages.status import LABELS, TONES
 from supportable.pages.words import counted, day_in_words, pieces, source_age_in_words
-from supportable.report.html import FEW
+from supportable.report.html import UNFOLDED_MAX
 from supportable.serve.clock import age_in_words
 from supportable.serve.use_cases.questions import OUTPUT
 from supportable.verdict.words import CONFIDENCE_WORDS
@@ -41,7 +41,7 @@ def environment(compiled: BytecodeCache | None = None) -> Environment:
     jinja.filters |= FILTERS
     jinja.filters |= {"pieces": pieces, "sentence": sentence, "counted": counted, "json": json.dumps, "label": label}
     jinja.filters |= {"day": _day, "issuer": issuer_name, "age": age_in_words, "source_age": source_age_in_words}
-    jinja.globals |= {"statuses": LABELS, "tones": TONES, "few": FEW, "confidences": CONFIDENCE_WORDS}
+    jinja.globals |= {"statuses": LABELS, "tones": TONES, "few": UNFOLDED_MAX, "confidences": CONFIDENCE_WORDS}
     jinja.globals |= {**ANSWER_NAMES, "output_field": OUTPUT}
     return jinja
 
