@@ -58,7 +58,7 @@ def compile_packs() -> None:
     newest, days = max(map(revision_of, folders))[:10], cache.calendar(folders)
     for as_of in (newest, *(day for day in days.as_of if day > newest)):
         for known in (newest, *(day for day in days.known if day > newest)):
-            cache.heads(folders, as_of, known)
+            cache.load_prechecks(folders, as_of, known)
             for folder in folders:
                 cache.compiled(folder, (), as_of, known)
     # Only yet another Python would need the source of the compiled packs.

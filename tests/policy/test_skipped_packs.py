@@ -24,7 +24,7 @@ from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import select
 from supportable.policy.engine.compile import NOT_APPLICABLE, listings_of
 from supportable.policy.engine.evaluate import evaluate
-from supportable.policy.engine.relevance import heads_of
+from supportable.policy.engine.relevance import build_prechecks
 from supportable.policy.folders.pack_files import pack_folders
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
@@ -78,12 +78,12 @@ def test_a_built_in_pack_is_skipped_only_if_it_does_not_apply(cache):
     asked += [example_deployment(example) for pack in shipped_packs() for clause in pack.clauses for example in clause.examples[:1]]
     facts = [(deployment.values, listings_of(deployment)) for deployment in asked]
     packs = compiled_packs(question(cache))
-    heads = heads_of([pack.pack for pack in packs])
+    heads = build_prechecks([pack.pack for pack in packs])
     # Their clauses apply by a table, which a head leaves out.
-    assert [head.pack.id for head in heads.heads if head.questions is None] == ["microsoft-lifecycle", "red-hat-rhel-minor-releases"]
+    assert [head.pack.id for head in heads.packs if head.condition_range is None] == ["microsoft-lifecycle", "red-hat-rhel-minor-releases"]
     for number, fact in enumerate(facts):
-        for compiled, head, silent in zip(packs, heads.heads, heads.silent(*fact), strict=True):
-            nothing = head.questions is not None and set(compiled.run(*fact).outcomes) == {NOT_APPLICABLE}
+        for compiled, head, silent in zip(packs, heads.packs, heads.find_skippable(*fact), strict=True):
+            nothing = head.condition_range is not None and set(compiled.run(*fact).outcomes) == {NOT_APPLICABLE}
             # The tables of minor releases keep clauses out where the head, which leaves them out, cannot.
             assert silent == nothing or (nothing and compiled.pack.id.endswith("-minor-releases")), compiled.pack.id
             if silent and number < len(STORIES):

@@ -35,7 +35,7 @@ from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, VIRTUAL,
 from supportable.facts.scopes import KnownValues, atoms_of
 from supportable.facts.single_server import is_machine, is_single_server
 from supportable.policy.engine.clauses import Clause
-from supportable.policy.engine.relevance import reopened
+from supportable.policy.engine.relevance import load_newly_relevant
 from supportable.policy.engine.templates import placeholders_of
 from supportable.upgrades.catching_up import find_catch_up, is_behind
 from supportable.upgrades.releases import releases_for
@@ -293,7 +293,7 @@ def _find_ending(assessment: RuleEvaluation, as_of: str) -> Iterator[_DueRelease
 
 def _context_after(before: RuleContext, waivers: Sequence[WaiverStatus], cache: SharedCache, deployment: Deployment) -> RuleContext:
     """Return the context of a system with other releases, to which more packs may apply."""
-    packs = reopened(before.available, deployment)
+    packs = load_newly_relevant(before.available, deployment)
     return context_for_packs(deployment, packs, applying=before.involved, waivers=waivers, memory=cache)._replace(as_of=before.as_of)
 
 

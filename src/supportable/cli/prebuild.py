@@ -30,8 +30,8 @@ def prebuild() -> None:
     days = cache.calendar(folders)
     for as_of in (newest, *(day for day in days.as_of if day > newest)):
         for known in (newest, *(day for day in days.known if day > newest)):
-            if cache.heads(folders, as_of, known) is None:
-                cache.save_heads(folders, as_of, known)
+            if cache.load_prechecks(folders, as_of, known) is None:
+                cache.save_prechecks(folders, as_of, known)
     # Each of these stores what it builds in the cache, so the results are not needed here.
     load_shipped_words()
     StoredPhrases()

@@ -19,7 +19,7 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.fleet.rows import doubted_deployment
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled, compile_pack
-from supportable.policy.engine.relevance import facts_for_selection, heads_of
+from supportable.policy.engine.relevance import build_prechecks, facts_for_selection
 
 Rows = Sequence[Mapping[str, Any]]
 
@@ -34,8 +34,8 @@ class RowAnswerer:
         """
         self._packs, self._as_of = packs, as_of
         self.names_releases, self._needs_rows = names_releases, needs_rows
-        self._prechecks = heads_of([pack.pack for pack in packs])
-        self._placeholders = [self._prechecks.skipped(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
+        self._prechecks = build_prechecks([pack.pack for pack in packs])
+        self._placeholders = [self._prechecks.make_placeholder(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
         self._shared_cache = SharedCache()
         self._packs_by_outcomes: dict[bytes, list[Compiled]] = {}
 
@@ -63,9 +63,9 @@ class RowAnswerer:
     def _packs_for(self, deployment: Deployment) -> list[Compiled]:
         """Return the packs, with a placeholder for each in which no clause can apply, as in `check`."""
         values, listings = facts_for_selection(deployment)
-        outcomes = bytes(self._prechecks.questions.run(values, listings).outcomes)
+        outcomes = bytes(self._prechecks.conditions.run(values, listings).outcomes)
         if outcomes not in self._packs_by_outcomes:
-            choices = zip(self._packs, self._placeholders, self._prechecks.silent(values, listings), strict=True)
+            choices = zip(self._packs, self._placeholders, self._prechecks.find_skippable(values, listings), strict=True)
             self._packs_by_outcomes[outcomes] = [placeholder if cannot_apply else pack for pack, placeholder, cannot_apply in choices]
         return self._packs_by_outcomes[outcomes]
 

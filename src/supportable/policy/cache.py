@@ -23,7 +23,7 @@ from supportable.facts.shared_names import displaced_names
 from supportable.files.cache import PARSER_FOLDERS, PREBUILT, CacheEntries, dumps, fingerprint
 from supportable.policy.engine.clauses import Calendar, Pack, calendar_of, select
 from supportable.policy.engine.compile import Compiled, code_of, compile_pack, load, with_matrices
-from supportable.policy.engine.relevance import Heads, heads_of
+from supportable.policy.engine.relevance import PackPrechecks, build_prechecks
 from supportable.policy.engine.topics import StoredRules, UnloadedRules
 from supportable.policy.folders.pack_files import SHIPPED
 
@@ -162,11 +162,11 @@ class Cache:
         known = {day for calendar in calendars for day in calendar.known}
         return Calendar(documents=(), clauses=(), as_of=tuple(sorted(as_of)), known=tuple(sorted(known)))
 
-    def heads(self, folders: Sequence[Path], as_of: str, known: str) -> Heads | None:
+    def load_prechecks(self, folders: Sequence[Path], as_of: str, known: str) -> PackPrechecks | None:
         """Return the stored prechecks of these packs in folder order, or `None` if they were not used together before."""
         entries = self.entries(folders, shipped_parts=_PRECHECK_FOLDERS)
         days = entries.load("heads")
-        cached = _load_compiled(entries, _heads_name(days, as_of, known)) if isinstance(days, Calendar) else None
+        cached = _load_compiled(entries, _prechecks_name(days, as_of, known)) if isinstance(days, Calendar) else None
         if cached is None:
             return None
         questions, (heads, calendars) = cached
@@ -175,9 +175,9 @@ class Cache:
             _, set_aside = calendar.in_force((), as_of, known)
             head = heads[index]
             heads[index] = head._replace(pack=head.pack._replace(set_aside=set_aside))
-        return Heads(tuple(heads), questions)
+        return PackPrechecks(tuple(heads), questions)
 
-    def save_heads(self, folders: Sequence[Path], as_of: str, known: str) -> None:
+    def save_prechecks(self, folders: Sequence[Path], as_of: str, known: str) -> None:
         """Store the prechecks of packs for these dates."""
         if self.folder is None:
             return
@@ -188,9 +188,9 @@ class Cache:
             if pack.set_aside:
                 calendar, _ = self._calendar(folders[index])
                 calendars[index] = calendar.left_out(as_of, known)
-        heads, questions = heads_of(selected)
+        heads, questions = build_prechecks(selected)
         entries.save("heads", days)
-        _save_compiled(entries, _heads_name(days, as_of, known), questions, (list(heads), calendars))
+        _save_compiled(entries, _prechecks_name(days, as_of, known), questions, (list(heads), calendars))
 
     def entries(
         self, folders: Sequence[Path], built_from: Sequence[Path] = (), *, shipped_parts: tuple[str, ...] = _FOLDERS
@@ -233,7 +233,7 @@ def _scope_for(folder: Path) -> AbstractContextManager[None]:
     return nullcontext()
 
 
-def _heads_name(days: Calendar, as_of: str, known: str) -> str:
+def _prechecks_name(days: Calendar, as_of: str, known: str) -> str:
     return "heads-{}-{}".format(*days.period(as_of, known))
 
 

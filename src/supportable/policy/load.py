@@ -86,21 +86,21 @@ def compiled_packs(question: PolicyQuery, about: Deployment | None = None, cache
     should_save_prechecks = False
     if about is not None and not documents and as_of != NO_DATE:
         facts = facts_for_selection(about)
-        prechecks = cache.heads(folders, as_of, known)
+        prechecks = cache.load_prechecks(folders, as_of, known)
         if prechecks is None:
             should_save_prechecks = True
         else:
-            can_skip = prechecks.silent(*facts)
+            can_skip = prechecks.find_skippable(*facts)
 
     def open_or_skip(number: int) -> Compiled:
         open_pack = partial(cache.compiled, folders[number], documents, as_of, known)
         if prechecks is not None and can_skip[number]:
-            return prechecks.skipped(number, open_pack)
+            return prechecks.make_placeholder(number, open_pack)
         return open_pack()
 
     packs = of_each(range(len(folders)), open_or_skip)
     if should_save_prechecks:
-        cache.save_heads(folders, as_of, known)
+        cache.save_prechecks(folders, as_of, known)
     check_documents(documents, [compiled.pack for compiled in packs])
     return [compiled for compiled in packs if _is_asked_for(compiled.pack, documents)]
 

@@ -11,7 +11,7 @@ from supportable.facts.conditions import InMatrix, Is, walk
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Known
 from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, compile_pack, listings_of
-from supportable.policy.engine.relevance import heads_of
+from supportable.policy.engine.relevance import build_prechecks
 from supportable.verdict.judge import judge
 from supportable.verdict.pack_runs import judge_by_reference
 from supportable.verdict.words import count_findings
@@ -24,8 +24,8 @@ def skipped_or_compiled(pack, deployment, opened: list[str]) -> Compiled:
         opened.append(pack.id)
         return compile_pack(pack)
 
-    heads = heads_of([pack])
-    return heads.skipped(0, whole) if heads.silent(deployment.values, listings_of(deployment))[0] else compile_pack(pack)
+    heads = build_prechecks([pack])
+    return heads.make_placeholder(0, whole) if heads.find_skippable(deployment.values, listings_of(deployment))[0] else compile_pack(pack)
 
 
 @settings(max_examples=60)
@@ -46,7 +46,7 @@ def test_combined_heads_skip_the_same_packs_as_separate_ones(many, deployment):
     """Evaluating the heads of several packs together gives the same result as evaluating each alone."""
     facts = deployment.values, listings_of(deployment)
 
-    assert heads_of(many).silent(*facts) == [heads_of([pack]).silent(*facts)[0] for pack in many]
+    assert build_prechecks(many).find_skippable(*facts) == [build_prechecks([pack]).find_skippable(*facts)[0] for pack in many]
 
 
 @pytest.mark.sampled(one_in=5)

@@ -22,7 +22,7 @@ from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, Compiled, Listings
 from supportable.policy.engine.documents import LookedFor
-from supportable.policy.engine.relevance import read_on_of
+from supportable.policy.engine.relevance import last_read_day
 from supportable.policy.engine.topics import for_topics, is_about_topics, only_topics, topics_of
 from supportable.policy.tables.required_questions import involved_issuers
 from supportable.verdict.judge import judge
@@ -259,7 +259,7 @@ def _build_context(
     looked_for = [document for compiled in packs for document in compiled.pack.looked_for]
     unsigned = [compiled.pack for compiled in loaded_packs if compiled.pack.unsigned]
     # Skipped packs count too, so that the date does not depend on the cache.
-    read_on = [compiled.skipped.read_on if compiled.skipped else compiled.derived(read_on_of) for compiled in relevant_packs]
+    read_on = [compiled.skipped.read_on if compiled.skipped else compiled.derived(last_read_day) for compiled in relevant_packs]
     return RuleContext(
         known=known,
         involved=tuple(dict.fromkeys(involved)),

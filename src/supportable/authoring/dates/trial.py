@@ -26,7 +26,7 @@ def main(today: str, *packs: str) -> str | None:
         whole_packs(packs, (), cache)
     except PackError as error:
         return f"{error.problems[0].place}: {error.problems[0].message}"
-    Cache(cache).save_heads(pack_folders(tuple(map(Path, packs))), today, today)
+    Cache(cache).save_prechecks(pack_folders(tuple(map(Path, packs))), today, today)
     return None
 
 

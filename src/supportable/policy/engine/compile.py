@@ -92,7 +92,7 @@ class SkippedPack(NamedTuple):
     documents: tuple[str, ...]
     open: Callable[[], Compiled]
     read_on: str = ""
-    silent: Callable[[Mapping[str, Anything], Listings], list[bool]] | None = None
+    find_skippable: Callable[[Mapping[str, Anything], Listings], list[bool]] | None = None
     """Returns for each pack whether it can be skipped for some other facts. `number` is the index of this pack in that list."""
     number: int = 0
 

@@ -15,35 +15,38 @@ from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, Listings, Outcomes, SkippedPack, compile_pack, listings_of
 
 
-class Head(NamedTuple):
+class Precheck(NamedTuple):
     """A pack without its clauses, with their number, their documents, and the index range of its conditions.
 
     The range is `None` if a clause may apply to anything, so that the pack cannot be skipped.
     """
 
     pack: Pack
-    clauses: int
+    clause_count: int
     documents: tuple[str, ...]
-    questions: tuple[int, int] | None
+    condition_range: tuple[int, int] | None
     read_on: str = ""
 
 
-class Heads(NamedTuple):
+class PackPrechecks(NamedTuple):
     """The prechecks of packs in order, and their compiled conditions."""
 
-    heads: tuple[Head, ...]
-    questions: Compiled
+    packs: tuple[Precheck, ...]
+    conditions: Compiled
 
-    def silent(self, values: Mapping[str, Anything], listings: Listings) -> list[bool]:
+    def find_skippable(self, values: Mapping[str, Anything], listings: Listings) -> list[bool]:
         """Return for each pack whether it is certain that none of its clauses applies."""
-        codes = self.questions.run(values, listings).outcomes
-        return [head.questions is not None and all(code == NOT_APPLICABLE for code in codes[slice(*head.questions)]) for head in self.heads]
+        codes = self.conditions.run(values, listings).outcomes
+        return [
+            head.condition_range is not None and all(code == NOT_APPLICABLE for code in codes[slice(*head.condition_range)])
+            for head in self.packs
+        ]
 
-    def skipped(self, number: int, open_pack: Callable[[], Compiled]) -> Compiled:
+    def make_placeholder(self, number: int, open_pack: Callable[[], Compiled]) -> Compiled:
         """Return a placeholder for a pack that is not loaded."""
-        head = self.heads[number]
-        skipped = SkippedPack(head.clauses, head.documents, open_pack, head.read_on, self.silent, number)
-        return self.questions._replace(pack=head.pack, run=_no_outcomes, skipped=skipped)
+        head = self.packs[number]
+        skipped = SkippedPack(head.clause_count, head.documents, open_pack, head.read_on, self.find_skippable, number)
+        return self.conditions._replace(pack=head.pack, run=_no_outcomes, skipped=skipped)
 
 
 def facts_for_selection(deployment: Deployment) -> tuple[Mapping[str, Anything], Listings]:
@@ -52,21 +55,21 @@ def facts_for_selection(deployment: Deployment) -> tuple[Mapping[str, Anything],
     return deployment.values, listings_of(deployment)
 
 
-def reopened(packs: Iterable[Compiled], deployment: Deployment) -> list[Compiled]:
+def load_newly_relevant(packs: Iterable[Compiled], deployment: Deployment) -> list[Compiled]:
     """Return the packs that were selected for one deployment, after loading those that may apply to another."""
     selected = []
     can_skip: Sequence[bool] = ()
     for compiled in packs:
         skipped = compiled.skipped
-        if skipped is None or skipped.silent is None:
+        if skipped is None or skipped.find_skippable is None:
             selected.append(compiled)
             continue
-        can_skip = can_skip or skipped.silent(*facts_for_selection(deployment))
+        can_skip = can_skip or skipped.find_skippable(*facts_for_selection(deployment))
         selected.append(compiled if can_skip[skipped.number] else skipped.open())
     return selected
 
 
-def read_on_of(pack: Pack) -> str:
+def last_read_day(pack: Pack) -> str:
     """Return the last day on which a document of the pack was read or confirmed. Imported life-cycle dates do not count."""
     if pack.life_cycle and any(document.current_on for document in pack.documents):
         return ""
@@ -77,7 +80,7 @@ def _no_outcomes(_values: Mapping[str, Anything], _listings: Listings) -> Outcom
     return Outcomes(outcomes=[], applies=False, best=0, worst=0, worst_literal=0)
 
 
-def heads_of(packs: Sequence[Pack]) -> Heads:
+def build_prechecks(packs: Sequence[Pack]) -> PackPrechecks:
     """Return the prechecks of packs."""
     clauses: list[Clause] = []
     heads = []
@@ -89,10 +92,10 @@ def heads_of(packs: Sequence[Pack]) -> Heads:
         documents = tuple(dict.fromkeys(clause.citation.document for clause in pack.clauses))
         may_be_skipped = len(clauses) > begin or not pack.clauses
         index_range = (begin, len(clauses)) if may_be_skipped else None
-        heads.append(Head(emptied, len(pack.clauses), documents, index_range, read_on_of(pack)))
+        heads.append(Precheck(emptied, len(pack.clauses), documents, index_range, last_read_day(pack)))
     empty = Pack(id="heads", issuer="", subject="", revision="", tiers=(), documents=(), clauses=())
     # Only the function is needed; its clauses would be most of what each run loads.
-    return Heads(tuple(heads), compile_pack(empty._replace(clauses=tuple(clauses)))._replace(pack=empty))
+    return PackPrechecks(tuple(heads), compile_pack(empty._replace(clauses=tuple(clauses)))._replace(pack=empty))
 
 
 def _make_precheck_clauses(pack: Pack) -> Iterator[Clause]:

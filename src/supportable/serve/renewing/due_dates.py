@@ -33,7 +33,7 @@ from supportable.facts.truth import Truth
 from supportable.facts.vocabulary import table
 from supportable.policy.engine.clauses import Clause, Pack, calendar_of
 from supportable.policy.engine.evaluate import evaluate
-from supportable.policy.engine.relevance import read_on_of
+from supportable.policy.engine.relevance import last_read_day
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.tables.release_dates import source_dates
 
@@ -170,7 +170,7 @@ def _view_table(matrix: Matrix, values: _Cells, *, can_fail: bool) -> _TableView
 def _warning_days(pack: Pack) -> set[str]:
     """Return the days from which a headline may warn that the pack's rules or life cycles are old."""
     days = {pack.document(clause.citation.document).current_on for clause in pack.clauses if clause.life_cycle}
-    return {stale_from(day) for day in (*days, read_on_of(pack)) if day}
+    return {stale_from(day) for day in (*days, last_read_day(pack)) if day}
 
 
 class DueDates:
