@@ -19,10 +19,10 @@ def word_list(name: str) -> frozenset[str]:
     return frozenset(" ".join(line for line in lines if not line.startswith("#")).split())
 
 
-def is_plain(word: str) -> bool:
+def is_filler_word(word: str) -> bool:
     """Return whether a word, in any of its forms, says nothing of a system.
 
-    >>> [is_plain(word) for word in ("We're", "planning", "officially", "DAS", "iSCSI", "different")]
+    >>> [is_filler_word(word) for word in ("We're", "planning", "officially", "DAS", "iSCSI", "different")]
     [True, True, True, False, False, False]
     """
     if word in word_list("not_plain") or word.casefold() in word_list("not_plain"):
@@ -38,7 +38,7 @@ def is_part(word: str) -> bool:
 
 def is_everyday(words: str) -> bool:
     """Return whether these are everyday words, which name nothing that a system has or does."""
-    return all(is_plain(word) or not word_list("everyday").isdisjoint(forms_of(word)) for word in re.split("[ /-]", words))
+    return all(is_filler_word(word) or not word_list("everyday").isdisjoint(forms_of(word)) for word in re.split("[ /-]", words))
 
 
 def find_expressions(words: Sequence[str], name: str) -> Iterator[tuple[int, int]]:

@@ -48,7 +48,7 @@ from supportable.language.additions import (
 from supportable.language.moves import names_move
 from supportable.language.phrases import MOST_NODES, WHICH
 from supportable.language.tokens import COMMA, STOP
-from supportable.language.words import is_plain, word_list
+from supportable.language.words import is_filler_word, word_list
 
 NAMES_MAX = 30
 """Further names stay in the text, because each takes some milliseconds."""
@@ -101,7 +101,7 @@ def _find_sentence(text: str, name: _ProgramName) -> str:
 
 def _is_unknown_program(name: str) -> bool:
     """Return whether a name means nothing else to the packs, as `Hyper-V`, `Veeam` and `IIS` do."""
-    has_own_word = not all(is_plain(word) or word[0].isdigit() for word in name.split())
+    has_own_word = not all(is_filler_word(word) or word[0].isdigit() for word in name.split())
     item = f"with {name}"
     is_third_party = bool(software_in(item, text_of(item), Form.DESCRIPTION, set()))
     return has_own_word and not is_third_party and not is_known(name) and is_unknown_software(name)

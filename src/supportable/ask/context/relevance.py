@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from itertools import pairwise
 
-from supportable.language.words import is_everyday, is_plain, word_list
+from supportable.language.words import is_everyday, is_filler_word, word_list
 
 _CHANGES_MEANING = re.compile(
     r"(?i)no|not|non|never|none|neither|nor|without|cannot|\w+n't|except|off|un\w+ed|differ\w*|mix\w*|mismatch\w*|another|more|less|fewer"
@@ -46,7 +46,7 @@ def may_decide(words: str, sentence: str) -> bool:
     [False, False, True, True, True]
     """
     in_sentence = words[0].lower() + words[1:] if sentence.startswith(words) else words
-    parts = [part for part in re.split("[ /]", in_sentence) if not is_plain(part)]
+    parts = [part for part in re.split("[ /]", in_sentence) if not is_filler_word(part)]
     if re.search(r"(?i)\bsame\b|\bonly\b", words) and _SHARING.search(sentence):
         return True
     if in_sentence.islower() and is_everyday(in_sentence):

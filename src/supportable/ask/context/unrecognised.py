@@ -27,7 +27,7 @@ from supportable.evidence.phrases.choosing import Span, is_clustered
 from supportable.evidence.phrases.idioms import blank_spans
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.language.phrases import END_OF_SUPPORT
-from supportable.language.words import find_expressions, is_everyday, is_plain
+from supportable.language.words import find_expressions, is_everyday, is_filler_word
 from supportable.redaction.text import SECRET
 from supportable.search.query import LONG_POST_WORDS
 
@@ -161,7 +161,7 @@ def _join_unknown_words(text: str, unread_parts: dict[Span, list[Span]]) -> list
     """Return the words with an unread part that is no plain word. Neighbours form one run."""
     runs: list[Span] = []
     for (start, end), parts in unread_parts.items():
-        if all(is_plain(text[slice(*part)]) for part in parts):
+        if all(is_filler_word(text[slice(*part)]) for part in parts):
             continue
         if runs and text[runs[-1][1] : start] == " ":
             start, _ = runs.pop()

@@ -24,7 +24,7 @@ from supportable.ask.context.conflicts import Resolved
 from supportable.ask.statements.extracting import Statements, find_foreign_topologies
 from supportable.evidence.phrases.choosing import Span, Statement, places_in
 from supportable.language.phrases import CHANGE, OTHER_THING, TOWARDS, UNDOES_NEXT, UNDOES_PREVIOUS
-from supportable.language.words import forms_of, is_part, is_plain, word_list
+from supportable.language.words import forms_of, is_filler_word, is_part, word_list
 
 _AUXILIARIES = frozenset({"is", "are", "can", "could", "do", "does", "should", "would", "will", "may", "why"})
 _DEMANDS = ("must", "should", "have to", "has to", "need to", "us to", "me to")
@@ -238,7 +238,7 @@ class _UnstatedFactFinder(Clauses):
                 continues = is_capitalised
             else:
                 # A cloud or hypervisor with another proper name after it is usually still that platform.
-                is_proper_name = is_capitalised and not is_plain(word)
+                is_proper_name = is_capitalised and not is_filler_word(word)
                 continues = is_part(word) or (is_proper_name and "cluster.service" in platform.fields)
             if not continues:
                 break
@@ -299,7 +299,7 @@ class _UnstatedFactFinder(Clauses):
     def _gives_role(self, first: int, last: int) -> bool:
         """Return whether the words between a name and a noun are plain, and end in "as" or "for"."""
         between = self.words[first:last]
-        return bool(between) and between[-1] in _ROLES and all(map(is_plain, between))
+        return bool(between) and between[-1] in _ROLES and all(map(is_filler_word, between))
 
 
 def _describes_a_machine(statement: Statement) -> bool:

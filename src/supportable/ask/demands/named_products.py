@@ -23,7 +23,7 @@ from supportable.facts.component_tables import NameKind, Product, name_key, prod
 from supportable.facts.field_names import TOPOLOGY
 from supportable.facts.named_components import of_product
 from supportable.facts.third_party import components_of
-from supportable.language.words import is_plain
+from supportable.language.words import is_filler_word
 
 _PARTS_OF_A_SYSTEM = ("workload.", "nodes.os.", "nodes.hypervisor", "nodes.cloud", "cluster.service")
 _FILE_OR_MODULE = re.compile(r"(?ai)\b([\w-]{1,60})\.(?:sys|dll|ko)\b|\b([a-z0-9]+_\w+)|\b(?:module|driver) (\w+)")
@@ -148,7 +148,7 @@ def _is_plain_word(words: str, start: int, end: int) -> bool:
     word = words[start:end]
     begins_sentence = words[:start].rstrip()[-1:] in ("", ".", "?", "!", ":", ",")
     looks_ordinary = word.islower() or (begins_sentence and word.istitle())
-    return looks_ordinary and is_plain(word)
+    return looks_ordinary and is_filler_word(word)
 
 
 def _join_neighbours(spans: Sequence[_Span], words: str) -> list[_Span]:

@@ -14,7 +14,7 @@ from supportable.ask.context.unread_clauses import Quotation
 from supportable.ask.deployments.reading import Parsed, parse, stated_facts
 from supportable.ask.statements.feature_names import is_known
 from supportable.evidence.names.acceptance import PARTS_OF_SAFEGUARDS
-from supportable.language.words import is_plain
+from supportable.language.words import is_filler_word
 
 _COUNT = re.compile(r"(?:^|\b[a-z]+ )\d|(?i:\b(?:one|half|dozen|(?:seven|eigh|nine)ty)\b)")
 """A count, as in "with 3" or "half". A number after a capitalised name is part of that name."""
@@ -58,7 +58,7 @@ def must_stay(words: str) -> bool:
     """Return whether some words have a negation, a count, a safeguard or a known product."""
     if may_tell_of_fault(words) or _COUNT.search(words) or _SAFEGUARD.search(words):
         return True
-    return any(is_known(name) for name in (words, *words.split()) if not is_plain(name))
+    return any(is_known(name) for name in (words, *words.split()) if not is_filler_word(name))
 
 
 def _is_needed(quotation: Quotation, text: str) -> bool:

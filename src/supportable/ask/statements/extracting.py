@@ -49,7 +49,7 @@ from supportable.facts.fields import topics_in
 from supportable.facts.scopes import ALWAYS
 from supportable.language.phrases import DENIES_NEXT, DENIES_PREVIOUS, DOUBTS, OR_EARLIER, OR_LATER, SKIPS_CLAUSE, Phrase
 from supportable.language.tokens import COMMA, STOP
-from supportable.language.words import is_plain
+from supportable.language.words import is_filler_word
 
 _GUESTS = ("vm", "guest", "virtual")
 _THIRD_PARTY = "third-party"
@@ -170,7 +170,7 @@ def _unrecognised_positions(reading: Statements) -> set[int]:
     """Return the tokens that are neither recognised nor plain words."""
     left = set()
     for position, token in enumerate(reading.text.tokens):
-        if position in reading.accounted or is_plain(token.text):
+        if position in reading.accounted or is_filler_word(token.text):
             continue
         if any(start < token.end <= end for start, end in reading.unread):
             left.add(position)

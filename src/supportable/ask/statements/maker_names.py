@@ -12,7 +12,7 @@ from itertools import pairwise
 
 from supportable.evidence.phrases.matching import TokenText
 from supportable.facts.component_tables import Product, name_key, product_named, products_in, slug
-from supportable.language.words import is_plain
+from supportable.language.words import is_filler_word
 
 _NEXT_PROPER_WORD = re.compile(r"(?:['\u2019]s)? ([a-z]?[A-Z]\w*(?:-\w+)*)(?![\w.]*\.[a-z])")
 """A file's name, such as `Scan.dll`, is no part of a product's name."""
@@ -52,7 +52,7 @@ def find_end_of_name(typed: str, tokenised: TokenText, after_maker: int, limit: 
         if word is None or word[1].casefold() in _OF_THE_COMPANY:
             break
         is_other_name = any(index in tokenised.name_at for index in tokenised.places(*word.span(1)))
-        if is_other_name or (end == after_maker and is_plain(word[1])):
+        if is_other_name or (end == after_maker and is_filler_word(word[1])):
             break
         end = word.end()
     return end

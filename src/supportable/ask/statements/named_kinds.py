@@ -14,7 +14,7 @@ from supportable.facts.component_tables import component_kinds, kind_named, prod
 from supportable.facts.installed_names import find_misspelt_product
 from supportable.facts.named_components import ResolvedComponent, of_kind
 from supportable.facts.vocabulary import per_catalogue
-from supportable.language.words import is_everyday, is_plain
+from supportable.language.words import is_everyday, is_filler_word
 
 _NAME = r"[A-Z]\w+(?: [A-Z]\w+){0,2}"
 _NAME_BEFORE = re.compile(rf"(?<=[a-z,] )({_NAME}) (?:\(|as (?:an? |the |our )?)?$")
@@ -53,7 +53,7 @@ def _is_unknown(name: re.Match[str], tokenised: TokenText) -> bool:
     if any(index in tokenised.name_at for index in tokenised.places(*name.span(1))):
         return False
     is_product = products_in(name[1]) or find_misspelt_product(name[1])
-    return not (is_product or is_plain(name[1]) or is_everyday(name[1]))
+    return not (is_product or is_filler_word(name[1]) or is_everyday(name[1]))
 
 
 @per_catalogue

@@ -15,7 +15,7 @@ from supportable.evidence.phrases.matching import Match, TokenText
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.phrases import Phrase
-from supportable.language.words import is_plain
+from supportable.language.words import is_filler_word
 
 _ITEM = re.compile(r", ((?:[^ ,;]{1,40} ){0,20}[^ ,;]{1,40}?)(?=[,;] |\.?$)")
 
@@ -42,7 +42,7 @@ def _read_item(item: str) -> WrittenValue | None:
         # This is as likely to be the user's own wording, whose meaning depends on the product.
         # It is left to the phrases, unless its words are so plain that nobody would miss them.
         field = _fields_by_name().get(item.casefold())
-        if field and FIELDS[field].kind == "boolean" and all(map(is_plain, parts)):
+        if field and FIELDS[field].kind == "boolean" and all(map(is_filler_word, parts)):
             return WrittenValue({field: True})
         return None
     for end in range(len(parts), 1, -1):

@@ -21,7 +21,7 @@ from supportable.evidence.phrases.matching import TokenName, TokenText
 from supportable.facts.field_names import OS_RELEASE, VIRTUAL
 from supportable.facts.fields import FIELDS, family_of
 from supportable.language.tokens import COMMA, STOP
-from supportable.language.words import is_plain
+from supportable.language.words import is_filler_word
 
 
 class RemainingNames(NamedTuple):
@@ -69,7 +69,7 @@ def _find_names_outside(typed: str, hidden: Sequence[Span]) -> ParsedText:
     rest = blank_spans(typed, hidden)
     names = mentions_in(rest, final=True)
     # A plain word is not a mistyped name.
-    plain = [re.escape(typed) for typed, _ in names.corrections if is_plain(typed)]
+    plain = [re.escape(typed) for typed, _ in names.corrections if is_filler_word(typed)]
     if plain:
         pattern = rf"(?i)\b(?:{'|'.join(plain)})\b"
         without_plain = re.sub(pattern, lambda word: " " * len(word[0]), rest)

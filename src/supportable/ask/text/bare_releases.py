@@ -18,7 +18,7 @@ from supportable.facts.field_names import HYPERVISOR_VERSION
 from supportable.facts.fields import FIELDS, family_of
 from supportable.language.phrases import Phrase
 from supportable.language.tokens import Token
-from supportable.language.words import is_plain
+from supportable.language.words import is_filler_word
 
 Family = tuple[str, str]
 """A field, and the name of a family of its values."""
@@ -97,7 +97,7 @@ def _is_another_product(typed: str, tokenised: TokenText, index: int) -> bool:
     """Return whether a token is an unknown word with a capital, other than the text's first."""
     token = tokenised.tokens[index]
     is_capitalised = token.start > 0 and typed[token.start].isupper()
-    return is_capitalised and index not in tokenised.name_at and not is_plain(token.text)
+    return is_capitalised and index not in tokenised.name_at and not is_filler_word(token.text)
 
 
 def _is_year_of_application(tokenised: TokenText, index: int, family: Family) -> bool:

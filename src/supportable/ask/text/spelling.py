@@ -10,7 +10,7 @@ from functools import lru_cache
 
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.typos import typo_variants
-from supportable.language.words import is_plain, word_list
+from supportable.language.words import is_filler_word, word_list
 
 _WORD = re.compile(r"(?<![\w./-])[A-Za-z]{5,16}(?![\w/])")
 
@@ -39,7 +39,7 @@ def correct_typos(text: str) -> str:
 
 @lru_cache(maxsize=1024)
 def _find_correction(word: str) -> str | None:
-    if word in word_list("spelling") or word in word_list("not_mistakes") or is_plain(word):
+    if word in word_list("spelling") or word in word_list("not_mistakes") or is_filler_word(word):
         return None
     near = {candidate for candidate in word_list("spelling").intersection(typo_variants(word)) if candidate[0] == word[0]}
     # A word that differs only by a final "s", "d" or "r" is another form, and no typo: "controlled" and "controller".

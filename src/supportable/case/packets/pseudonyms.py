@@ -41,7 +41,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.disputed_values import read_disputed_values
 from supportable.facts.fact import Fact, Known, Unknown
 from supportable.facts.fields import FIELDS
-from supportable.language.words import is_plain, word_list
+from supportable.language.words import is_filler_word, word_list
 
 
 class _FoundName(NamedTuple):
@@ -165,7 +165,7 @@ def _is_ordinary(name: str) -> bool:
     parsed = parse_names(name)
     is_product = any((start, end) == (0, len(name)) for start, end, _ in products_in(name))
     is_understood = not (parsed.unread_spans or parsed.corrections)
-    return is_plain(name) or is_product or is_understood
+    return is_filler_word(name) or is_product or is_understood
 
 
 def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[OwnName]:

@@ -11,7 +11,7 @@ import re
 from supportable.evidence.names.single_values import is_truth_word
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import SERVICE
-from supportable.language.words import is_everyday, is_plain
+from supportable.language.words import is_everyday, is_filler_word
 
 _THIRD_PARTY = re.compile(
     r"(?i)(?:an? )?(?:(?:third|3rd)[- ]?party|no[nt][- ](?:microsoft|mscs|wsfc)|dritt(?:anbieter|hersteller))"
@@ -59,7 +59,7 @@ def is_proper_name(text: str) -> bool:
     >>> is_proper_name("Evidian SafeKit"), is_proper_name("Do I need a licence from Evidian")
     (True, False)
     """
-    return not text.islower() and not any(map(is_plain, text.split()))
+    return not text.islower() and not any(map(is_filler_word, text.split()))
 
 
 def _find_product_name(deployment: Deployment, field: str) -> str:
