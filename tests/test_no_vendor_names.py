@@ -11,7 +11,7 @@ import yaml
 
 from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.fields import FIELDS
-from supportable.policy.load import whole_packs
+from supportable.policy.load import load_all_packs
 
 pytestmark = pytest.mark.quick
 
@@ -40,7 +40,7 @@ def vendor_name():
     """The pattern for a product's or vendor's name. The names are taken from the packs, so those of a new pack are checked too."""
     names = {name for field in NAMING for value in FIELDS[field].values for name in (value, name_of(field, value))}
     names |= {name for field in ("nodes.os.release", "workload.release") for name in FIELDS[field].family_names}
-    names |= {name for pack in whole_packs((), ()) for name in (pack.issuer, issuer_name(pack.issuer))}
+    names |= {name for pack in load_all_packs((), ()) for name in (pack.issuer, issuer_name(pack.issuer))}
     names |= {"Exchange", "SQL", "HANA", "vSphere", "ESXi", "Corosync", "Galera", "Veritas", "SBD", "S2D", "Debian", "CentOS"}
     assert len(names) > 100
     return re.compile(rf"(?i)(?<![a-z])(?!{WORK})(?:{'|'.join(map(re.escape, sorted(names - ORDINARY_WORDS)))})(?![a-z])")

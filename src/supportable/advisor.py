@@ -47,7 +47,7 @@ from supportable.files.arguments import (
 from supportable.files.cache import cache_folder
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.folders.updates import updated_packs, updates_folder
-from supportable.policy.load import compiled_packs, whole_packs
+from supportable.policy.load import compiled_packs, load_all_packs
 from supportable.policy.question import PolicyQuery
 from supportable.policy.vocabularies import open_scope
 from supportable.reference.coverage import Coverage, coverage_of
@@ -324,7 +324,7 @@ class Advisor:
     def _catalogue(self) -> RuleCatalogue:
         with self._lock:
             if self._rule_catalogue is None:
-                self._rule_catalogue = catalogue_of(whole_packs(self._question.packs, (), self._question.cache), self._index)
+                self._rule_catalogue = catalogue_of(load_all_packs(self._question.packs, (), self._question.cache), self._index)
             return self._rule_catalogue
 
     def _product(self, text: str) -> Product | None:

@@ -18,7 +18,7 @@ from supportable.fleet.reports.html import render_statement
 from supportable.fleet.sheet_rows import fill_with_answers
 from supportable.fleet.statement import ListedSystem, Section, list_statement
 from supportable.plan.make import Request
-from supportable.policy.load import whole_packs
+from supportable.policy.load import load_all_packs
 
 pytestmark = pytest.mark.system("judges fleets")
 
@@ -88,7 +88,9 @@ def test_accepted_risks_are_shown_and_the_users_text_stays_text(checked):
 
 
 def test_a_waived_end_is_still_listed_as_ended(tmp_path):
-    clause = next(each for pack in whole_packs((), (), CACHE) for each in pack.clauses if each.id == "endoflife-centos.within-life-cycle")
+    clause = next(
+        each for pack in load_all_packs((), (), CACHE) for each in pack.clauses if each.id == "endoflife-centos.within-life-cycle"
+    )
     (tmp_path / "a.yaml").write_text("name: old\nos: CentOS 7\n")
     (tmp_path / "w.yaml").write_text(
         f"waivers:\n- {{clause: {clause.id}, issuer: centos, reference: L-1, approver: e, reason: f, clause_digest: '{clause.digest}',"

@@ -14,7 +14,7 @@ import supportable
 from shipped import CACHE
 from supportable import Advisor, Allowed, Status, SupportableError, prepare, read_evidence, read_files
 from supportable.evidence import read
-from supportable.policy.load import whole_packs
+from supportable.policy.load import load_all_packs
 from supportable.words_and_files import with_words
 
 DAY = "2026-12-18"
@@ -38,7 +38,7 @@ def file(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def pack():
-    return whole_packs((), ["KB810986"], CACHE)[0]
+    return load_all_packs((), ["KB810986"], CACHE)[0]
 
 
 @pytest.fixture(scope="module")

@@ -51,7 +51,7 @@ class Failing:
                     item[entry.field] = entry.value
         if self.rule:
             values = rule_deployment(self.rule, self.clause, self.pack, self.example).values
-            stated.own |= {topic: values[topic] for topic in self.rule.uses}
+            stated.own |= {topic: values[topic] for topic in self.rule.required_topics}
         return stated
 
 

@@ -23,7 +23,7 @@ from supportable.cli import main
 from supportable.evidence.read import read_evidence
 from supportable.facts.dates import add_days
 from supportable.policy.engine.clauses import select
-from supportable.policy.load import whole_packs
+from supportable.policy.load import load_all_packs
 from supportable.policy.question import PolicyQuery
 from supportable.timeline import make
 from supportable.timeline.answers import period_key
@@ -95,7 +95,7 @@ def test_a_period_begins_when_an_operating_system_ends(lines, first_day, tmp_pat
 def test_documents_are_selected_by_publication_and_effective_dates():
     """For any `as_of` and `known`, a document's clauses are evaluated exactly if it has been published and is in force."""
     chance = random.Random(5)
-    for pack in whole_packs((), ()):
+    for pack in load_all_packs((), ()):
         for _ in range(8):
             as_of, known = (f"{chance.randint(1997, 2027)}-{chance.randint(1, 12):02}-15" for _ in range(2))
             chosen = select(pack, (), as_of, known)
@@ -254,7 +254,7 @@ def test_explain_says_whether_a_clause_is_in_force_and_which_rows_count(capsys):
 def test_explain_agrees_with_the_tables_about_rows():
     """A row is "in force", "ended" or "not in force" exactly as in the table for that date."""
     chance = random.Random(7)
-    for pack in whole_packs((), ()):
+    for pack in load_all_packs((), ()):
         for matrix in (matrix for matrix in pack.matrices if matrix.dated):
             as_of, known = (f"{chance.randint(2003, 2036)}-{chance.randint(1, 12):02}-14" for _ in range(2))
             table = matrix.on(as_of, known)

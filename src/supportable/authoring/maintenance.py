@@ -32,7 +32,7 @@ from supportable.errors import UsageError
 from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.topics import with_all_topics
-from supportable.policy.load import compiled_packs, whole_packs
+from supportable.policy.load import compiled_packs, load_all_packs
 from supportable.policy.packs import load_upkeep
 from supportable.policy.parsing.upkeep import DocumentSource, source_of
 from supportable.policy.question import PolicyQuery
@@ -40,7 +40,7 @@ from supportable.policy.question import PolicyQuery
 
 def typical_systems(packs: Sequence[Path | str], cache: Path | None = None) -> list[Outcome]:
     """Evaluate the typical systems with the built-in packs and `packs`, on the newest date on which a document was retrieved."""
-    today, pack_cache = newest_day(whole_packs(packs, (), cache)), Cache(cache)
+    today, pack_cache = newest_day(load_all_packs(packs, (), cache)), Cache(cache)
     return outcomes(
         load_systems(), lambda day: compiled_packs(PolicyQuery(packs=tuple(packs), as_of=day, known=today), cache=pack_cache), today
     )
@@ -59,14 +59,14 @@ def rules_coverage(packs: Sequence[Path | str], width: int, cache: Path | None =
     """Return how many of the rules that forbid something evidence can reach, and how many were tested."""
     from supportable.authoring.coverage import coverage_report
 
-    return coverage_report.render(whole_packs(packs, (), cache), load_scopes(), width)
+    return coverage_report.render(load_all_packs(packs, (), cache), load_scopes(), width)
 
 
 def pack_table(packs: Sequence[Path | str] = (), cache: Path | None = None) -> str:
     """Return the tables of the built-in packs and `packs`, as Markdown."""
     from supportable.authoring.coverage.packs_table import render
 
-    all_packs = whole_packs(packs, (), cache)
+    all_packs = load_all_packs(packs, (), cache)
     return render(all_packs, load_scopes(), typical_systems(packs, cache), newest_day(all_packs))
 
 

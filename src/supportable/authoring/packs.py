@@ -19,7 +19,7 @@ from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.topics import with_all_topics
 from supportable.policy.folders.pack_files import pack_folders
-from supportable.policy.load import check_documents, compiled_packs, of_each, prepare, whole_packs
+from supportable.policy.load import check_documents, compiled_packs, load_all_packs, of_each, prepare
 from supportable.policy.packs import load_pack, parse_files
 from supportable.policy.question import PolicyQuery
 
@@ -28,7 +28,7 @@ def policy_list(packs: Sequence[Path | str], width: int) -> str:
     """Return the packs and their documents."""
     from supportable.authoring.showing import packs_report
 
-    return packs_report.listing(whole_packs(packs, ()), width)
+    return packs_report.listing(load_all_packs(packs, ()), width)
 
 
 def policy_show(names: Sequence[str], packs: Sequence[Path | str], width: int, form: str = "text") -> str:
@@ -116,7 +116,7 @@ def policy_coverage(document: str | None, source: Path, packs: Sequence[Path | s
     except OSError as error:
         raise UsageError(f"`{source}` cannot be read: {reason_of(error)}", hint="specify a file with the text of the document") from None
     document_id = document or source.stem
-    all_packs = whole_packs(packs, ())
+    all_packs = load_all_packs(packs, ())
     for pack in all_packs:
         if document_id in [document.id for document in pack.documents]:
             rows = coverage(pack, document_id, text)
@@ -139,7 +139,7 @@ def policy_gaps(documents: Sequence[str], packs: Sequence[Path | str], as_of: st
     from supportable.authoring.coverage import gaps_report
     from supportable.authoring.coverage.gaps import find_gaps, silent_makers
 
-    compiled = prepare(whole_packs(packs, ()), documents, as_of, as_of)
+    compiled = prepare(load_all_packs(packs, ()), documents, as_of, as_of)
     search = find_gaps(compiled)
     in_force = [selected.pack for selected in compiled]
     documents_not_found = [] if documents else not_found_of_makers(in_force)
@@ -179,7 +179,7 @@ def explain(words: Sequence[str], question: PolicyQuery, width: int) -> str:
     typed_text = " ".join(words)
     dates = (question.as_of, question.known)
     # Only the full explanation of a clause needs the examples, which are slow to load.
-    packs = whole_packs(question.packs, (), question.cache)
+    packs = load_all_packs(question.packs, (), question.cache)
     document_clauses = whole_document.find_clauses(packs, typed_text)
     # A dot marks an id, such as `contoso.rule`.
     matches = clause_search.clauses_about([pack.pack for pack in compiled_packs(question)], words) if "." not in typed_text else []

@@ -11,7 +11,7 @@ from supportable.answer.age import installed_life_cycles_date
 from supportable.browser.views import address
 from supportable.evidence.collectors.script import windows_script
 from supportable.evidence.collectors.shell import shell_script
-from supportable.policy.load import whole_packs
+from supportable.policy.load import load_all_packs
 from supportable.serve.policies import policies_of
 from supportable.serve.use_cases.questions import AS_OF
 from supportable.serve.views.frame import static_file
@@ -28,7 +28,7 @@ EXAMPLES = (
 
 def static_files(today: str) -> dict[str, bytes]:
     """Return all files but `index.html`, by their paths. Only common file endings are used, because IIS serves no others."""
-    policies = site_files(policies_of(whole_packs((), (), Advisor().question().cache)), today)
+    policies = site_files(policies_of(load_all_packs((), (), Advisor().question().cache)), today)
     return {
         "page.css": static_file("console.css") + (STATIC / "page.css").read_bytes(),
         "page.js": (STATIC / "page.js").read_bytes(),

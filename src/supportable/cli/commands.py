@@ -242,10 +242,10 @@ def _facts(options: argparse.Namespace) -> int:
     require_choice(options.format, formats, "format")
     if options.topics:
         from supportable.files.cache import cache_folder
-        from supportable.policy.load import whole_packs
+        from supportable.policy.load import load_all_packs
         from supportable.report.topics import render_topics
 
-        print_report(render_topics(options.paths, whole_packs(packs, (), cache_folder(os.environ)), options.format, width()))
+        print_report(render_topics(options.paths, load_all_packs(packs, (), cache_folder(os.environ)), options.format, width()))
         return MET
     if options.why is not None:
         from supportable.evidence.output.facts_command import why

@@ -231,13 +231,13 @@ def _site_arguments(parser: argparse.ArgumentParser) -> None:
 def _site(options: argparse.Namespace) -> int:
     _require_libraries()
     from supportable.files.save import check_output_paths, save_files
-    from supportable.policy.load import whole_packs
+    from supportable.policy.load import load_all_packs
     from supportable.serve.policies import policies_of
     from supportable.serve.views.policies import site_files
 
     folder = Path(options.folder)
     as_of = parse_date(options.as_of) if options.as_of else ""
-    policies = policies_of(whole_packs(load_extra_packs(options), ()))
+    policies = policies_of(load_all_packs(load_extra_packs(options), ()))
     files = [(folder / name, data) for name, data in site_files(policies, as_of).items()]
     folder.mkdir(parents=True, exist_ok=True)
     paths = [path for path, _ in files]

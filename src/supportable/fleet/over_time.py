@@ -51,7 +51,7 @@ from supportable.fleet.support_levels import issuers_of_fleets
 from supportable.pages.levels import LEVELS
 from supportable.policy.engine.clauses import Pack, PackSelector
 from supportable.policy.engine.topics import with_topics
-from supportable.policy.load import compiled_packs, narrowed, prepare, whole_packs
+from supportable.policy.load import compiled_packs, load_all_packs, narrowed, prepare
 from supportable.policy.pack_revisions import named_pack
 
 if TYPE_CHECKING:
@@ -66,7 +66,7 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
     if until < question.as_of:
         raise UsageError(f"the forecast ends on {until}, which is before {question.as_of}", hint="choose a later date")
     mapping = question.load_mapping()
-    every_pack = [with_topics(pack, mapping.possible_topics) for pack in whole_packs(question.packs, question.documents, cache)]
+    every_pack = [with_topics(pack, mapping.possible_topics) for pack in load_all_packs(question.packs, question.documents, cache)]
     issuers = _group_by_issuer(every_pack)
     tables, days = {}, {}
     for issuer, packs in issuers.items():
@@ -178,7 +178,7 @@ def diff_fleets(
 
     The named packs (`PACK@REVISION`) replace the built-in ones on their side.
     """
-    all_packs = whole_packs(before.packs, ())
+    all_packs = load_all_packs(before.packs, ())
     chosen_before, description_before = _choose_packs(all_packs, named_before, before.documents)
     chosen_after, description_after = _choose_packs(all_packs, named_after, after.documents)
     mapping_before, mapping_after = (mapping_for(side.inventory, side.mapping) for side in (before, after))

@@ -73,7 +73,7 @@ def _parse_pack(folder: Path, *, asked: bool = False) -> Pack:
 
 
 def _pickled_rules(pack: Pack) -> list[tuple[tuple[str, ...], bytes]]:
-    return [(rule.uses, dumps(rule)) for rule in pack.topic_rules]
+    return [(rule.required_topics, dumps(rule)) for rule in pack.topic_rules]
 
 
 def _topic_rules(entries: CacheEntries, folder: Path) -> UnloadedRules:

@@ -110,7 +110,7 @@ def opened_pack(folder: Path, question: PolicyQuery) -> Compiled:
     return Cache(question.cache).compiled(folder, question.documents, question.as_of, question.known)
 
 
-def whole_packs(extra: Sequence[Path | str], documents: Sequence[str], cache: Path | None = None) -> tuple[Pack, ...]:
+def load_all_packs(extra: Sequence[Path | str], documents: Sequence[str], cache: Path | None = None) -> tuple[Pack, ...]:
     """Return the built-in packs and `extra` with all their dates and without examples, narrowed to `documents` (empty: all)."""
     folders = _folders(extra)
     return narrowed(of_each(folders, Cache(cache).whole), documents)

@@ -49,7 +49,7 @@ def catalogue_of(packs: Sequence[Pack], index: Index) -> RuleCatalogue:
             topic_rules_of.setdefault(rule.part_of, []).append(rule)
         for clause in pack.clauses:
             rules = tuple(topic_rules_of.get(clause.id, ()))
-            fields = (*fields_read(clause, pack.matrices), *(topic for rule in rules for topic in rule.uses))
+            fields = (*fields_read(clause, pack.matrices), *(topic for rule in rules for topic in rule.required_topics))
             catalogue[clause.id] = CatalogueEntry(clause, pack, entries[clause.id], rules, tuple(dict.fromkeys(fields)))
     return catalogue
 

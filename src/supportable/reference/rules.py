@@ -93,9 +93,9 @@ def _by_topic_rule(rule_id: str, catalogue: RuleCatalogue) -> CatalogueEntry:
 
 def _describe_topic_rule(rule: TopicRule) -> str:
     """Return "TOPICS, where SCOPE: allowed if CONDITION, unless with TOPICS", or "not allowed", without the parts that a rule lacks."""
-    topics = " + ".join(topic.removeprefix(TOPIC_PREFIX) for topic in rule.uses)
+    topics = " + ".join(topic.removeprefix(TOPIC_PREFIX) for topic in rule.required_topics)
     # That the topics are used goes without saying.
-    obvious = [Always(TRUE), *map(topic_test, rule.uses)]
+    obvious = [Always(TRUE), *map(topic_test, rule.required_topics)]
     scope = tuple(part for part in conjuncts(rule.applies) if part not in obvious)
     where = f", where {_in_one_line(All(scope))}" if scope else ""
     exceptions = " or ".join(topic.removeprefix(TOPIC_PREFIX) for topic in rule.unless_uses)

@@ -19,7 +19,7 @@ def topic_values(words: Sequence[str], packs: Iterable[Pack]) -> list[dict[str, 
     issuers: dict[str, set[str]] = {}
     for pack in packs:
         for rule in pack.topic_rules:
-            for field in rule.uses:
+            for field in rule.required_topics:
                 issuers.setdefault(field, set()).add(pack.issuer)
     wanted = [squash_name(word) for word in words]
     topics: list[dict[str, Any]] = []

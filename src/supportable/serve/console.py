@@ -15,7 +15,7 @@ from threading import BoundedSemaphore
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from supportable.advisor import Advisor
-from supportable.policy.load import whole_packs
+from supportable.policy.load import load_all_packs
 from supportable.policy.question import PolicyQuery
 from supportable.serve import clock
 from supportable.serve.config import OpenId, Settings
@@ -70,7 +70,7 @@ class Console:
     @cached_property
     def policies(self) -> Policies:
         """The policies, prepared for display."""
-        return policies_of(whole_packs(self._question.packs, (), self._question.cache))
+        return policies_of(load_all_packs(self._question.packs, (), self._question.cache))
 
     @cached_property
     def provider(self) -> Provider:

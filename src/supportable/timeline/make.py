@@ -12,7 +12,7 @@ from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.instances import leave_application_open
 from supportable.instances import keep_worst_instance
 from supportable.policy.engine.topics import topics_of, with_topics
-from supportable.policy.load import compiled_packs, whole_packs
+from supportable.policy.load import compiled_packs, load_all_packs
 from supportable.policy.question import PolicyQuery
 from supportable.timeline.answers import AnswerTimeline
 from supportable.verdict.pack_history import EACH_DAY, PackHistory
@@ -25,7 +25,7 @@ def timeline_of(
     paths: Sequence[Path | str] | Reading, question: PolicyQuery, *, since: str | None = None, until: str | None = None
 ) -> AnswerTimeline:
     """Return the timeline for paths or for evidence that is already read, optionally limited to a date range."""
-    all_packs = whole_packs(question.packs, question.documents, question.cache)
+    all_packs = load_all_packs(question.packs, question.documents, question.cache)
     scope = DateScope(as_of=question.as_of, known=question.known, since=since, until=until)
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
     reading = keep_worst_instance(reading, question._replace(known=scope.known_on(scope.as_of)))

@@ -43,7 +43,7 @@ def look_up_pair(node: KnownValues, packs: Iterable[Compiled]) -> PairStatus | N
 
 def _rows_for(node: KnownValues, packs: Iterable[Compiled]) -> Iterator[Row]:
     for compiled in packs:
-        for applies, table in compiled.derived(_list_os_tables):
+        for applies, table in compiled.cached_result(_list_os_tables):
             if truth_for(applies, node) is not FALSE:
                 yield from (row for row in (*table.rows, *table.ended) if row.listed or row.has_expired)
 

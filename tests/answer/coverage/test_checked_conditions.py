@@ -106,7 +106,7 @@ def test_every_check_that_cannot_fail_has_a_contradiction():
 def test_a_contradicted_condition_is_not_supported_although_its_check_cannot_fail(check):
     """The system is supported without the contradiction, so nothing else explains the status."""
     rule, case = checks_without_caps()[check], CONTRADICTED[check]
-    system, day = dict.fromkeys(rule.uses, True) | case["system"], case.get("as_of", DAY)
+    system, day = dict.fromkeys(rule.required_topics, True) | case["system"], case.get("as_of", DAY)
 
     assert advisor().check(system, as_of=day).answer.status == "supported"
     for facts in case["contradicted_by"]:

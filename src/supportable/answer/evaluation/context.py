@@ -103,10 +103,10 @@ class RuleContext(NamedTuple):
         codes = result.outcomes
         if not self.ignores_ends and not self.ignored:
             return codes
-        index_by_id = compiled.derived(_index_clauses)
+        index_by_id = compiled.cached_result(_index_clauses)
         indexes = [index_by_id[rule.clause.id] for rule in self.ignored if rule.clause.id in index_by_id]
         if self.ignores_ends:
-            indexes += compiled.derived(_indexes_of_life_cycles)
+            indexes += compiled.cached_result(_indexes_of_life_cycles)
         adjusted_codes = list(codes)
         for index in indexes:
             if adjusted_codes[index] == CODE_FALSE:
@@ -115,7 +115,7 @@ class RuleContext(NamedTuple):
 
     def _locate(self, outcome: ClauseOutcome) -> tuple[Compiled, int]:
         compiled = next(compiled for compiled in self.packs if compiled.pack is outcome.pack)
-        return compiled, compiled.derived(_index_clauses)[outcome.clause.id]
+        return compiled, compiled.cached_result(_index_clauses)[outcome.clause.id]
 
 
 ContextFor = Callable[[Deployment], RuleContext]
@@ -259,7 +259,7 @@ def _build_context(
     looked_for = [document for compiled in packs for document in compiled.pack.looked_for]
     unsigned = [compiled.pack for compiled in loaded_packs if compiled.pack.unsigned]
     # Skipped packs count too, so that the date does not depend on the cache.
-    read_on = [compiled.skipped.read_on if compiled.skipped else compiled.derived(last_read_day) for compiled in relevant_packs]
+    read_on = [compiled.skipped.read_on if compiled.skipped else compiled.cached_result(last_read_day) for compiled in relevant_packs]
     return RuleContext(
         known=known,
         involved=tuple(dict.fromkeys(involved)),

@@ -187,4 +187,4 @@ def select_outcomes(compiled: Compiled, codes: Sequence[int]) -> PackOutcomes:
     Two kinds of clause are returned only if they fail: a rule on the updates of a minor release, and one that checks the `provided`
     condition of another clause. Until then, the answer shows that condition and asks nothing.
     """
-    return compiled.derived(_OutcomePool).of_codes(bytes(codes))
+    return compiled.cached_result(_OutcomePool).of_codes(bytes(codes))

@@ -226,7 +226,7 @@ def _nodes_by_life_cycle(context: RuleContext) -> list[list[str]]:
     """Group the names of the nodes that no life-cycle rule tells apart."""
     fields: list[str] = []
     for compiled in life_cycle_parts(context.packs):
-        fields += compiled.derived(_fields_of_rules)
+        fields += compiled.cached_result(_fields_of_rules)
     groups: dict[Hashable, list[str]] = {}
     for node in context.known.nodes:
         groups.setdefault(tuple(map(node.values.get, fields)), []).append(node.name)

@@ -39,7 +39,7 @@ def find_possible_editions(context: RuleContext, problems: Sequence[Problem], bo
     stated_editions = {node.values.get(OS_EDITION) for node in context.known.nodes}
     possible_editions = []
     for compiled in context.packs:
-        for edition in compiled.derived(_list_editions_with_offer):
+        for edition in compiled.cached_result(_list_editions_with_offer):
             if stated_editions - {edition.value} == {None} and edition.offer.name not in bought:
                 possible_editions.append(_try_edition(edition, context, problems))
     return tuple(filter(None, possible_editions))

@@ -246,7 +246,7 @@ def _is_ruled_out_by_closest_rule(asked: Asked) -> bool:
     rules = (rule for compiled in asked.compiled for rule in compiled.pack.topic_rules)
     parts_of_best = (rule for rule in rules if rule.part_of == best.rule.clause)
     # A rule that `caps` lowers the level of support.
-    return any(rule.caps and topics.issuperset(rule.uses) for rule in parts_of_best)
+    return any(rule.caps and topics.issuperset(rule.required_topics) for rule in parts_of_best)
 
 
 def _rests_on_later_source(asked: Asked) -> bool:
@@ -289,7 +289,7 @@ def _ignores_part_of_question(decision: Decision, judgement: Judgement) -> bool:
     denied = {topic for topic in topics_in(stated) if stated[topic] is False}
     # A rule that `caps` lowers the level of support.
     topic_rules = (rule for compiled in judgement.packs for rule in compiled.pack.topic_rules)
-    restricted = (rule.uses for rule in topic_rules if rule.caps)
+    restricted = (rule.required_topics for rule in topic_rules if rule.caps)
     if denied and denied.difference(*restricted):
         return True
     features = [phrase for phrase in judgement.deployment.parsed_phrases if _states_a_feature(phrase, stated)]

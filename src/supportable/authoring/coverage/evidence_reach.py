@@ -168,5 +168,5 @@ def _can_fail(clause: Clause, pack: Pack, evidence: Showable) -> bool:
 def unshown_topics(pack: Pack, evidence: Showable) -> tuple[str, ...]:
     """Return the names of the topics that a pack forbids or limits, and that no evidence shows."""
     forbidding = [rule for rule in pack.topic_rules if _lowers_support(rule.caps, pack)]
-    forbidden = {topic for rule in forbidding for topic in rule.uses}
+    forbidden = {topic for rule in forbidding for topic in rule.required_topics}
     return tuple(sorted(topic.removeprefix(TOPIC_PREFIX) for topic in forbidden if not evidence.has_topic(topic)))

@@ -15,7 +15,7 @@ from supportable.errors import PackError
 from supportable.files.cache import cache_folder
 from supportable.policy.cache import Cache
 from supportable.policy.folders.pack_files import pack_folders
-from supportable.policy.load import whole_packs
+from supportable.policy.load import load_all_packs
 
 
 def main(today: str, *packs: str) -> str | None:
@@ -23,7 +23,7 @@ def main(today: str, *packs: str) -> str | None:
     gc.disable()
     cache = cache_folder(os.environ)
     try:
-        whole_packs(packs, (), cache)
+        load_all_packs(packs, (), cache)
     except PackError as error:
         return f"{error.problems[0].place}: {error.problems[0].message}"
     Cache(cache).save_prechecks(pack_folders(tuple(map(Path, packs))), today, today)

@@ -134,7 +134,7 @@ def _topic_clause_values(rule: TopicRule, clause: Clause) -> dict[str, Any]:
     return {
         **_clause_values(clause),
         "part_of": rule.part_of,
-        "topics": {topic.removeprefix(TOPIC_PREFIX): label(topic) for topic in rule.uses},
+        "topics": {topic.removeprefix(TOPIC_PREFIX): label(topic) for topic in rule.required_topics},
         "ruling": ruling_of(clause),
         "provided": rule.provided or None,
     }

@@ -106,7 +106,7 @@ def rule_deployment(rule: TopicRule, clause: Clause, pack: Pack, example: Exampl
     """Return the deployment of a whole example, with the rule's topics stated."""
     example_facts = example_deployment(example)
     topic_facts = {}
-    for topic in rule.uses:
+    for topic in rule.required_topics:
         first_value = next(iter(FIELDS[topic].values), "1")
         topic_facts[topic] = Known(_SAMPLES.get(FIELDS[topic].kind, first_value))
     deployment = example_facts.with_own_facts({**topic_facts, **example_facts.facts})

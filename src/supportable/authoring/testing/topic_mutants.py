@@ -39,7 +39,7 @@ def own_conditions(rule: TopicRule) -> tuple[Condition | None, Condition | None]
     if rule.checks and rule.caps:
         return None, rule.requires
     # `rule.applies` has one part for each topic, and then the author's own condition.
-    own_parts = rule.applies.parts[len(rule.uses) :] if isinstance(rule.applies, All) else ()
+    own_parts = rule.applies.parts[len(rule.required_topics) :] if isinstance(rule.applies, All) else ()
     applies = own_parts[-1] if own_parts else None
     # A rule that simply forbids its topics requires "never".
     requires = None if rule.requires == Always(FALSE) else rule.requires

@@ -27,7 +27,7 @@ class CarriedRules(NamedTuple):
 
     def apply_to(self, packs: Iterable[Compiled]) -> list[Compiled]:
         """Return the packs in which these clauses have no last release."""
-        return [compiled.derived(_carry_over, self) or compiled for compiled in packs] if self.clauses else list(packs)
+        return [compiled.cached_result(_carry_over, self) or compiled for compiled in packs] if self.clauses else list(packs)
 
 
 def find_carried_rules(context: RuleContext, failures: Iterable[Failure]) -> CarriedRules:

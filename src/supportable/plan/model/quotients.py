@@ -62,7 +62,7 @@ def divisions_of(deployment: Deployment, model: CostModel, *requested: Mapping[s
 
 def multiply_out(packs: Iterable[Compiled], divisions: tuple[Division, ...]) -> list[Compiled]:
     """Return packs whose clauses test the two numbers instead of their quotient."""
-    return [compiled.derived(_rewrite_pack, divisions) or compiled for compiled in packs] if divisions else list(packs)
+    return [compiled.cached_result(_rewrite_pack, divisions) or compiled for compiled in packs] if divisions else list(packs)
 
 
 def recompute_quotients(deployment: Deployment, changed: Collection[str]) -> Deployment:

@@ -75,7 +75,7 @@ def _list_doubtful_rules(fields: set[str], state: Deployment, evaluator: ResultE
     """Yield the requirements on mixing the values of these fields that may apply, and are not known to be met."""
     for compiled in evaluator.packs:
         tables = {table.id: table for table in compiled.pack.matrices}
-        for clause in compiled.derived(_list_rules_on_mixes):
+        for clause in compiled.cached_result(_list_rules_on_mixes):
             if clause.requires is None or not _is_about_mixing(fields, clause):
                 continue
             if evaluate(clause.applies, state, tables).truth is not FALSE and evaluate(clause.requires, state, tables).truth is not TRUE:

@@ -36,7 +36,7 @@ def find_minimums(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], pack
     changed_fields = {part.field for part in (scheduled.step, *scheduled.along)}
     settled_fields = {*facts, *(needed.field for needed in scheduled.needs)}
     for compiled in packs:
-        for clause, table, field in compiled.derived(_list_version_columns):
+        for clause, table, field in compiled.cached_result(_list_version_columns):
             if field in settled_fields or changed_fields.isdisjoint(table.columns) or not fits(clause.applies, facts):
                 continue
             current_rows = [row for row in table.rows if not row.has_expired]

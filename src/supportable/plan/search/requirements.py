@@ -117,8 +117,8 @@ class RequirementSet:
         self.rules = _compiled_rules(rules)
         """The cost model's rules on what is impossible, as one more pack."""
         self.packs_and_rules = (*self.packs, self.rules)
-        pack_indexes = [compiled.derived(_PackIndex, level) for compiled in self.packs]
-        rules_index = self.rules.derived(_PackIndex, level)
+        pack_indexes = [compiled.cached_result(_PackIndex, level) for compiled in self.packs]
+        rules_index = self.rules.cached_result(_PackIndex, level)
 
         self._number_requirements(pack_indexes, rules_index)
         self._index_issuers(pack_indexes)

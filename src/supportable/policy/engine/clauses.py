@@ -234,7 +234,7 @@ class TopicRule(NamedTuple):
 
     id: str
     part_of: str
-    uses: tuple[str, ...]
+    required_topics: tuple[str, ...]
     unless_uses: tuple[str, ...]
     applies: Condition
     requires: Condition | None

@@ -116,7 +116,7 @@ class Compiled(_CompiledParts):
     __ne__ = object.__ne__
     __hash__ = object.__hash__
 
-    def derived(self, make: Callable[..., Result], *arguments: Hashable) -> Result:
+    def cached_result(self, make: Callable[..., Result], *arguments: Hashable) -> Result:
         """Return `make(pack, *arguments)`, which is computed once and then stored with this compiled pack."""
         key = (make, *arguments)
         if key not in self._derived:

@@ -34,7 +34,7 @@ def is_life_cycle(clause: Clause, matrices: tuple[Matrix, ...], declared: Mappin
 
 def life_cycle_parts(packs: Iterable[Compiled]) -> tuple[Compiled, ...]:
     """Return the packs that give end-of-support dates, each with only the clauses that do."""
-    parts = (compiled if compiled.pack.life_cycle else compiled.derived(_life_cycle_part) for compiled in packs)
+    parts = (compiled if compiled.pack.life_cycle else compiled.cached_result(_life_cycle_part) for compiled in packs)
     return tuple(part for part in parts if part is not None)
 
 

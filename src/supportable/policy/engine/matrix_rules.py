@@ -79,13 +79,13 @@ def rule_for(template: TopicRule, column: str, cells: Sequence[Cell]) -> TopicRu
     A rule with `caps` fails where the cells do not allow the topic. One with `provided` instead applies only there, and allows the
     topic on that condition.
     """
-    topic = template.uses[0]
+    topic = template.required_topics[0]
     restrictions = [cell for cell in cells if cell.restricts]
     rule = _fill_texts(template, column, restrictions)
     if not restrictions:
         return rule._replace(requires=None, caps=None, failed="", fix="", provided="")
     # The `applies` that the pack writes, if any, stands after one test for each topic in `uses`.
-    written_conditions = template.applies.parts[len(template.uses) :] if isinstance(template.applies, All) else ()
+    written_conditions = template.applies.parts[len(template.required_topics) :] if isinstance(template.applies, All) else ()
     is_in_rows = (*written_conditions, _match_rows(cells))
     is_allowed = _match_allowed_use(topic, cells)
     example_beyond = _make_example(template, restrictions[0], "fails" if template.caps else "holds", beyond=True)
@@ -137,6 +137,6 @@ def _make_example(rule: TopicRule, cell: Cell, kind: str, *, beyond: bool) -> Ex
     """Return an example in the row of a cell, at its limit or just `beyond` it."""
     facts = {cell.key.field: str(cell.key.values[0])}
     if cell.limit is not None:
-        facts[rule.uses[0]] = str(cell.limit + 1 if beyond else cell.limit)
+        facts[rule.required_topics[0]] = str(cell.limit + 1 if beyond else cell.limit)
     pairs = [(YamlScalar(field, rule.place), YamlScalar(value, rule.place)) for field, value in facts.items()]
     return Example(kind, YamlMapping(list(pairs), rule.place), rule.place)

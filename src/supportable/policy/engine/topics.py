@@ -87,7 +87,7 @@ def with_unused(deployment: Deployment, topics: Iterable[str]) -> Deployment:
 def topic_clauses(pack: Pack, stated: Collection[str]) -> tuple[Clause, ...]:
     """Return the clauses about these topics, as far as the clauses that they are part of are in the pack."""
     rules = pack.topic_rules.about(stated) if isinstance(pack.topic_rules, StoredRules) else pack.topic_rules
-    selected = [rule for rule in rules if all(map(stated.__contains__, rule.uses))]
+    selected = [rule for rule in rules if all(map(stated.__contains__, rule.required_topics))]
     return tuple(_make_clauses(pack, selected, stated))
 
 
@@ -122,7 +122,7 @@ def for_topics(packs: Iterable[Compiled], deployment: Deployment) -> Sequence[Co
     for compiled in general:
         with_topic_packs.append(compiled)
         if compiled.pack.topic_rules:
-            compile_topics = compiled.derived(_make_topic_compiler)
+            compile_topics = compiled.cached_result(_make_topic_compiler)
             topic_pack = compile_topics(stated)
             if topic_pack is not None:
                 with_topic_packs.append(topic_pack)

@@ -102,7 +102,7 @@ def parse_topic_rules(files: Iterable[YamlNode], pack: Pack, problems: Problems,
             for rule in _parse_group_rules(group, parent, pack, problems):
                 if rule.id in rules or rule.id in clauses:
                     problems.add(f"clause `{rule.id}` is defined twice", rule.place, "give one of them its own `id`")
-                elif rule.uses:
+                elif rule.required_topics:
                     rules[rule.id] = rule._replace(group=group_examples) if examples else rule._replace(examples=())
     return tuple(rules.values())
 
@@ -184,7 +184,7 @@ def _rules_from_matrix(entry: YamlMapping, parent: str, matrix: Matrix, problems
         uses = [] if entry.get("uses") else [(YamlScalar("uses", entry.place), YamlScalar(name, entry.place))]
         rule = _parse_rule(entry._replace(pairs=[*entry.pairs, *uses]), parent, problems, placeholders=(TOPIC, LIMIT))
         rule = rule._replace(matrix=matrix.id)
-        if not rule.uses:
+        if not rule.required_topics:
             continue
         cells = cells_of(matrix, TOPIC_PREFIX + name)
         if not rows:
@@ -226,7 +226,7 @@ def _parse_rule(entry: YamlMapping, parent: str, problems: Problems, placeholder
     return TopicRule(
         id=f"{parent}.{optional_text(entry, 'id') or '-'.join(topic.removeprefix(TOPIC_PREFIX) for topic in uses)}",
         part_of=parent,
-        uses=uses,
+        required_topics=uses,
         unless_uses=parse_topics(entry.get("unless_uses"), problems),
         applies=All(tuple(scope)) if uses else ALWAYS,
         requires=requires or (Always(FALSE) if caps else None),

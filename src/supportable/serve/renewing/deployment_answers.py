@@ -20,7 +20,7 @@ from supportable.answer.judgement import Judgement
 from supportable.errors import ErrorDetail, SupportableError
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
-from supportable.policy.load import whole_packs
+from supportable.policy.load import load_all_packs
 from supportable.policy.question import PolicyQuery
 from supportable.serve import clock
 from supportable.serve.identifying.identity import Identity, identity_of
@@ -70,7 +70,7 @@ class DeploymentAnswers:
         self._advisor, self._policy, self._notify = advisor, policy, notify
         self._logged_sources: set[Source] = set()
         question = advisor.question()
-        self.due_dates = DueDates(whole_packs(question.packs, (), question.cache))
+        self.due_dates = DueDates(load_all_packs(question.packs, (), question.cache))
 
     def result_of(self, advice: Advice) -> Result:
         """Return what is stored of an answer."""

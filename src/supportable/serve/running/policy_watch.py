@@ -26,7 +26,7 @@ import uvicorn
 from supportable.advisor import Advisor
 from supportable.policy.folders.installed_dates import dates_file
 from supportable.policy.folders.updates import readable_folder, updates_folder
-from supportable.policy.load import whole_packs
+from supportable.policy.load import load_all_packs
 from supportable.policy.question import PolicyQuery
 
 WATCH_S = 10.0  # between two looks at the files
@@ -43,7 +43,7 @@ def run_trial(question: PolicyQuery) -> bool:
         return False
     advisor = Advisor(packs=question.packs)
     advisor.packs(advisor.question())
-    whole_packs(question.packs, (), question.cache)
+    load_all_packs(question.packs, (), question.cache)
     return True
 
 
