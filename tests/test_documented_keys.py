@@ -11,7 +11,7 @@ from supportable.evidence.readers.written import waiver_file
 from supportable.fleet.inventory.mapping import parse as parse_mapping
 from supportable.fleet.inventory.mapping.parse_columns import COLUMN_KEYS
 from supportable.plan.model import parse_cost_model
-from supportable.policy.parsing.parse import CLAUSE, CLAUSE_FILE, HEAD
+from supportable.policy.parsing.parse import CLAUSE, CLAUSE_FILE, PACK_FILE
 from supportable.policy.parsing.parse_asked import ASKED_FILE
 from supportable.policy.parsing.parse_exports import EXPORT
 from supportable.policy.parsing.parse_fields import FIELD
@@ -61,7 +61,7 @@ OF_VOCABULARY["fields"] = mapping({**FIELD, "change": ANYTHING})
 OF_WORDS["topics"] = mapping({**TOPIC, "change": ANYTHING})
 OF_VOCABULARY["exports"] = mapping({**EXPORT, "headers": ANYTHING})
 FORMATS = {
-    "pack": (["packs/language.md"], all_keys(HEAD, CLAUSE_FILE, CLAUSE, OF_MATRIX, TOPIC_FILE, REWRITTEN_FILE, ASKED_FILE)),
+    "pack": (["packs/language.md"], all_keys(PACK_FILE, CLAUSE_FILE, CLAUSE, OF_MATRIX, TOPIC_FILE, REWRITTEN_FILE, ASKED_FILE)),
     "vocabulary": (["packs/vocabulary.md"], all_keys(OF_VOCABULARY, ROWS_FROM)),
     "topics and phrases": (["packs/phrases.md", "packs/vocabulary.md"], all_keys(OF_WORDS)),
     "cost model": (

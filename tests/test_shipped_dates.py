@@ -20,7 +20,7 @@ from pinned_dates import (
     with_pinned_dates,
 )
 from supportable.authoring.sources.pack_heads import with_current_dates, with_next_revision
-from supportable.policy.folders.entry_files import EntryFile, set_end
+from supportable.policy.folders.entry_files import ReleaseFile, set_end
 
 GENERATED = {"fields.md": "facts --fields --format markdown", "packs.md": "policy table"}
 
@@ -41,7 +41,7 @@ def test_pinning_hides_only_what_an_import_wrote():
     for name, data in shipped.items():
         if data == pinned[name] or b"dates_from:" not in data:
             continue
-        now, then = EntryFile(data.decode()), EntryFile(pinned[name].decode())
+        now, then = ReleaseFile(data.decode()), ReleaseFile(pinned[name].decode())
         was_imported = now.source != then.source
         then.source.update(now.source)
         for old, new in zip(then.entries, now.entries, strict=False):
@@ -59,7 +59,7 @@ def test_pinning_undoes_an_import_and_a_review_but_keeps_the_rules(tmp_path):
     before = with_pinned_dates(packs, pinned)
     assert packs_with_other_dates(packs, pinned) == []
 
-    file = EntryFile(releases.read_text())
+    file = ReleaseFile(releases.read_text())
     set_end(file.entries[-1], "support", "2090-01-01", "2080-01-01")
     file.entries.append({"release": "99", "out": "2080-01-01"})
     releases.write_text(file.text)

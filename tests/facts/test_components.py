@@ -22,7 +22,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.snapshot import restore_snapshot as restored
 from supportable.facts.snapshot import snapshot_of
 from supportable.facts.third_party import component_kinds, component_named, components_of, is_called, without_component
-from supportable.policy.engine.typecheck import check
+from supportable.policy.engine.typecheck import check_pack
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.packs import load_pack
 from supportable.policy.parsing.parse_vocabulary import parse_vocabularies
@@ -168,7 +168,7 @@ def test_a_clause_names_kinds_and_placeholders_that_exist():
     pack = load_pack(SHIPPED / "microsoft-windows-clusters")
     clause = next(clause for clause in pack.clauses if clause.brief)
     wrong = clause._replace(components=("antivirs",), brief="Ask {vendor} about {component}.")
-    problems = check(pack._replace(clauses=tuple(wrong if other is clause else other for other in pack.clauses)), clause.place)
+    problems = check_pack(pack._replace(clauses=tuple(wrong if other is clause else other for other in pack.clauses)), clause.place)
 
     assert [problem.hint for problem in problems] == ["did you mean `antivirus`?", "use {component} and {maker}"]
 

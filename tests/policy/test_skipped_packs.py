@@ -238,6 +238,6 @@ def test_code_from_another_python_version_is_recompiled(cache, pack, monkeypatch
     monkeypatch.delattr(pack_store, "load_pack")
     monkeypatch.delattr(cache_module, "compile_pack")
     found = Cache(cache).compiled(pack, (), *DAYS)
-    monkeypatch.delattr(cache_module, "code_of")
+    monkeypatch.delattr(cache_module, "compile_source")
 
     assert found.code == made.code == Cache(cache).compiled(pack, (), *DAYS).code

@@ -8,7 +8,7 @@ from supportable.facts.dates import add_days
 from supportable.plan import make
 from supportable.plan.output.short_steps import shorten_steps
 from supportable.plan.output.summary import summary_of
-from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, Part
+from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, WorkPhase
 from supportable.upgrades.checklist import LEFT_TO_THE_GUIDE, make_checklist, without_cutover
 
 
@@ -66,15 +66,15 @@ def unsafe_to_follow(planned):
         for move in filter(None, (on_new_cluster, *alone)):
             work = [done for done, _ in move]
             cutovers = [words for _, words in move if all(has_part(words, work, part) for part in PARTS_OF_A_MOVE)]
-            losses = {line for done in work for line in list_lines(done, Part.DATA_LOSS)}
+            losses = {line for done in work for line in list_lines(done, WorkPhase.DATA_LOSS)}
             if len(cutovers) != 1 or not losses <= set(cutovers[0].checklist.warnings):
                 yield f"the move of step {move[0][1].label} has no complete cutover"
-            retiring = {line for done in work for line in list_lines(done, Part.RETIRE)}
+            retiring = {line for done in work for line in list_lines(done, WorkPhase.RETIRE)}
             if sum(not retiring.isdisjoint(words.checklist.after) for _, words in move) > 1:
                 yield f"the move of step {move[0][1].label} retires the old nodes twice"
     for done, words, _ in list_steps(planned):
         is_rolling = done.reinstalls or (done.procedure is not None and done.procedure.rolling)
-        if is_rolling and not planned.advice.machine and not has_part(words, [done], Part.WAIT):
+        if is_rolling and not planned.advice.machine and not has_part(words, [done], WorkPhase.WAIT):
             yield f"step {words.label} does not say what to wait for"
 
 

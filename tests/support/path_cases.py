@@ -18,7 +18,7 @@ from supportable.facts.conditions import All, Always, Any, Condition, Count, Eve
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Known, Value
 from supportable.facts.truth import Truth
-from supportable.plan.model.cost_model import CostModel, Move, Price, WorkKind
+from supportable.plan.model.cost_model import CostModel, FieldMove, Price, WorkKind
 from supportable.plan.path.tasks import ChangeRecords, RolloutTask, RolloutTasks
 from supportable.plan.search.search import Choice
 from supportable.plan.search.search_space import RequirementSet, SearchSpace, with_chosen_values
@@ -51,8 +51,8 @@ def model(rules: tuple = ()) -> CostModel:
         "in": WorkKind("in", "", Price(1)),
         "out": WorkKind("out", "", Price(1), takes_node_out=True),
     }
-    moves = {field: Move(field, "whole", True) for field in WHOLE}
-    moves |= {field: Move(field, "in" if field in IN_PLACE else "out", True) for field in NODES}
+    moves = {field: FieldMove(field, "whole", True) for field in WHOLE}
+    moves |= {field: FieldMove(field, "in" if field in IN_PLACE else "out", True) for field in NODES}
     return CostModel(work, moves, {}, Price(1, 1, 1, 1), rules=rules)
 
 

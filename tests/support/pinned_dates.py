@@ -114,11 +114,11 @@ def _pinned_head(pack: Path, pinned: dict) -> str:
 def _rules_of_new_releases(shipped: str, pinned: str) -> list[str]:
     """Return the files that the import added, for a product in which each release has rules of its own."""
     from supportable.authoring.importing.life_cycle_products import DATED_PRODUCTS
-    from supportable.policy.folders.entry_files import EntryFile
+    from supportable.policy.folders.entry_files import ReleaseFile
 
     if "\ndates_from:" not in f"\n{pinned}":
         return []
-    now, then = EntryFile(shipped), EntryFile(pinned)
+    now, then = ReleaseFile(shipped), ReleaseFile(pinned)
     templates = DATED_PRODUCTS[now.source["product"]].rules
     return [name.replace("<release>", entry["release"]) for entry in now.entries[len(then.entries) :] for name in templates]
 

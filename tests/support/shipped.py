@@ -19,7 +19,7 @@ from supportable.policy.engine import compile as compiler
 from supportable.policy.engine import topics
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.load import Pack
-from supportable.policy.vocabularies import add_stored
+from supportable.policy.vocabularies import add_stored_vocabularies
 
 CACHE = Path(os.environ["SUPPORTABLE_CACHE"])
 """The cache of this run."""
@@ -59,7 +59,7 @@ def share_packs() -> None:
     pack_cache.CacheEntries = _SharedEntries
     pack_cache.Cache.compiled = _share_results(pack_cache.Cache.compiled)
     pack_cache.Cache.whole = _share_results(pack_cache.Cache.whole)
-    compiler.code_of = pack_cache.code_of = cache(compiler.code_of.__wrapped__)
+    compiler.compile_source = pack_cache.compile_source = cache(compiler.compile_source.__wrapped__)
     topics.with_topics = remember(_share_equal_packs(topics.with_topics), size=4096)
     topics.compile_pack = remember(topics.compile_pack, size=512)
 
@@ -138,7 +138,7 @@ def _with_shipped_dates(folder: Path, examples: bool, *, asked: bool) -> Pack:
 
 
 def _parse(files, name: str, examples: bool = True, *, asked: bool = False) -> Pack:
-    add_stored(files)
+    add_stored_vocabularies(files)
     key = (tuple(files), name, examples, asked, tuple(added.digest for added in vocabulary.added_vocabularies()))
     if key not in _PARSED:
         _PARSED[key] = _parse_files(files, name, examples, asked=asked)

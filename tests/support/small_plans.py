@@ -13,7 +13,7 @@ from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
-from supportable.plan.model.cost_model import CHECK_WORK, CostModel, Move, Price, Rule, WorkKind
+from supportable.plan.model.cost_model import CHECK_WORK, CompatibilityRule, CostModel, FieldMove, Price, WorkKind
 from supportable.plan.search.search_space import CHECK_ONLY, RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level, Pack
 from supportable.policy.engine.compile import compile_pack
@@ -80,9 +80,9 @@ class _Draw(Random):
             # Only to what comes later in the drawn order, so that work never goes in a circle.
             resets = tuple(self.some(names[number + 1 :], 2)) if self.random() < 0.5 else ()
             later = FIELDS[name].comparable and self.random() < 0.3
-            moves[name] = Move(name, self.choice(["one", "two", "three"]), later, to, resets)
+            moves[name] = FieldMove(name, self.choice(["one", "two", "three"]), later, to, resets)
         rules = tuple(
-            Rule(f"rule-{number}", self.condition(None, 2, False), self.condition(None, 2, False), "because")
+            CompatibilityRule(f"rule-{number}", self.condition(None, 2, False), self.condition(None, 2, False), "because")
             for number in range(self.choice([0, 0, 1, 2]))
         )
         return CostModel(

@@ -24,7 +24,7 @@ from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE
 from supportable.policy.engine.compile import Compiled
-from supportable.policy.engine.topics import for_topics
+from supportable.policy.engine.topics import add_topic_packs
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.issuers import select_issuers
 from supportable.verdict.waivers import check_waivers
@@ -33,7 +33,7 @@ from supportable.verdict.waivers import check_waivers
 def judge_strictly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuery, issuers: Sequence[str] = ()) -> Judgement:
     """Return the strict verdicts for evidence, with its waivers applied. They assume nothing, and have no answer yet."""
     deployment = reading.deployment
-    packs = for_topics(packs, deployment)
+    packs = add_topic_packs(packs, deployment)
     # Waivers are looked up in all packs, so that one from a vendor who was not selected is still recognised.
     waivers = check_waivers(reading.waivers, [compiled.pack for compiled in packs], deployment.name, query)
     if issuers:

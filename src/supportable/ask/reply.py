@@ -38,7 +38,7 @@ from supportable.facts.deployment import Deployment
 from supportable.language.moves import is_move_finished
 from supportable.language.phrases import MOST_NODES, WHICH
 from supportable.policy.engine.compile import Compiled
-from supportable.policy.engine.topics import for_topics
+from supportable.policy.engine.topics import add_topic_packs
 from supportable.policy.question import PolicyQuery
 from supportable.redaction.text import redact
 from supportable.search.index import Index, NoFullTextSearchError
@@ -89,7 +89,7 @@ def reply(
         search_result = search(index, without(typed, parsed.repeated), question, limit=HITS_MAX, issuers=vendors)
     except NoFullTextSearchError:
         search_result = Found(query_of(typed), (), ())
-    compiled = list(for_topics(compiled, parsed.deployment))
+    compiled = list(add_topic_packs(compiled, parsed.deployment))
     asked = Asked(parsed, verdict.judgement, verdict.decision, search_result, compiled, index, question)
 
     # Choose the kind of reply. One on a single rule or on an upgrade replaces it, and a verdict is completed.

@@ -36,7 +36,7 @@ from supportable.ask.text.text_form import Form, asks_if_supported
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.evidence.phrases.features import read_words
-from supportable.policy.engine.topics import is_about_topics
+from supportable.policy.engine.topics import is_topic_pack
 from supportable.search.index import NoFullTextSearchError
 from supportable.search.ranking import as_shown, rules_of_documents
 
@@ -201,7 +201,7 @@ def _find_allowing_rule(asked: Asked) -> list[Rule]:
     # The check of a topic is `part_of` the rule that can be quoted.
     rule_id_by_check = {}
     for compiled_pack in asked.compiled:
-        if is_about_topics(compiled_pack.pack):
+        if is_topic_pack(compiled_pack.pack):
             rule_id_by_check.update({check.id: check.part_of for check in compiled_pack.pack.clauses})
     passed_rule_ids = [rule_id_by_check.get(check.clause) for check in asked.decision.passed_checks]
     rule_ids = [rule_id for rule_id in passed_rule_ids if rule_id]

@@ -35,7 +35,7 @@ from supportable.files.yaml_checks import Problems
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.folders.pack_writing import write_folder
-from supportable.policy.vocabularies import add_stored
+from supportable.policy.vocabularies import add_stored_vocabularies
 
 
 def import_dates(paths: Sequence[Path], folder: Path, retrieved: str, published: str | None = None, revision: str | None = None) -> str:
@@ -47,7 +47,7 @@ def import_dates(paths: Sequence[Path], folder: Path, retrieved: str, published:
     with Scope().activate():
         # The releases of a new life cycle would otherwise load only beside the `pack.yaml` that is yet to be written.
         if files := read_waiting_vocabulary(folder):
-            add_stored(files)
+            add_stored_vocabularies(files)
         if inputs := _read_own_inputs(paths):
             return import_own(inputs, folder, Dating(retrieved, published, revision))
         life_cycles = _read_life_cycles(paths, retrieved, has_date=published is not None)

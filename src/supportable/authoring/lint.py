@@ -57,8 +57,8 @@ from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack, select
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.folders.installed_dates import files_in_use, installed_dates
-from supportable.policy.folders.pack_files import BASE, SHIPPED, pack_folders, read_files, text_of
-from supportable.policy.load import compiled_packs, of_each
+from supportable.policy.folders.pack_files import BASE, SHIPPED, decode_pack_file, pack_folders, read_files
+from supportable.policy.load import compiled_packs, load_each
 from supportable.policy.packs import load_pack, load_upkeep, own_releases
 from supportable.policy.parsing.upkeep import Upkeep
 from supportable.policy.question import PolicyQuery
@@ -136,8 +136,8 @@ def policy_lint(
 
 def _load_with_upkeep(folders: Sequence[Path], load: Callable[[Path], Pack]) -> list[_LoadedPack]:
     """Load the packs and then their `upkeep.yaml`, or raise `PackError` with the problems of all."""
-    packs = of_each(folders, load)
-    upkeeps = of_each(zip(folders, packs, strict=True), lambda pair: load_upkeep(*pair))
+    packs = load_each(folders, load)
+    upkeeps = load_each(zip(folders, packs, strict=True), lambda pair: load_upkeep(*pair))
     return list(map(_LoadedPack, folders, packs, upkeeps))
 
 
@@ -243,7 +243,7 @@ def _check_pack(loaded: _LoadedPack) -> Checked:
 
 def _date_flaws(pack: Pack, folder: Path, severity: str) -> list[Flaw]:
     files = read_files(folder, ("clauses/*.yaml", "matrices/*.yaml", "topics/*.yaml", "cases/*.yaml"))
-    texts = [(name, text_of(name, data)) for name, data in files]
+    texts = [(name, decode_pack_file(name, data)) for name, data in files]
     releases = own_releases(files_in_use(folder))
     readers = [pack]
     # The other packs are loaded only if this one does not read all its end dates itself.

@@ -59,9 +59,9 @@ def diff_packs(before: str, after: str, as_of: str, form: str, width: int) -> Di
     from supportable.authoring.comparing.diff import pack_changes
     from supportable.authoring.comparing.diff_effects import pack_effects
     from supportable.policy.engine.topics import with_all_topics
-    from supportable.policy.pack_revisions import named_pack
+    from supportable.policy.pack_revisions import load_named_pack
 
-    packs = with_all_topics(named_pack(before)), with_all_topics(named_pack(after))
+    packs = with_all_topics(load_named_pack(before)), with_all_topics(load_named_pack(after))
     changes, effects = pack_changes(*packs), pack_effects(*packs, as_of)
     names = before, after
     report = (

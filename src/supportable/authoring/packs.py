@@ -19,7 +19,7 @@ from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.topics import with_all_topics
 from supportable.policy.folders.pack_files import pack_folders
-from supportable.policy.load import check_documents, compiled_packs, load_all_packs, of_each, prepare
+from supportable.policy.load import check_documents, compiled_packs, load_all_packs, load_each, prepare
 from supportable.policy.packs import load_pack, parse_files
 from supportable.policy.question import PolicyQuery
 
@@ -35,7 +35,7 @@ def policy_show(names: Sequence[str], packs: Sequence[Path | str], width: int, f
     """Return the named packs (all when none is named) as text, json or html."""
     from supportable.authoring.showing import pack_values, packs_report
 
-    selected_packs = of_each(named_folders(names, packs), without_examples)
+    selected_packs = load_each(named_folders(names, packs), without_examples)
     if form != "text":
         return pack_values.render_json(selected_packs) if form == "json" else pack_values.render_html(selected_packs)
     return "\n".join(packs_report.show(pack, width) for pack in selected_packs)
@@ -64,7 +64,7 @@ def named_folders(names: Sequence[str], packs: Sequence[Path | str]) -> list[Pat
 
 def named_packs(names: Sequence[str], packs: Sequence[Path | str]) -> list[Pack]:
     """Load packs by name or path, with their examples; raise `PackError` with the problems of all of them."""
-    return of_each(named_folders(names, packs), load_pack)
+    return load_each(named_folders(names, packs), load_pack)
 
 
 def run_examples(pack: Pack, mutate: bool = False) -> ExampleRun:

@@ -20,13 +20,13 @@ from supportable.evidence.opening.walking import LoadedFile, open_bundle
 from supportable.facts.dates import next_date
 from supportable.pages.words import counted
 from supportable.policy.engine.clauses import Pack
-from supportable.policy.folders.pack_files import PARTS, SHIPPED, Files, newer_than_shipped, revision_in, revision_of
+from supportable.policy.folders.pack_files import PACK_PARTS, SHIPPED, FileContents, advise_upgrade, revision_in, revision_of
 from supportable.policy.folders.pack_writing import write_folder
-from supportable.policy.folders.updates import RECEIPT, is_signed, readable_folder, receipt, set_aside
+from supportable.policy.folders.updates import RECEIPT, backup_path, is_signed, make_receipt, readable_folder
 from supportable.policy.packs import load_pack, parse_files
-from supportable.policy.vocabularies import add_stored
+from supportable.policy.vocabularies import add_stored_vocabularies
 
-_PARTS = ("pack.yaml", "upkeep.yaml", *PARTS)
+_PARTS = ("pack.yaml", "upkeep.yaml", *PACK_PARTS)
 _DATED = re.compile(r"\d{4}-\d\d-\d\d")
 _UNSIGNED = "This update is not signed. Answers that rely on it will say so."
 
@@ -51,7 +51,7 @@ def update_packs(source: Path, folder: Path, *, today: str, signed_by: str = "")
         for name, files in newer.items():
             packs[name] = dict(files)
             if signed_by:
-                packs[name][RECEIPT] = receipt(_files_to_parse(name, files), signed_by)
+                packs[name][RECEIPT] = make_receipt(_files_to_parse(name, files), signed_by)
         write_folder(folder, {f"{name}/{part}": data for name, files in packs.items() for part, data in files.items()}, replace=True)
         lines.append(f"{counted(len(newer), 'pack')} updated; `supportable policy update --undo` restores the built-in packs")
         if not signed_by:
@@ -95,7 +95,7 @@ def checked_packs(packs: Mapping[str, PackFiles], *, today: str) -> dict[str, Pa
             raise SupportableError(f"the pack `{name}` has the revision {revision}, which is after today ({today})", hint=hint)
     # One pack may use a value that another defines. Vocabulary errors are reported below, with their pack.
     with suppress(PackError):
-        add_stored(*(_files_to_parse(name, files) for name, files in packs.items()))
+        add_stored_vocabularies(*(_files_to_parse(name, files) for name, files in packs.items()))
     return {name: _load_and_check(name, files) for name, files in packs.items()}
 
 
@@ -106,7 +106,7 @@ def undo_updates(folder: Path) -> str:
         return "no updates are installed; the built-in packs are in use\n"
     names = sorted(pack.parent.name for pack in installed.glob("*/pack.yaml"))
     try:
-        for leftover in filter(Path.exists, (set_aside(folder), folder)):
+        for leftover in filter(Path.exists, (backup_path(folder), folder)):
             # Renamed first, so that an interruption leaves no pack without some of its rules.
             to_remove = folder.with_name(f".{folder.name}.removed")
             shutil.rmtree(to_remove, ignore_errors=True)
@@ -151,7 +151,7 @@ def _is_pack_file(path: PurePosixPath) -> bool:
     return any(len(path.parts) == pattern.count("/") + 1 and path.match(pattern) for pattern in _PARTS)
 
 
-def _files_to_parse(name: str, files: PackFiles) -> Files:
+def _files_to_parse(name: str, files: PackFiles) -> FileContents:
     return [(f"{name}/{part}", data) for part, data in files.items() if part != "upkeep.yaml"]
 
 
@@ -166,7 +166,7 @@ def _load_and_check(name: str, files: PackFiles) -> Pack:
     if not problems:
         return pack
     # Skip the general notice about a newer revision, and report the specific problem.
-    reported = [problem for problem in problems if problem not in newer_than_shipped(_files_to_parse(name, files), name)]
+    reported = [problem for problem in problems if problem not in advise_upgrade(_files_to_parse(name, files), name)]
     load_problems = [problem for problem in reported if problem.hint != STALE_EXAMPLE]
     if load_problems:
         message = f"this version of supportable cannot load the pack `{name}`"

@@ -24,8 +24,8 @@ from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.folders.pack_files import SHIPPED
-from supportable.policy.load import of_each
-from supportable.policy.parsing.date_references import with_dates
+from supportable.policy.load import load_each
+from supportable.policy.parsing.date_references import resolve_dates
 
 SYSTEMS = SHIPPED / "systems.yaml"
 _Entry = TypeVar("_Entry")
@@ -39,7 +39,7 @@ def load_work_lists(folder: Path) -> dict[str, list[Listed]]:
 def load_document_cases(folder: Path, pack: Pack) -> list[DocumentCase]:
     """Return the cases of a pack's documents, or raise `PackError` with the problems of all files."""
     files = sorted(folder.resolve().glob("cases/*.yaml"))
-    return [case for cases in of_each(files, partial(load_case_file, pack=pack)) for case in cases]
+    return [case for cases in load_each(files, partial(load_case_file, pack=pack)) for case in cases]
 
 
 def load_case_file(path: Path, pack: Pack) -> tuple[DocumentCase, ...]:
@@ -61,7 +61,7 @@ def load_scopes() -> tuple[Scope, ...]:
 def _load(path: Path, parse: Callable[[YamlNode, Problems], tuple[_Entry, ...]], name: str = "") -> tuple[_Entry, ...]:
     problems = Problems()
     file = name or path.name
-    tree, yaml_problems = parse_yaml_tree(with_dates(_read(path), file, (), problems), file)
+    tree, yaml_problems = parse_yaml_tree(resolve_dates(_read(path), file, (), problems), file)
     problems.extend(yaml_problems)
     entries = parse(tree, problems) if tree is not None else ()
     if problems:

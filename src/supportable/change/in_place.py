@@ -19,7 +19,7 @@ from supportable.evidence.names.keys import label
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import OS_RELEASE
 from supportable.pages.words import joined
-from supportable.policy.tables.procedures import Source
+from supportable.policy.tables.procedures import ProcedureSource
 from supportable.upgrades.checklist import make_checklist
 from supportable.upgrades.parts import REINSTALL, HopChain, Method, PrerequisiteState
 from supportable.upgrades.releases import release_name, releases_between
@@ -138,7 +138,7 @@ def _find_obstacle(upgrade: Upgrade, upgrade_path: HopChain) -> Ruling | None:
     return strictest(rulings)
 
 
-def _permission_against(source: Source) -> Permission:
+def _permission_against(source: ProcedureSource) -> Permission:
     return Permission.FORBIDDEN if source.vendor else Permission.DOUBTFUL
 
 

@@ -10,7 +10,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.problem import Problem
 from supportable.facts.fact import Absence, Value
 from supportable.facts.named_components import ResolvedComponent
-from supportable.policy.tables.procedures import Source
+from supportable.policy.tables.procedures import ProcedureSource
 from supportable.upgrades.checklist import UpgradeOutline
 from supportable.upgrades.parts import Prerequisite
 
@@ -62,7 +62,7 @@ class Reason(NamedTuple):
     fix: str | None = None
 
 
-def cite_as_reason(text: str, source: Source) -> Reason:
+def cite_as_reason(text: str, source: ProcedureSource) -> Reason:
     """Return a sentence of a procedure as a reason."""
     return Reason(text, source.name, source.address)
 

@@ -32,7 +32,7 @@ from supportable.facts.restating import restate
 from supportable.facts.updating import stated_fields
 from supportable.plan.model.program_limits import find_named_programs
 from supportable.policy.tables.platform_values import platform_values
-from supportable.policy.tables.procedures import Release
+from supportable.policy.tables.procedures import NumberedRelease
 from supportable.upgrades.releases import is_later, releases_for
 
 _FORMS_HINT = (
@@ -256,7 +256,7 @@ def _for_guests(change: Change) -> Change:
     return change
 
 
-def _releases_of_hypervisor(change: Change) -> tuple[Release, ...]:
+def _releases_of_hypervisor(change: Change) -> tuple[NumberedRelease, ...]:
     numbered = releases_for(HYPERVISOR_VERSION, change.facts)
     return numbered.releases if numbered is not None else ()
 

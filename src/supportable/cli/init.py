@@ -20,7 +20,7 @@ from supportable.errors import UsageError
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import OS_RELEASE
 from supportable.files.installation import shell_word
-from supportable.policy.tables.choices import asked_last
+from supportable.policy.tables.choices import last_questions
 
 if TYPE_CHECKING:
     from supportable.advisor import Advisor
@@ -111,7 +111,7 @@ def _find_questions(advisor: Advisor, reading: Reading, first_examples: Mapping[
     while question := advice.question:
         if question.takes_several or len(questions) >= QUESTIONS_MAX:
             break
-        if question.kind != "name" and any(question.text == entry.text for entry in asked_last()):
+        if question.kind != "name" and any(question.text == entry.text for entry in last_questions()):
             # Such a question only selects the faults to ask about. No rule needs it, and a sample would be a guess at the design.
             answers |= question.read(None)
             advice = advice._replace(answers=answers)

@@ -75,9 +75,9 @@ def _is_within(file: Path, paths: list[str]) -> bool:
 
 
 def _is_pack_file(file: Path, packs: list[str]) -> bool:
-    from supportable.policy.folders.pack_files import PARTS
+    from supportable.policy.folders.pack_files import PACK_PARTS
 
-    parts = (*PARTS, "pack.yaml", "upkeep.yaml", "sources.lock", "cases/*.yaml")
+    parts = (*PACK_PARTS, "pack.yaml", "upkeep.yaml", "sources.lock", "cases/*.yaml")
     return _is_within(file, packs) and any(map(file.match, parts))
 
 

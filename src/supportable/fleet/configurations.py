@@ -21,7 +21,7 @@ from supportable.facts.unsettled import list_unclear_inputs
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search.search_space import Atom
 from supportable.policy.engine.clauses import Pack, conditions_read, fields_read
-from supportable.policy.tables.procedures import Note, Procedure, UpgradePath, procedure_notes, procedures, upgrade_paths
+from supportable.policy.tables.procedures import Procedure, ProcedureNote, UpgradePath, procedure_notes, procedures, upgrade_paths
 from supportable.policy.tables.versions import fields_of_assumptions
 
 CODES_CACHED = 1 << 17
@@ -30,10 +30,10 @@ CODES_CACHED = 1 << 17
 
 def _fields_read_outside_clauses() -> set[str]:
     """Return the fields that select assumptions, upgrade paths and procedures."""
-    procedures_and_paths: list[Procedure | UpgradePath | Note] = [*procedures(), *upgrade_paths(), *procedure_notes()]
+    procedures_and_paths: list[Procedure | UpgradePath | ProcedureNote] = [*procedures(), *upgrade_paths(), *procedure_notes()]
     conditions = [condition for way in procedures_and_paths for condition in (way.before, way.after)]
     conditions += [note.requires for note in procedure_notes() if note.requires is not None]
-    with_steps: list[Procedure | Note] = [*procedures(), *procedure_notes()]
+    with_steps: list[Procedure | ProcedureNote] = [*procedures(), *procedure_notes()]
     for entry in with_steps:
         for step in entry.steps:
             conditions += step.when

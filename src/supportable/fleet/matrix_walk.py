@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.facts.conditions import Matrix
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
-from supportable.policy.engine.classes import Classes
+from supportable.policy.engine.classes import ValueClasses
 
 ENTRIES_MAX = 50_000
 """Above this number of entries, a matrix is better written as a formula."""
@@ -30,7 +30,7 @@ class Walk(NamedTuple):
     truth: int
 
 
-def walk_of(matrix: Matrix, classes: tuple[Classes, ...]) -> Walk | None:
+def walk_of(matrix: Matrix, classes: tuple[ValueClasses, ...]) -> Walk | None:
     """Return the tables of a matrix, or `None` if they would be too large."""
     all_rows = (1 << len(matrix.rows)) - 1
     start: _Masks = (all_rows, all_rows)
@@ -55,7 +55,7 @@ def walk_of(matrix: Matrix, classes: tuple[Classes, ...]) -> Walk | None:
     return Walk(_merge_states(transitions, truths, [column.size for column in classes]), truth=0)
 
 
-def _list_fitting_rows(matrix: Matrix, column_index: int, column: Classes) -> list[_Masks]:
+def _list_fitting_rows(matrix: Matrix, column_index: int, column: ValueClasses) -> list[_Masks]:
     """The rows whose cell is TRUE, and those whose cell is not FALSE, for each class of the column."""
     masks = []
     for number in range(column.size):

@@ -51,8 +51,8 @@ from supportable.fleet.support_levels import issuers_of_fleets
 from supportable.pages.levels import LEVELS
 from supportable.policy.engine.clauses import Pack, PackSelector
 from supportable.policy.engine.topics import with_topics
-from supportable.policy.load import compiled_packs, load_all_packs, narrowed, prepare
-from supportable.policy.pack_revisions import named_pack
+from supportable.policy.load import compiled_packs, load_all_packs, narrow_packs, prepare
+from supportable.policy.pack_revisions import load_named_pack
 
 if TYPE_CHECKING:
     from supportable.fleet.engines.snapshots import MomentTables
@@ -160,11 +160,11 @@ def _choose_packs(all_packs: Sequence[Pack], references: Sequence[str], document
 
     Each named pack (`PACK@REVISION`) replaces the pack in `all_packs` that has the same id.
     """
-    chosen_packs = [named_pack(reference) for reference in references]
+    chosen_packs = [load_named_pack(reference) for reference in references]
     replaced_ids = {pack.id for pack in chosen_packs}
     kept_packs = [pack for pack in all_packs if pack.id not in replaced_ids]
     revisions = [f"{reference} (revision {pack.revision})" for reference, pack in zip(references, chosen_packs, strict=True)]
-    return narrowed([*kept_packs, *chosen_packs], documents), ", ".join(revisions) or "the built-in packs"
+    return narrow_packs([*kept_packs, *chosen_packs], documents), ", ".join(revisions) or "the built-in packs"
 
 
 ROWS_COMPARED = 1_000_000

@@ -14,7 +14,7 @@ from __future__ import annotations
 from supportable.facts.fact import Value
 from supportable.facts.versions import VersionKey
 from supportable.fleet import sql_syntax
-from supportable.policy.engine.classes import UNKNOWN_CLASS, Classes
+from supportable.policy.engine.classes import UNKNOWN_CLASS, ValueClasses
 
 _CHAIN_MAX = 8
 """Up to this many bounds are tested one after the other."""
@@ -23,7 +23,7 @@ _Cases = list[tuple[str, int]]
 """Tests in SQL, each with the class of a value that passes it. The first that passes counts."""
 
 
-def class_code(classes: Classes, value: str | None, absent: str | None, order: str | None) -> str:
+def class_code(classes: ValueClasses, value: str | None, absent: str | None, order: str | None) -> str:
     """Return the expression for the class of a field's value.
 
     The arguments are SQL too: the `value`, the flag that it is `absent` (each `None` if the fleet has no such column), and what to

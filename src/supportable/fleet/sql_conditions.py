@@ -50,7 +50,7 @@ from supportable.fleet import sql_syntax
 from supportable.fleet.matrix_walk import walk_of
 from supportable.fleet.rows import absent_column, complete_column
 from supportable.fleet.sql_classes import class_code
-from supportable.policy.engine.classes import UNKNOWN_CLASS, Classes, classes_read
+from supportable.policy.engine.classes import UNKNOWN_CLASS, ValueClasses, classes_read
 
 _DEPTH_MAX = 20
 """A condition that is nested more deeply gets a column of its own."""
@@ -389,7 +389,7 @@ class Conditions:
         return least([_any_true(listed), _negate(_any_true(ruled_out))])
 
 
-def _pack_item_fields(classes_by_field: Mapping[str, Classes], columns: Columns) -> dict[str, _BitPosition]:
+def _pack_item_fields(classes_by_field: Mapping[str, ValueClasses], columns: Columns) -> dict[str, _BitPosition]:
     """Assign bits to the code of each field of an item, filling one word after the other."""
     places: dict[str, _BitPosition] = {}
     # For each listing: the word and the bit.

@@ -36,7 +36,7 @@ from supportable.plan.rewrite.statements import contents_of
 from supportable.plan.rewrite.topics import with_topic
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.steps import Solution
-from supportable.policy.engine.topics import unused
+from supportable.policy.engine.topics import unused_value
 from supportable.verdict.deciding import FactRef
 
 
@@ -98,8 +98,8 @@ def _write_values(old: str, path: Path, values: Mapping[FactRef, FactValue]) -> 
     for (field, item), value in values.items():
         if field not in TOPICS:
             continue
-        new = with_topic(new, path.name, field, unused(field) if value is None else value)
-        if unused(field) is ABSENT and value in (None, ABSENT):
+        new = with_topic(new, path.name, field, unused_value(field) if value is None else value)
+        if unused_value(field) is ABSENT and value in (None, ABSENT):
             dropped_topics.append((field, item))
     if dropped_topics:
         # A dropped topic may have no line of its own, because its number is a part of a release's name.

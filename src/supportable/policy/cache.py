@@ -21,8 +21,8 @@ from supportable.facts.dates import NO_DATE
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.shared_names import displaced_names
 from supportable.files.cache import PARSER_FOLDERS, PREBUILT, CacheEntries, dumps, fingerprint
-from supportable.policy.engine.clauses import Calendar, Pack, calendar_of, select
-from supportable.policy.engine.compile import Compiled, code_of, compile_pack, load, with_matrices
+from supportable.policy.engine.clauses import Pack, PackCalendar, calendar_of, select
+from supportable.policy.engine.compile import Compiled, compile_pack, compile_source, load_function, with_matrices
 from supportable.policy.engine.relevance import PackPrechecks, build_prechecks
 from supportable.policy.engine.topics import StoredRules, UnloadedRules
 from supportable.policy.folders.pack_files import SHIPPED
@@ -57,10 +57,10 @@ def _load_compiled(entries: CacheEntries, name: str) -> tuple[Compiled, Anything
     try:
         pack, constants, python, marshalled, extra = entries.load(name)
         if python != _PYTHON:
-            marshalled = marshal.dumps(code_of(entries.load(f"{name}-source")))
+            marshalled = marshal.dumps(compile_source(entries.load(f"{name}-source")))
             entries.save(name, (pack, constants, _PYTHON, marshalled, extra))
         code = marshal.loads(marshalled)  # noqa: S302 - only from a trusted file
-        return Compiled(pack=pack, code=code, constants=constants, run=load(code, constants)), extra
+        return Compiled(pack=pack, code=code, constants=constants, run=load_function(code, constants)), extra
     except Exception:  # a missing or damaged entry can raise anything, and is simply rebuilt
         return None
 
@@ -99,7 +99,7 @@ class Cache:
         self.folder = folder
         self._seen: dict[str, str] = {}
         self._entries: dict[object, CacheEntries] = {}
-        self._calendars: dict[CacheEntries, Calendar] = {}
+        self._calendars: dict[CacheEntries, PackCalendar] = {}
         self._forms: dict[tuple[CacheEntries, str], Compiled] = {}
 
     def compiled(self, folder: Path, documents: tuple[str, ...], as_of: str, known: str) -> Compiled:
@@ -155,18 +155,18 @@ class Cache:
                 entries.save(name, pack)
         return pack
 
-    def calendar(self, folders: Sequence[Path]) -> Calendar:
+    def calendar(self, folders: Sequence[Path]) -> PackCalendar:
         """Return the dates on which the clauses in force change in any of these packs."""
         calendars = [self._calendar(folder)[0] for folder in folders]
         as_of = {day for calendar in calendars for day in calendar.as_of}
         known = {day for calendar in calendars for day in calendar.known}
-        return Calendar(documents=(), clauses=(), as_of=tuple(sorted(as_of)), known=tuple(sorted(known)))
+        return PackCalendar(documents=(), clauses=(), as_of=tuple(sorted(as_of)), known=tuple(sorted(known)))
 
     def load_prechecks(self, folders: Sequence[Path], as_of: str, known: str) -> PackPrechecks | None:
         """Return the stored prechecks of these packs in folder order, or `None` if they were not used together before."""
         entries = self.entries(folders, shipped_parts=_PRECHECK_FOLDERS)
         days = entries.load("heads")
-        cached = _load_compiled(entries, _prechecks_name(days, as_of, known)) if isinstance(days, Calendar) else None
+        cached = _load_compiled(entries, _prechecks_name(days, as_of, known)) if isinstance(days, PackCalendar) else None
         if cached is None:
             return None
         questions, (heads, calendars) = cached
@@ -187,7 +187,7 @@ class Cache:
         for index, pack in enumerate(selected):
             if pack.set_aside:
                 calendar, _ = self._calendar(folders[index])
-                calendars[index] = calendar.left_out(as_of, known)
+                calendars[index] = calendar.keep_not_in_force(as_of, known)
         heads, questions = build_prechecks(selected)
         entries.save("heads", days)
         _save_compiled(entries, _prechecks_name(days, as_of, known), questions, (list(heads), calendars))
@@ -209,15 +209,15 @@ class Cache:
             self._entries[key] = CacheEntries(self.folder, sources, extra_inputs, variant=variant, seen=self._seen)
         return self._entries[key]
 
-    def _calendar(self, folder: Path) -> tuple[Calendar, Pack | None]:
+    def _calendar(self, folder: Path) -> tuple[PackCalendar, Pack | None]:
         """Return the calendar of a pack's clauses, and the whole pack if it had to be loaded for that."""
         with _scope_for(folder):
             entries, whole = self.entries((folder,)), None
         calendar = self._calendars.get(entries) or entries.load(folder.name)
-        if not isinstance(calendar, Calendar):
+        if not isinstance(calendar, PackCalendar):
             whole = self.whole(folder)
             undated = calendar_of(whole._replace(matrices=()))
-            calendar = undated._replace(as_of=(*undated.as_of, NO_DATE), asking=calendar_of(whole).asking)
+            calendar = undated._replace(as_of=(*undated.as_of, NO_DATE), with_dated_tables=calendar_of(whole).with_dated_tables)
             entries.save(folder.name, calendar)
         self._calendars[entries] = calendar
         return calendar, whole
@@ -233,7 +233,7 @@ def _scope_for(folder: Path) -> AbstractContextManager[None]:
     return nullcontext()
 
 
-def _prechecks_name(days: Calendar, as_of: str, known: str) -> str:
+def _prechecks_name(days: PackCalendar, as_of: str, known: str) -> str:
     return "heads-{}-{}".format(*days.period(as_of, known))
 
 

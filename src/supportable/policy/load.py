@@ -36,7 +36,7 @@ def load_packs(paths: Paths = ()) -> tuple[Pack, ...]:
     # Imported lazily for fast startup: `check` takes its packs from the cache.
     from supportable.policy.packs import load_pack
 
-    return tuple(of_each(_folders(as_paths("paths", paths)), load_pack))
+    return tuple(load_each(_folders(as_paths("paths", paths)), load_pack))
 
 
 def _folders(extra: Sequence[Path | str]) -> list[Path]:
@@ -45,7 +45,7 @@ def _folders(extra: Sequence[Path | str]) -> list[Path]:
     return pack_folders(tuple(Path(path) for path in extra))
 
 
-def of_each(packs: Iterable[_PackId], load: Callable[[_PackId], _Loaded]) -> list[_Loaded]:
+def load_each(packs: Iterable[_PackId], load: Callable[[_PackId], _Loaded]) -> list[_Loaded]:
     """Apply `load` to each pack, named by its folder or number; raise `PackError` with the problems of all packs."""
     loaded: list[_Loaded] = []
     problems: list[ErrorDetail] = []
@@ -98,14 +98,14 @@ def compiled_packs(question: PolicyQuery, about: Deployment | None = None, cache
             return prechecks.make_placeholder(number, open_pack)
         return open_pack()
 
-    packs = of_each(range(len(folders)), open_or_skip)
+    packs = load_each(range(len(folders)), open_or_skip)
     if should_save_prechecks:
         cache.save_prechecks(folders, as_of, known)
     check_documents(documents, [compiled.pack for compiled in packs])
     return [compiled for compiled in packs if _is_asked_for(compiled.pack, documents)]
 
 
-def opened_pack(folder: Path, question: PolicyQuery) -> Compiled:
+def load_compiled_pack(folder: Path, question: PolicyQuery) -> Compiled:
     """Return one pack, narrowed to the documents and dates of a question, from its cache where that holds it."""
     return Cache(question.cache).compiled(folder, question.documents, question.as_of, question.known)
 
@@ -113,10 +113,10 @@ def opened_pack(folder: Path, question: PolicyQuery) -> Compiled:
 def load_all_packs(extra: Sequence[Path | str], documents: Sequence[str], cache: Path | None = None) -> tuple[Pack, ...]:
     """Return the built-in packs and `extra` with all their dates and without examples, narrowed to `documents` (empty: all)."""
     folders = _folders(extra)
-    return narrowed(of_each(folders, Cache(cache).whole), documents)
+    return narrow_packs(load_each(folders, Cache(cache).whole), documents)
 
 
-def narrowed(packs: Sequence[Pack], documents: Sequence[str]) -> tuple[Pack, ...]:
+def narrow_packs(packs: Sequence[Pack], documents: Sequence[str]) -> tuple[Pack, ...]:
     """Return packs with only these documents and their clauses (all if empty); raise `UsageError` for an unknown document."""
     check_documents(documents, packs)
     if not documents:

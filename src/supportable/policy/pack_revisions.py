@@ -12,11 +12,11 @@ from pathlib import Path
 
 from supportable.errors import UsageError, nearest
 from supportable.policy.engine.clauses import Pack
-from supportable.policy.folders.pack_files import PARTS, pack_folders
+from supportable.policy.folders.pack_files import PACK_PARTS, pack_folders
 from supportable.policy.packs import load_pack, parse_files
 
 
-def named_pack(text: str) -> Pack:
+def load_named_pack(text: str) -> Pack:
     """Return the pack that `text` names; raise `UsageError` or `PackError`."""
     name, at, revision = text.rpartition("@")
     if not at:
@@ -69,5 +69,5 @@ def _read_revision(folder: Path, revision: str, text: str) -> list[tuple[str, by
 
 def _rank_file(path: Path) -> int | None:
     """Return the position of a file's kind in the order in which a pack is read, or `None` if it is no file of a pack."""
-    parts = enumerate(("pack.yaml", *PARTS))
+    parts = enumerate(("pack.yaml", *PACK_PARTS))
     return next((rank for rank, part in parts if path.match(part) and len(path.parts) == part.count("/") + 1), None)

@@ -20,9 +20,9 @@ from supportable.policy.engine.digests import digest_of
 from supportable.policy.engine.documents import DATES_UPDATED
 from supportable.policy.engine.topics import all_topic_clauses
 from supportable.policy.folders.installed_dates import files_in_use, has_installed_dates
-from supportable.policy.folders.pack_files import is_vocabulary, newer_than_shipped, text_of
+from supportable.policy.folders.pack_files import advise_upgrade, decode_pack_file, is_vocabulary
 from supportable.policy.folders.updates import is_unsigned_update
-from supportable.policy.vocabularies import add_stored, load_vocabularies
+from supportable.policy.vocabularies import add_stored_vocabularies, load_vocabularies
 
 if TYPE_CHECKING:
     from supportable.facts.conditions import Matrix
@@ -63,7 +63,7 @@ def load_upkeep(folder: Path, pack: Pack) -> Upkeep:
         return Upkeep()
     file = f"{folder.name}/{path.name}"
     try:
-        tree, yaml_problems = parse_yaml_tree(text_of(file, path.read_bytes()), file)
+        tree, yaml_problems = parse_yaml_tree(decode_pack_file(file, path.read_bytes()), file)
     except OSError as error:
         raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", hint="fix or remove the file") from None
     problems = Problems(yaml_problems)
@@ -84,7 +84,7 @@ def _blank_out(block: re.Pattern[str], text: str) -> str:
 
 def parse_files(files: list[tuple[str, bytes]], name: str, examples: bool = True, *, asked: bool = False) -> Pack:
     """Parse and type-check the files of one pack; raise `PackError` with all problems."""
-    add_stored(files)
+    add_stored_vocabularies(files)
     return load_with_displaced_fields(name, partial(_parse_rules, files, name, examples=examples, asked=asked))
 
 
@@ -93,8 +93,8 @@ def _parse_rules(files: list[tuple[str, bytes]], name: str, *, examples: bool, a
     from supportable.files.strict_yaml import parse_yaml_tree
     from supportable.files.yaml_checks import Problems
     from supportable.policy.engine.matrix_rules import without_copied_matrices
-    from supportable.policy.engine.typecheck import check
-    from supportable.policy.parsing.date_references import with_dates
+    from supportable.policy.engine.typecheck import check_pack
+    from supportable.policy.parsing.date_references import resolve_dates
     from supportable.policy.parsing.later_releases import leave_later_releases_open
 
     releases = own_releases(files)
@@ -103,14 +103,14 @@ def _parse_rules(files: list[tuple[str, bytes]], name: str, *, examples: bool, a
     for file, data in files:
         if is_vocabulary(file):
             continue
-        text = text_of(file, data)
+        text = decode_pack_file(file, data)
         if not examples and not asked:
             if file == f"{name}/asked.yaml":
                 continue
             text = _blank_out(_EXAMPLE_QUESTIONS, text)
         if not examples:
             text = _blank_out(_EXAMPLES, text)
-        tree, yaml_problems = parse_yaml_tree(with_dates(text, file, releases, problems), file)
+        tree, yaml_problems = parse_yaml_tree(resolve_dates(text, file, releases, problems), file)
         problems.extend(yaml_problems)
         if tree is not None:
             trees.append((file, tree))
@@ -118,11 +118,11 @@ def _parse_rules(files: list[tuple[str, bytes]], name: str, *, examples: bool, a
             problems.append(ErrorDetail("the file is empty", Place(file), "write a mapping, or remove the file"))
     pack = _parse_trees(trees, name, releases, problems, examples=examples)
     if pack is not None and not problems:
-        problems.extend(check(pack, Place(f"{name}/pack.yaml"), examples))
+        problems.extend(check_pack(pack, Place(f"{name}/pack.yaml"), examples))
     if problems or pack is None:
         if not problems:
             problems.add("the pack has no `pack.yaml`", Place(name))
-        raise PackError([*newer_than_shipped(files, name), *problems])
+        raise PackError([*advise_upgrade(files, name), *problems])
     pack = without_copied_matrices(_cite_date_updates(pack, releases))
     # The digests come first, as they must be those of the rules as written.
     return leave_later_releases_open(_with_digests(pack))
@@ -179,7 +179,7 @@ def own_releases(files: list[tuple[str, bytes]]) -> list[DatedRelease]:
 
     releases: list[DatedRelease] = []
     for file, data in files:
-        text = text_of(file, data) if is_vocabulary(file) else ""
+        text = decode_pack_file(file, data) if is_vocabulary(file) else ""
         if "releases" in text:
             tree, _ = parse_yaml_tree(text, file)
             if isinstance(tree, YamlMapping):

@@ -2,7 +2,7 @@
 
 A pack's *vocabulary* defines its fields, values, names and tables. The *catalogue* (`facts/catalogue.py`) holds those of all loaded
 packs. They come from three places: the built-in packs (`load_shipped`), a user's packs (`load_vocabularies`), and the copies of packs
-that a support case stores (`add_stored`).
+that a support case stores (`add_stored_vocabularies`).
 """
 
 from __future__ import annotations
@@ -23,9 +23,9 @@ from supportable.policy.folders.pack_files import (
     BASE,
     SHIPPED,
     VOCABULARY_PARTS,
-    Files,
+    FileContents,
+    advise_upgrade,
     is_vocabulary,
-    newer_than_shipped,
     pack_folders,
     pack_folders_in,
 )
@@ -108,7 +108,7 @@ def open_scope(extra: Sequence[Path | str]) -> Scope:
     return scope
 
 
-def add_stored(*packs: Files) -> None:
+def add_stored_vocabularies(*packs: FileContents) -> None:
     """Add the vocabularies among the files of packs, as a case has them. They do not replace the tables of a pack that is loaded."""
     known = {loaded.digest for loaded in vocabulary.all_vocabularies()}
     new = []
@@ -128,11 +128,11 @@ def add_stored(*packs: Files) -> None:
         vocabulary.add_vocabularies(vocabularies)
 
 
-def _read_files(folders: Sequence[str]) -> list[Files]:
+def _read_files(folders: Sequence[str]) -> list[FileContents]:
     return [files_in_use(Path(folder), VOCABULARY_PARTS) for folder in folders]
 
 
-def _parse(packs: Sequence[Files], *, words: bool = True, beside: Sequence[Vocabulary] = ()) -> list[Vocabulary]:
+def _parse(packs: Sequence[FileContents], *, words: bool = True, beside: Sequence[Vocabulary] = ()) -> list[Vocabulary]:
     # Only a vocabulary that is not in the cache needs YAML and the parser.
     from supportable.policy.parsing.parse_vocabulary import parse_vocabularies
 
@@ -144,7 +144,7 @@ def _parse(packs: Sequence[Files], *, words: bool = True, beside: Sequence[Vocab
         for files in packs:
             first_file, _ = files[0]
             if _pack_of(first_file) in faulty_packs:
-                upgrade_hints += newer_than_shipped(files, _pack_of(first_file))
+                upgrade_hints += advise_upgrade(files, _pack_of(first_file))
         raise PackError([*upgrade_hints, *error.problems]) from None
     return [loaded._replace(digest=_digest(files)) for loaded, files in zip(parsed, packs, strict=True)]
 
@@ -154,6 +154,6 @@ def _pack_of(file: str) -> str:
     return file.partition("/")[0]
 
 
-def _digest(files: Files) -> str:
+def _digest(files: FileContents) -> str:
     data = b"\0".join(data for name, data in files if is_vocabulary(name) or name.partition("/")[2] == "pack.yaml")
     return f"{crc32(data):08x}{adler32(data):08x}"

@@ -14,7 +14,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is, Order, Present, walk
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.policy.engine.documents import LookedFor
+from supportable.policy.engine.documents import MissingDocument
 from supportable.reference.fields import stems_in
 from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue, may_be_for
 from supportable.search.query import query_of
@@ -60,11 +60,11 @@ def coverage_of(catalogue: RuleCatalogue, product: Product | None = None, about:
     return Coverage(subjects, releases, tuple(dict.fromkeys(gap.text for gap in gaps)))
 
 
-def _gaps_for(product: Product | None, rules: Sequence[CatalogueEntry], catalogue: RuleCatalogue) -> list[LookedFor]:
+def _gaps_for(product: Product | None, rules: Sequence[CatalogueEntry], catalogue: RuleCatalogue) -> list[MissingDocument]:
     """Return the gaps of all packs that concern a product, beginning with the packs that hold its `rules`."""
     packs = {entry.pack.id: entry.pack for entry in (*rules, *catalogue.values())}
     rule_ids = {entry.clause.id for entry in rules}
-    gaps: list[LookedFor] = []
+    gaps: list[MissingDocument] = []
     for pack in packs.values():
         if product is None or pack.issuer == product.issuer:
             gaps += pack.looked_for
@@ -73,7 +73,7 @@ def _gaps_for(product: Product | None, rules: Sequence[CatalogueEntry], catalogu
     return gaps
 
 
-def _with_words(gaps: Sequence[LookedFor], words: str) -> list[LookedFor]:
+def _with_words(gaps: Sequence[MissingDocument], words: str) -> list[MissingDocument]:
     """Return the gaps that have some of the words or their synonyms in their text, fields or rules, those with the most first."""
     query = query_of(words)
     one_word_synonyms = [term for term in query.synonyms if " " not in term and term not in query.aliases]
@@ -114,7 +114,7 @@ def _describe_releases(rules: Sequence[CatalogueEntry], product: Product) -> str
     return "; ".join(ranges)
 
 
-def _is_about(gap: LookedFor, product: Product, rule_ids: set[str]) -> bool:
+def _is_about(gap: MissingDocument, product: Product, rule_ids: set[str]) -> bool:
     """Return whether a missing document names the product or would complete one of its rules, and is not for another product."""
     conditions = [condition for _, condition in gap.about]
     for condition in conditions:

@@ -22,7 +22,7 @@ from supportable.files.cache import code_folders, dumps
 from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.folders.pack_files import pack_folders
-from supportable.policy.load import of_each
+from supportable.policy.load import load_each
 from supportable.policy.question import PolicyQuery
 from supportable.search.documents import keys_of
 from supportable.search.entries import Entry, entries_of
@@ -153,7 +153,7 @@ class Index:
         if reuse and (file := entries.file(name)):
             database = sqlite3.connect(f"{file.absolute().as_uri()}?immutable=1", uri=True, check_same_thread=False)
         else:
-            database = _build_database(of_each(self._folders, self._cache.with_example_questions), model)
+            database = _build_database(load_each(self._folders, self._cache.with_example_questions), model)
             entries.write(name, database.serialize())
         # In a reference cycle, `__del__` could run after the connection has warned that it is open.
         closer = weakref.finalize(self, database.close)

@@ -1,7 +1,7 @@
 """Puts a procedure and its notes into the order of the work.
 
 A procedure has a vendor's steps for one change, such as a new operating system. Notes add what else that change needs, such as taking an
-application's node out of service first. Each line of a note arrives as a `Prerequisite`; steps and lines have a `Part` of the work.
+application's node out of service first. Each line of a note arrives as a `Prerequisite`; steps and lines have a `WorkPhase` of the work.
 """
 
 from __future__ import annotations
@@ -11,24 +11,24 @@ from itertools import groupby
 from typing import NamedTuple
 
 from supportable.policy.engine.fixes import Impact
-from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, NoteKind, Part, Procedure, Source, join_instructions
+from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, NoteKind, Procedure, ProcedureSource, WorkPhase, join_instructions
 from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, HopChain, Prerequisite, PrerequisiteState
 
 UNDESCRIBED_WORK = "Make this change on the node."
 """Stands between the halves of a note where no pack has a procedure."""
 
 LEFT_TO_THE_GUIDE = {
-    Part.WAIT: "After each machine, wait until the cluster is healthy again. Take the checks from the vendor's guide.",
-    Part.DATA: "Move the application's data. Take the method from its vendor's guide.",
-    Part.CLIENTS: "At the cutover, stop the old service, and point the clients to the new one. Take the method from the vendor's guide.",
-    Part.RETIRE: "Keep the old system stopped, with its disks, until the new one works. Take its removal from the vendor's guide.",
+    WorkPhase.WAIT: "After each machine, wait until the cluster is healthy again. Take the checks from the vendor's guide.",
+    WorkPhase.DATA: "Move the application's data. Take the method from its vendor's guide.",
+    WorkPhase.CLIENTS: "At the cutover, stop the old service, and point the clients to the new one. Take the method from the vendor's guide.",
+    WorkPhase.RETIRE: "Keep the old system stopped, with its disks, until the new one works. Take its removal from the vendor's guide.",
 }
 """Stands for a part that the work needs, and that no pack has for this system."""
 
 StepWork = tuple[Procedure | None, tuple[Prerequisite, ...]]
 """What the packs say about one step: its procedure, and the lines of its notes."""
 
-_AT_CUTOVER = (Part.DATA_LOSS, *PARTS_OF_A_MOVE)
+_AT_CUTOVER = (WorkPhase.DATA_LOSS, *PARTS_OF_A_MOVE)
 
 
 class Checklist(NamedTuple):
@@ -44,18 +44,18 @@ class UpgradeOutline(NamedTuple):
     """All that the packs say about a change that is shown outside a plan: its lines under their titles, and their sources."""
 
     sections: tuple[tuple[str, tuple[str, ...]], ...]
-    sources: tuple[Source, ...]
+    sources: tuple[ProcedureSource, ...]
 
 
-def list_needed_parts(procedure: Procedure | None, *, is_cluster: bool) -> tuple[Part, ...]:
+def list_needed_parts(procedure: Procedure | None, *, is_cluster: bool) -> tuple[WorkPhase, ...]:
     """Return what the checklist for a change of release must say. Work in place goes node by node, unless the cluster stops."""
     if procedure is not None and procedure.beside:
         return PARTS_OF_A_MOVE
     stops_cluster = procedure is not None and (procedure.rolling is False or procedure.impact is Impact.CLUSTER_STOP)
-    return (Part.WAIT,) if is_cluster and not stops_cluster else ()
+    return (WorkPhase.WAIT,) if is_cluster and not stops_cluster else ()
 
 
-def make_checklist(procedure: Procedure | None, prerequisites: Sequence[Prerequisite], needed: Collection[Part] = ()) -> Checklist:
+def make_checklist(procedure: Procedure | None, prerequisites: Sequence[Prerequisite], needed: Collection[WorkPhase] = ()) -> Checklist:
     """Return what the packs say about a change. A prerequisite that the facts contradict comes first, and one that is met is left out.
 
     The notes enclose the procedure: they take a node out of service before its work, and bring it back afterwards.
@@ -68,28 +68,33 @@ def make_checklist(procedure: Procedure | None, prerequisites: Sequence[Prerequi
     steps = procedure.steps if procedure else ()
     lacking = set(needed) - {step.part for step in steps} - {line.part for line in notes}
 
-    def procedure_lines(*parts: Part) -> list[str]:
+    def procedure_lines(*parts: WorkPhase) -> list[str]:
         stated = [step.on_condition(step.if_unknown) for step in steps if step.part in parts]
         return stated + [LEFT_TO_THE_GUIDE[part] for part in parts if part in lacking]
 
-    def note_lines(part: Part | None) -> list[str]:
+    def note_lines(part: WorkPhase | None) -> list[str]:
         return [line.says for line in notes if line.part is part]
 
     # A note that takes a node out of service needs some work to follow. A note on a new cluster (`beside`) is the work itself.
-    encloses_work = any(line.part is Part.DO and not line.beside for line in notes)
+    encloses_work = any(line.part is WorkPhase.DO and not line.beside for line in notes)
     undescribed = [UNDESCRIBED_WORK] if encloses_work and procedure is None else []
-    work = [*note_lines(Part.DO), *undescribed, *procedure_lines(Part.DO, Part.WAIT)]
-    closing = [*_list_last_note_first(notes, Part.WAIT, Part.THEN), *note_lines(None), *procedure_lines(Part.THEN)]
-    data = [*procedure_lines(Part.DATA), *_list_last_note_first(notes, Part.DATA)]
+    work = [*note_lines(WorkPhase.DO), *undescribed, *procedure_lines(WorkPhase.DO, WorkPhase.WAIT)]
+    closing = [*_list_last_note_first(notes, WorkPhase.WAIT, WorkPhase.THEN), *note_lines(None), *procedure_lines(WorkPhase.THEN)]
+    data = [*procedure_lines(WorkPhase.DATA), *_list_last_note_first(notes, WorkPhase.DATA)]
     return Checklist(
-        warnings=(*procedure_lines(Part.WARNING, Part.DATA_LOSS), *warnings),
-        before=(*unmet, *note_lines(Part.BEFORE), *procedure_lines(Part.BEFORE)),
-        do=(*work, *closing, *data, *procedure_lines(Part.CLIENTS), *note_lines(Part.CLIENTS)),
-        after=(*procedure_lines(Part.AFTER), *note_lines(Part.AFTER), *procedure_lines(Part.RETIRE), *note_lines(Part.RETIRE)),
+        warnings=(*procedure_lines(WorkPhase.WARNING, WorkPhase.DATA_LOSS), *warnings),
+        before=(*unmet, *note_lines(WorkPhase.BEFORE), *procedure_lines(WorkPhase.BEFORE)),
+        do=(*work, *closing, *data, *procedure_lines(WorkPhase.CLIENTS), *note_lines(WorkPhase.CLIENTS)),
+        after=(
+            *procedure_lines(WorkPhase.AFTER),
+            *note_lines(WorkPhase.AFTER),
+            *procedure_lines(WorkPhase.RETIRE),
+            *note_lines(WorkPhase.RETIRE),
+        ),
     )
 
 
-def _list_last_note_first(notes: Sequence[Prerequisite], *parts: Part) -> Iterator[str]:
+def _list_last_note_first(notes: Sequence[Prerequisite], *parts: WorkPhase) -> Iterator[str]:
     """Yield these parts of the notes. The note that begins first, such as an application's, finishes last."""
     wanted = (line for line in notes if line.part in parts)
     by_note = [list(lines) for _, lines in groupby(wanted, key=lambda line: line.source)]
@@ -101,7 +106,7 @@ def list_notes_for_last_hop(upgrade_path: HopChain) -> tuple[Prerequisite, ...]:
     """Return the notes of a way, without the work of its stops, which have procedures of their own."""
     last_hop_notes = upgrade_path.hops[-1].prerequisites if upgrade_path.hops else ()
     notes_of_stops = [line for line in upgrade_path.prerequisites if line not in last_hop_notes]
-    preparations = [line for line in notes_of_stops if line.part in (Part.WARNING, Part.BEFORE, None)]
+    preparations = [line for line in notes_of_stops if line.part in (WorkPhase.WARNING, WorkPhase.BEFORE, None)]
     return (*preparations, *last_hop_notes)
 
 
@@ -150,7 +155,7 @@ def _list_cutover(work: StepWork) -> Iterator[Prerequisite]:
     procedure, notes = work
     if procedure is not None:
         for step in procedure.steps:
-            kind = NoteKind.WARNING if step.part is Part.DATA_LOSS else NoteKind.PREREQUISITE
+            kind = NoteKind.WARNING if step.part is WorkPhase.DATA_LOSS else NoteKind.PREREQUISITE
             if step.part in _AT_CUTOVER:
                 yield Prerequisite(step.says, procedure.source, kind=kind, part=step.part, beside=True)
     yield from (note for note in notes if note.part in _AT_CUTOVER)

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.policy.engine.fixes import Impact
-from supportable.policy.tables.procedures import NoteKind, Part, Procedure, Source, UpgradePath
+from supportable.policy.tables.procedures import NoteKind, Procedure, ProcedureSource, UpgradePath, WorkPhase
 
 BACK_UP = "Back up, rehearse on a test system, and check that the cluster is healthy."
 """What every change of a cluster's release begins with."""
@@ -47,11 +47,11 @@ class Prerequisite(NamedTuple):
     """
 
     says: str
-    source: Source
+    source: ProcedureSource
     state: PrerequisiteState = PrerequisiteState.UNCHECKED
     found: str = ""
     kind: NoteKind = NoteKind.PREREQUISITE
-    part: Part | None = Part.BEFORE
+    part: WorkPhase | None = WorkPhase.BEFORE
     purchase: str = ""
     beside: bool = False
     """Whether it is work on a new cluster."""
@@ -67,9 +67,9 @@ class Prerequisite(NamedTuple):
             return f"Warning: {self.says}"
         if self.kind is NoteKind.WAY_BACK:
             return f"Way back: {self.says}"
-        if self.part in (Part.DO, Part.WAIT, Part.THEN, Part.DATA, Part.CLIENTS):
+        if self.part in (WorkPhase.DO, WorkPhase.WAIT, WorkPhase.THEN, WorkPhase.DATA, WorkPhase.CLIENTS):
             return f"During the work: {self.says}"
-        if self.part in (Part.AFTER, Part.RETIRE):
+        if self.part in (WorkPhase.AFTER, WorkPhase.RETIRE):
             return f"Afterwards: {self.says}"
         return self.says
 

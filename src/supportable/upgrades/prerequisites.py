@@ -10,7 +10,15 @@ from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Condition, Order
 from supportable.facts.scopes import KnownValues, atoms_of, fits, truth_for
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, any_of
-from supportable.policy.tables.procedures import Instruction, Note, NoteKind, Part, Procedure, join_instructions, procedure_notes
+from supportable.policy.tables.procedures import (
+    Instruction,
+    NoteKind,
+    Procedure,
+    ProcedureNote,
+    WorkPhase,
+    join_instructions,
+    procedure_notes,
+)
 from supportable.upgrades.parts import Prerequisite, PrerequisiteState
 from supportable.upgrades.releases import release_name
 
@@ -63,15 +71,15 @@ def prerequisites_of(
     return list(by_text.values())
 
 
-def _list_lines(note: Note, nodes: Sequence[KnownValues], situation: UpgradeSituation) -> Iterator[Prerequisite]:
+def _list_lines(note: ProcedureNote, nodes: Sequence[KnownValues], situation: UpgradeSituation) -> Iterator[Prerequisite]:
     """Yield the instructions of a note that concern these nodes."""
     state, contradicting = _check(note, nodes)
     for step in note.steps:
         fitted = _fit_instruction(step, nodes, situation)
         if fitted is None:
             continue
-        kind = NoteKind.WARNING if step.part in (Part.WARNING, Part.DATA_LOSS) else note.kind
-        if kind is NoteKind.PREREQUISITE and step.part is Part.BEFORE:
+        kind = NoteKind.WARNING if step.part in (WorkPhase.WARNING, WorkPhase.DATA_LOSS) else note.kind
+        if kind is NoteKind.PREREQUISITE and step.part is WorkPhase.BEFORE:
             yield Prerequisite(fitted.says, note.source, state, contradicting)
         elif state is not PrerequisiteState.MET:
             # Facts can rule out the other lines, but these never stop a change.
@@ -80,11 +88,11 @@ def _list_lines(note: Note, nodes: Sequence[KnownValues], situation: UpgradeSitu
 
 def without_migration_notes(prerequisites: Sequence[Prerequisite]) -> tuple[Prerequisite, ...]:
     """Return the notes for a new cluster that also concern a node which is reinstalled in its old one."""
-    others = (note for note in prerequisites if note.part is not Part.DATA_LOSS)
+    others = (note for note in prerequisites if note.part is not WorkPhase.DATA_LOSS)
     return tuple(note for note in others if note.kind is NoteKind.WARNING or note.state is PrerequisiteState.CONTRADICTED)
 
 
-def _check(note: Note, nodes: Sequence[KnownValues]) -> tuple[PrerequisiteState, str]:
+def _check(note: ProcedureNote, nodes: Sequence[KnownValues]) -> tuple[PrerequisiteState, str]:
     """Return the state of a note, and the facts that contradict it: one node is enough for that, and all must meet it."""
     if note.requires is None:
         return PrerequisiteState.UNCHECKED, ""

@@ -18,7 +18,7 @@ from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.short_term import short_term_releases
 from supportable.facts.truth import TRUE
 from supportable.facts.vocabulary import per_catalogue
-from supportable.policy.tables.procedures import NumberedReleases, Release, numbered_releases
+from supportable.policy.tables.procedures import NumberedRelease, NumberedReleases, numbered_releases
 
 RELEASE_FIELD_OF = {
     "workload.service_pack": WORKLOAD_RELEASE,
@@ -58,13 +58,13 @@ def is_next(field: str, known: KnownValues, target: Value | Absence) -> bool:
     return installed is not None and is_later(field, installed, target) and not releases_between(field, known, target)
 
 
-def later_releases(product: NumberedReleases, old: Value | Absence | None, new: Value | Absence) -> list[Release]:
+def later_releases(product: NumberedReleases, old: Value | Absence | None, new: Value | Absence) -> list[NumberedRelease]:
     """Return the releases after `old`, up to and including `new`."""
     after_old = (listed for listed in product.releases if is_later(product.field, old, listed.value))
     return [listed for listed in after_old if not is_later(product.field, new, listed.value)]
 
 
-def release_of(product: NumberedReleases, value: Value | Absence | None) -> Release | None:
+def release_of(product: NumberedReleases, value: Value | Absence | None) -> NumberedRelease | None:
     """Return the release that a version is, or is an update of: 8.0 for 8, 8.0 and 8.0.3."""
     # The added ".0" lets 8 match 8.0, and the final dots keep 8.10 from matching 8.1.
     return next((listed for listed in reversed(product.releases) if f"{value}.0.".startswith(f"{listed.value}.")), None)

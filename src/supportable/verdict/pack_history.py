@@ -18,7 +18,7 @@ from supportable.facts.conditions import All, InMatrix, Not, conjuncts, walk
 from supportable.facts.dates import ValidityPeriod, next_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import Truth
-from supportable.policy.engine.clauses import Calendar, Clause, Pack, calendar_of, matrices_read
+from supportable.policy.engine.clauses import Clause, Pack, PackCalendar, calendar_of, matrices_read
 from supportable.policy.engine.compile import (
     CODE_FALSE,
     CODE_TRUE,
@@ -27,7 +27,7 @@ from supportable.policy.engine.compile import (
     Listings,
     Outcomes,
     compile_pack,
-    ends_of,
+    rank_outcomes,
     with_matrices,
 )
 from supportable.policy.engine.evaluate import evaluate
@@ -52,7 +52,7 @@ class PackHistory:
         self._additions_by_clauses: dict[tuple[str, ...], Compiled] = {}
 
     @cached_property
-    def calendar(self) -> Calendar:
+    def calendar(self) -> PackCalendar:
         """The dates of the whole pack."""
         return calendar_of(self.whole)
 
@@ -191,7 +191,7 @@ def _combine(base: Compiled, additions: Compiled) -> Compiled:
             dropped_may_apply = any(all_codes[index] != NOT_APPLICABLE for index in dropped_indexes)
             if dropped_may_apply and not _has_decided_requirement(pack, codes):
                 return compile_in_full().run(values, listings)
-        return ends_of(pack, codes, base_result.applies or added_result.applies)
+        return rank_outcomes(pack, codes, base_result.applies or added_result.applies)
 
     return Compiled(pack=pack, code=run.__code__, constants={}, run=run)
 

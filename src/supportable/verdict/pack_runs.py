@@ -16,7 +16,7 @@ from supportable.policy.engine.compile import (
     Compiled,
     Listings,
     Outcomes,
-    ends_of,
+    rank_outcomes,
 )
 from supportable.policy.engine.evaluate import Evaluation, evaluate
 
@@ -58,7 +58,7 @@ def judge_by_reference(pack: Pack, deployment: Deployment) -> tuple[Outcomes, Ma
             applies = requires = Truth.UNKNOWN
         outcomes.append(_outcome(applies, requires, clause.judged))
         applied = applied or (clause.kind == "requirement" and applies is Truth.TRUE)
-    return ends_of(pack, outcomes, applied), errors
+    return rank_outcomes(pack, outcomes, applied), errors
 
 
 def outcome_of(clause: Clause, deployment: Deployment, matrices: tuple[Matrix, ...]) -> int:

@@ -11,7 +11,7 @@ from supportable.evidence.waiver import Waiver
 from supportable.facts.fact import Absence, Value
 from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack
-from supportable.policy.engine.compile import Compiled, Listings, Outcomes, ends_of
+from supportable.policy.engine.compile import Compiled, Listings, Outcomes, rank_outcomes
 from supportable.policy.question import PolicyQuery
 
 
@@ -93,7 +93,7 @@ def waive(compiled: Compiled, waiver_statuses: Iterable[WaiverStatus]) -> Compil
 
     def run(values: Mapping[str, Value | Absence], listings: Listings) -> Outcomes:
         outcomes = compiled.run(values, listings)
-        return ends_of(waived_pack, outcomes.outcomes, outcomes.applies)
+        return rank_outcomes(waived_pack, outcomes.outcomes, outcomes.applies)
 
     return compiled._replace(pack=waived_pack, run=run)
 

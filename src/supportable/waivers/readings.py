@@ -16,7 +16,7 @@ from typing import NamedTuple
 from supportable.facts.conditions import All, Condition, Matrix, Not
 from supportable.facts.deployment import Deployment
 from supportable.policy.engine.clauses import Clause, Level, Pack, Tier
-from supportable.policy.engine.compile import CODE_TRUE, CODE_UNKNOWN, NOT_APPLICABLE, Compiled, Outcomes, ends_of
+from supportable.policy.engine.compile import CODE_TRUE, CODE_UNKNOWN, NOT_APPLICABLE, Compiled, Outcomes, rank_outcomes
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding, Verdict, judge
 from supportable.verdict.pack_runs import evaluate_clause, judge_by_reference
@@ -191,7 +191,7 @@ class _VendorSearch:
                 outcomes, _ = judge_by_reference(pack, self.deployment)
             with_waivers = _waive_clauses(pack, waived)
             # Waiving a clause changes its cap but not its outcome.
-            results.append((with_waivers, ends_of(with_waivers, outcomes.outcomes, outcomes.applies)))
+            results.append((with_waivers, rank_outcomes(with_waivers, outcomes.outcomes, outcomes.applies)))
         return results
 
     def _choose_smallest_set(self, blocking: Sequence[BlockingRule], others: Sequence[str]) -> tuple[RuleChange, ...]:

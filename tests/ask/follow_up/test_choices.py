@@ -12,7 +12,7 @@ from supportable.ask.follow_up.choices import choices_for
 from supportable.ask.follow_up.next_question import questions_left
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fields import FIELDS
-from supportable.policy.tables.choices import asked_first, choices_of
+from supportable.policy.tables.choices import choices_of, first_questions
 
 BESIDE = (
     {},
@@ -36,7 +36,7 @@ def test_the_tables_name_fields_and_values_that_exist():
 @pytest.mark.parametrize("field", sorted(FIELDS))
 def test_each_choice_gives_distinct_facts(field):
     """For every field, each choice is parsed as its own facts, and no two choices have the same label."""
-    answers = {entry.field: None for entry in asked_first() if entry.field != field}
+    answers = {entry.field: None for entry in first_questions() if entry.field != field}
     judgement = Judgement(deployment_of("a", {}), (), "2026-12-18", "2026-12-18")
     question = next(questions_left(Answer(OPEN, "", questions=(OpenQuestion("?", (field,), ""),)), judgement, answers))
 

@@ -7,7 +7,7 @@ import pytest
 from shipped import shipped_packs
 from supportable.authoring.checks.date_flaws import copies_in, unread_release_flaws
 from supportable.files.yaml_checks import Problems
-from supportable.policy.parsing.date_references import with_dates
+from supportable.policy.parsing.date_references import resolve_dates
 from supportable.policy.tables.release_dates import dated_releases
 
 END = "@microsoft-lifecycle-data/windows-server-2022/support"
@@ -37,7 +37,7 @@ def copies(text):
 )
 def test_a_copy_is_found_and_its_reference_is_not(text):
     """Rows, examples and messages count, unless the document has its own dates."""
-    copied = with_dates(text, "file", (), Problems())
+    copied = resolve_dates(text, "file", (), Problems())
 
     assert [reference.removesuffix("+1") for reference in copies(copied)] == [END]
     assert copies(text) == copies(f"# Own dates: the vendor's.\n{copied}") == []
@@ -45,13 +45,13 @@ def test_a_copy_is_found_and_its_reference_is_not(text):
 
 def test_the_same_day_for_another_product_is_no_copy():
     """Many life cycles end on the same days."""
-    assert copies(with_dates(f'- {{nodes.os.release: rhel-9, until: "{END}"}}', "file", (), Problems())) == []
+    assert copies(resolve_dates(f'- {{nodes.os.release: rhel-9, until: "{END}"}}', "file", (), Problems())) == []
 
 
 def test_a_misspelt_reference_is_reported_with_its_line():
     """The hint names the nearest date."""
     problems = Problems()
-    with_dates(f'\nuntil: "{END}s"', "file", (), problems)
+    resolve_dates(f'\nuntil: "{END}s"', "file", (), problems)
 
     assert problems[0].place.line == 2 and "windows-server-2022/support" in problems[0].hint
 

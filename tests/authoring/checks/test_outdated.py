@@ -12,7 +12,7 @@ from supportable.authoring.checks.reading_flaws import tables_without_releases
 from supportable.facts.conditions import Every, InMatrix, Is, Matrix, Row
 from supportable.facts.dates import ValidityPeriod
 from supportable.facts.truth import FALSE, UNKNOWN
-from supportable.policy.engine.documents import LookedFor
+from supportable.policy.engine.documents import MissingDocument
 from supportable.policy.parsing.upkeep import DocumentSource, Upkeep
 
 DAY = "2026-01-01"
@@ -43,7 +43,7 @@ def test_a_supported_release_missing_from_a_table_is_an_error_in_a_built_in_pack
 
 def test_a_recorded_search_is_not_a_flaw():
     """A `looked_for` entry exempts the release and clause that it names, and no other release."""
-    sought = LookedFor("a newer copy", DAY, ((SYSTEM, Is(SYSTEM, ("rhel-10",))),), ("on-system",))
+    sought = MissingDocument("a newer copy", DAY, ((SYSTEM, Is(SYSTEM, ("rhel-10",))),), ("on-system",))
     cycles = life_cycle("rhel-8", "rhel-9", "rhel-10")
 
     assert flaws_by_pack([cycles, systems("rhel-8", "rhel-9")], {"own": Upkeep(looked_for=(sought,))}) == {}

@@ -11,7 +11,7 @@ import yaml
 from prerequisites import INPUTS
 from supportable.authoring.dates.commands import merged
 from supportable.authoring.dates.source import read_source
-from supportable.policy.folders.entry_files import EntryFile, end_of
+from supportable.policy.folders.entry_files import ReleaseFile, end_of
 from supportable.policy.folders.installed_dates import read_replacements
 from supportable.policy.folders.pack_files import SHIPPED
 
@@ -40,7 +40,7 @@ def write_source(folder, layout, form):
 
 
 def ends_in(text):
-    return {entry["row"]: (end_of(entry, "support"), end_of(entry, "extended")) for entry in EntryFile(text).entries}
+    return {entry["row"]: (end_of(entry, "support"), end_of(entry, "extended")) for entry in ReleaseFile(text).entries}
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)

@@ -11,8 +11,8 @@ from supportable.authoring.dates.commands import merged, unused_dates
 from supportable.authoring.dates.merging import Kind
 from supportable.authoring.dates.source import read_source
 from supportable.policy.folders.date_overrides import read_overrides
-from supportable.policy.folders.entry_files import EntryFile, end_of
-from supportable.policy.folders.installed_dates import apply_corrections, read_replacements, serialised
+from supportable.policy.folders.entry_files import ReleaseFile, end_of
+from supportable.policy.folders.installed_dates import apply_corrections, read_replacements, serialise_updates
 from supportable.policy.folders.pack_files import SHIPPED
 
 DAY = "2026-12-31"
@@ -47,7 +47,7 @@ def test_an_update_keeps_and_lists_the_corrections(source, file):
     installed = apply_corrections(read_replacements(file))
     update = merged(read_source(source), [SHIPPED / "canonical-ubuntu-lifecycle"], installed, today=DAY, confirmed=False)
     (replacement,) = update.replacements
-    entries = {entry["row"]: entry for entry in EntryFile(replacement.texts[replacement.file]).entries}
+    entries = {entry["row"]: entry for entry in ReleaseFile(replacement.texts[replacement.file]).entries}
     kept = {difference.override for difference in update.differences if difference.kind is Kind.OVERRIDDEN}
 
     assert {(row, end): end_of(entries[row], end) for row, end in CORRECTED} == CORRECTED
@@ -64,7 +64,7 @@ def test_dates_for_any_other_version_of_the_file_stay_unused():
 @pytest.mark.system("uses installed dates, which compiles all packs again")
 def test_dates_installed_before_a_correction_stay_in_use_and_get_it(process, tmp_path):
     with_mysql = read_replacements(INSTALLED.with_name("dates-installed-by-32a89f70.json"))
-    (tmp_path / "dates.json").write_text(serialised((*read_replacements(INSTALLED), *with_mysql)))
+    (tmp_path / "dates.json").write_text(serialise_updates((*read_replacements(INSTALLED), *with_mysql)))
     run = partial(process, SUPPORTABLE_DATES=str(tmp_path / "dates.json"), SUPPORTABLE_CACHE=str(tmp_path / "cache"))
     for release, end in (("22.04", "1 June 2027"), ("28.04", "1 December 2038")):
         (tmp_path / "a.yaml").write_text(f"os: Ubuntu {release}\nnodes: 3\n")

@@ -12,7 +12,7 @@ from supportable.authoring.importing.life_cycle_files import read_tree
 from supportable.authoring.importing.life_cycle_tables import release_entries
 from supportable.authoring.importing.life_cycles import parse_life_cycle
 from supportable.files.yaml_checks import Problems
-from supportable.policy.folders.entry_files import EntryFile
+from supportable.policy.folders.entry_files import ReleaseFile
 from supportable.policy.folders.installed_dates import apply_corrections, read_replacements
 from supportable.policy.folders.pack_files import SHIPPED
 
@@ -39,7 +39,7 @@ def reply(tmp_path):
 
 
 def read_marks(text):
-    return {entry["row"]: "short_term" in entry for entry in EntryFile(text).entries}
+    return {entry["row"]: "short_term" in entry for entry in ReleaseFile(text).entries}
 
 
 def test_an_update_sets_keeps_and_removes_the_mark(reply):

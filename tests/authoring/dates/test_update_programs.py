@@ -13,7 +13,7 @@ from supportable.authoring.dates import commands
 from supportable.authoring.dates.commands import install_dates, unused_dates, write_dates
 from supportable.authoring.dates.source import read_source
 from supportable.errors import SupportableError
-from supportable.policy.folders.installed_dates import PROGRAMS, Replacement, read_replacements
+from supportable.policy.folders.installed_dates import PROGRAMS, DateUpdate, read_replacements
 from supportable.policy.folders.installed_programs import read_renewed_programs
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.program_dates.loading import DATA
@@ -92,7 +92,7 @@ def test_later_shipped_dates_outrank_installed_ones():
     cycles = (Cycle("8.5", "2061-03-31"),)
     text = write_life_cycles({"tomcat": LifeCycle(cycles, "old", "2020-01-01"), "unknown": LifeCycle(cycles, "new", "2090-01-01")})
 
-    assert read_renewed_programs([Replacement(PROGRAMS, "", {PROGRAMS: text})]) == {}
+    assert read_renewed_programs([DateUpdate(PROGRAMS, "", {PROGRAMS: text})]) == {}
 
 
 def test_into_writes_the_cycles_beside_the_packs_of_a_checkout(tmp_path, monkeypatch):

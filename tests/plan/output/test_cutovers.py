@@ -11,7 +11,7 @@ from supportable import Advisor
 from supportable.evidence.plain_values import deployment_from
 from supportable.plan.library import plan_upgrade
 from supportable.plan.output.step_instructions import ASK_ABOUT_MOVE, FINISH_FIRST
-from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, Part
+from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, WorkPhase
 from supportable.upgrades.checklist import LEFT_TO_THE_GUIDE
 
 DAY = "2027-01-05"
@@ -56,8 +56,8 @@ WORK = {
     "hyper-v": ("Intel and AMD", "first stop the guest", "Move-VM", "compatibility off again", "Remove-Cluster"),
     "s2d": ("same computer name", "Get-StorageJob"),
     "db2": ("IBM requires a quorum device", "Restore", "qdevice HOST"),
-    "veritas": (ASK_ABOUT_MOVE, LEFT_TO_THE_GUIDE[Part.WAIT]),
-    "controllers": ("Add a member server", LEFT_TO_THE_GUIDE[Part.WAIT]),
+    "veritas": (ASK_ABOUT_MOVE, LEFT_TO_THE_GUIDE[WorkPhase.WAIT]),
+    "controllers": ("Add a member server", LEFT_TO_THE_GUIDE[WorkPhase.WAIT]),
     "server": tuple(LEFT_TO_THE_GUIDE[part] for part in PARTS_OF_A_MOVE),
 }
 advisor = cache(Advisor)

@@ -15,7 +15,7 @@ from supportable.facts.fact import Known
 from supportable.facts.truth import Truth
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
-from supportable.plan.model.cost_model import CostModel, Move, Price, Rule, WorkKind
+from supportable.plan.model.cost_model import CompatibilityRule, CostModel, FieldMove, Price, WorkKind
 from supportable.plan.model.parse_cost_model import EMPTY_MODEL, parse_overrides
 from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.path.path import plan_rollout
@@ -34,14 +34,14 @@ WORK = {
     "run": WorkKind("run", "", Price(1)),
 }
 MOVES = [
-    Move("workload.release", "easy", resets=("workload.service_pack", "nodes.workload_build")),
-    Move("workload.service_pack", "easy"),
-    Move("workload.build", "easy"),
-    Move("cluster.service", "easy", resets=("cluster.name",)),
-    Move("cluster.name", "easy", after=("cluster.service",)),
-    Move("nodes.os.release", "hard", resets=("nodes.os.edition", "nodes.workload_build")),
-    Move("nodes.os.edition", "hard"),
-    Move("nodes.workload_build", "easy"),
+    FieldMove("workload.release", "easy", resets=("workload.service_pack", "nodes.workload_build")),
+    FieldMove("workload.service_pack", "easy"),
+    FieldMove("workload.build", "easy"),
+    FieldMove("cluster.service", "easy", resets=("cluster.name",)),
+    FieldMove("cluster.name", "easy", after=("cluster.service",)),
+    FieldMove("nodes.os.release", "hard", resets=("nodes.os.edition", "nodes.workload_build")),
+    FieldMove("nodes.os.edition", "hard"),
+    FieldMove("nodes.workload_build", "easy"),
 ]
 MODEL = CostModel(WORK, {move.field: move for move in MOVES}, {}, Price(1, 1, 1, 1))
 
@@ -50,7 +50,9 @@ MODEL = CostModel(WORK, {move.field: move for move in MOVES}, {}, Price(1, 1, 1,
 def spaces(draw):
     """Generate a search space over a random pack, and a choice of values for some of its slots."""
     pack, deployment = draw(packs()), draw(deployments())
-    rule = Rule("r", Always(Truth.TRUE), Any((Not(Is("workload.service_pack", (3,))), Is("workload.release", ("2007", "2019")))), "made up")
+    rule = CompatibilityRule(
+        "r", Always(Truth.TRUE), Any((Not(Is("workload.service_pack", (3,))), Is("workload.release", ("2007", "2019")))), "made up"
+    )
     model = MODEL._replace(rules=draw(st.sampled_from([(), (rule,)])))
     space = SearchSpace(RequirementSet([compile_pack(pack)], Level.FULL, (), model.rules), deployment, model, certain=draw(st.booleans()))
     fields = [move.field for move in MOVES]
@@ -193,7 +195,7 @@ def test_an_intermediate_release_is_used_if_only_that_stays_at_the_level():
 
 def test_an_impossible_rollout_names_the_rule_and_the_work():
     """If the target breaks a rule in every order, there are no stages, and the rule is shown with the work that breaks it."""
-    rule = Rule("never", Always(Truth.TRUE), Not(Is("workload.release", ("2019",))), "made up")
+    rule = CompatibilityRule("never", Always(Truth.TRUE), Not(Is("workload.release", ("2019",))), "made up")
     requirement_set = _requirements(Order("workload.release", "at_least", "2003"), rules=(rule,))
     space = SearchSpace(requirement_set, _dag([OLD] * 2, workload_release="2007"), MODEL._replace(rules=(rule,)))
     path = plan_rollout(space, {("workload.release", None): "2019"})
@@ -206,7 +208,7 @@ def test_changes_that_a_rule_keeps_together_are_one_step():
     """Two values that are only valid together are changed in the same step."""
     both = Any((Is("workload.release", ("2007",)), Is("cluster.name", ("b",))))
     back = Any((Is("workload.release", ("2019",)), Is("cluster.name", ("a",))))
-    rules = (Rule("one", Always(Truth.TRUE), both, ""), Rule("other", Always(Truth.TRUE), back, ""))
+    rules = (CompatibilityRule("one", Always(Truth.TRUE), both, ""), CompatibilityRule("other", Always(Truth.TRUE), back, ""))
     deployment = _dag([OLD] * 2, workload_release="2007", cluster_name="a")
     space = SearchSpace(_requirements(Order("workload.release", "at_least", "2003"), rules=rules), deployment, MODEL._replace(rules=rules))
     path = plan_rollout(space, {("workload.release", None): "2019", ("cluster.name", None): "b"})
@@ -219,8 +221,8 @@ VALIDATED = Every("changes", Any((Not(Is("changes.change", ("kernel-drivers-chan
 
 def test_a_change_that_needs_validation_is_followed_by_a_validation_run():
     """After each node the deployment is below the level until the required validation run, and the change is recorded."""
-    recorded = Move("nodes.os.release", "hard", records="kernel-drivers-changed")
-    moves = {**MODEL.moves, VALIDATED_BY: Move(VALIDATED_BY, "run", to=("full-run",)), "nodes.os.release": recorded}
+    recorded = FieldMove("nodes.os.release", "hard", records="kernel-drivers-changed")
+    moves = {**MODEL.moves, VALIDATED_BY: FieldMove(VALIDATED_BY, "run", to=("full-run",)), "nodes.os.release": recorded}
     space = SearchSpace(_requirements(VALIDATED), _dag([OLD] * 3), MODEL._replace(moves=moves))
     path = plan_rollout(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
     check(space, path, {})

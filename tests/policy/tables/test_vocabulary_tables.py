@@ -30,7 +30,7 @@ from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.packs import load_pack
 from supportable.policy.parsing.parse_vocabulary import TABLES, parse_vocabularies
 from supportable.policy.tables.defaults import defaults
-from supportable.policy.tables.products import ending_of, minor_release_rules
+from supportable.policy.tables.products import find_expiry_phrase, minor_release_rules
 
 ROOT = Path(__file__).parents[3]
 REASONS = "says: a, why: b, source: c"
@@ -184,7 +184,7 @@ def test_every_end_of_support_message_has_a_wording_for_plans():
 
     assert len(rules) > 40
     # Plans do not look ahead to the end of a minor release.
-    assert {rule.id for rule in rules if not ending_of(rule.id)} == minor_release_rules()
+    assert {rule.id for rule in rules if not find_expiry_phrase(rule.id)} == minor_release_rules()
 
 
 def test_a_tier_that_depends_on_an_unknown_question_is_an_error(tmp_path):

@@ -21,9 +21,9 @@ from supportable.facts.scopes import atoms_of, fits, is_family_test
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, Compiled, Listings
-from supportable.policy.engine.documents import LookedFor
+from supportable.policy.engine.documents import MissingDocument
 from supportable.policy.engine.relevance import last_read_day
-from supportable.policy.engine.topics import for_topics, is_about_topics, only_topics, topics_of
+from supportable.policy.engine.topics import add_topic_packs, compile_topic_pack, is_topic_pack, topics_of
 from supportable.policy.tables.required_questions import involved_issuers
 from supportable.verdict.judge import judge
 from supportable.verdict.pack_runs import run_pack
@@ -45,7 +45,7 @@ class RuleContext(NamedTuple):
     read_by: frozenset[str] = frozenset()
     """The names of the readers that read a file completely."""
     cache: SharedCache | None = None
-    looked_for: tuple[LookedFor, ...] = ()
+    looked_for: tuple[MissingDocument, ...] = ()
     """The documents that any pack knows to be missing."""
     read_on: str = ""
     """The latest date on which a document was retrieved."""
@@ -179,7 +179,7 @@ def context_for_packs(
     running = _find_running(known)
 
     def make_context() -> RuleContext:
-        return _build_context(known, for_topics(packs, deployment), running, applying=applying, waivers=waivers)
+        return _build_context(known, add_topic_packs(packs, deployment), running, applying=applying, waivers=waivers)
 
     if memory is None or waivers or topics_of(known):
         context = make_context()
@@ -293,7 +293,7 @@ def _find_topic_packs_of_others(packs: Sequence[Compiled], involved: Collection[
         clauses = [clause for clause in compiled.pack.clauses if clause.part_of]
         if not clauses:
             continue
-        narrowed = compiled if is_about_topics(compiled.pack) else only_topics(compiled.pack, clauses)
+        narrowed = compiled if is_topic_pack(compiled.pack) else compile_topic_pack(compiled.pack, clauses)
         result, _ = run_pack(narrowed, known, collapsed_listings(known))
         if CODE_TRUE in result.outcomes or CODE_FALSE in result.outcomes:
             applying.append(narrowed)

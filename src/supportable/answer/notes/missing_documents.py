@@ -1,6 +1,6 @@
 """For uncovered points, lists the documents that do not address them and those that could not be found.
 
-A pack records the documents that were looked for in vain (`LookedFor`). For Pacemaker on RHEL 9 in guests of Proxmox, the answer names
+A pack records the documents that were looked for in vain (`MissingDocument`). For Pacemaker on RHEL 9 in guests of Proxmox, the answer names
 "a Proxmox statement on guest clusters". A missing document is listed only if it is about the uncovered point; being about this
 deployment is not enough. A "silent" clause is one that stays undecided whatever becomes known.
 """
@@ -15,12 +15,12 @@ from supportable.answer.parts import Passage
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.truth import TRUE
-from supportable.policy.engine.documents import LookedFor
+from supportable.policy.engine.documents import MissingDocument
 from supportable.policy.engine.evaluate import evaluate
 
 
 def find_missing_documents(
-    missing_documents: Sequence[LookedFor], deployment: Deployment, *, fields: Collection[str], silent: Sequence[ClauseOutcome]
+    missing_documents: Sequence[MissingDocument], deployment: Deployment, *, fields: Collection[str], silent: Sequence[ClauseOutcome]
 ) -> tuple[str, ...]:
     """Return the documents that are missing for open questions about `fields`, or for what the `silent` clauses leave open."""
     clauses = {outcome.clause.id for outcome in silent}
@@ -34,7 +34,7 @@ def cite_silent_documents(silent: Sequence[ClauseOutcome]) -> tuple[Passage, ...
     return tuple(reversed(by_document.values()))
 
 
-def would_cover(document: LookedFor, deployment: Deployment, field: str = "") -> bool:
+def would_cover(document: MissingDocument, deployment: Deployment, field: str = "") -> bool:
     """Return whether a missing document would be about this deployment or one of its nodes. With `field`, only that field is tested."""
     tests = [test for name, test in document.about if field in ("", name)]
     nodes = deployment.nodes
@@ -51,7 +51,7 @@ def would_cover(document: LookedFor, deployment: Deployment, field: str = "") ->
     return False
 
 
-def _would_answer(document: LookedFor, fields: Collection[str], *, clauses: set[str]) -> bool:
+def _would_answer(document: MissingDocument, fields: Collection[str], *, clauses: set[str]) -> bool:
     if document.clauses:
         return not clauses.isdisjoint(document.clauses)
     if document.differs:

@@ -48,7 +48,7 @@ from supportable.facts.truth import TRUE
 from supportable.facts.unsettled import find_doubted
 from supportable.facts.vocabulary import Vocabulary, use_only
 from supportable.policy.engine.clauses import fields_in
-from supportable.policy.tables.choices import Choice, asked_first, asked_last
+from supportable.policy.tables.choices import Choice, first_questions, last_questions
 from supportable.verdict.explain import Explainer
 from supportable.verdict.judge import Finding
 
@@ -234,7 +234,7 @@ def _ask_for_field(field: str, known: Mapping[str, Value | Absence], answer: Ans
 
 def _ask_about_design(known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> Iterator[NextQuestion]:
     """Yield the questions that no rule needs, but whose replies decide which traps are offered."""
-    for entry in asked_last():
+    for entry in last_questions():
         if entry.field not in known and fits(entry.when, known):
             question = _complete_question(OpenQuestion(entry.text, (entry.field,), ""), entry.field, known, answer, judgement)
             yield question._replace(text=entry.text, why="")
@@ -325,7 +325,7 @@ def _remaining_questions(answer: Answer, known: Mapping[str, Value | Absence], a
 def _list_opening_questions(answer: Answer, known: Mapping[str, Value | Absence]) -> Iterator[OpenQuestion]:
     """Yield the questions to ask before the operating system and cluster software, because they narrow those down."""
     if answer.only_rule is None and asks_for_identity(answer.questions):
-        yield from (OpenQuestion(entry.text, (entry.field,), "") for entry in asked_first() if fits(entry.when, known))
+        yield from (OpenQuestion(entry.text, (entry.field,), "") for entry in first_questions() if fits(entry.when, known))
 
 
 def rule_waiting_for(judgement: Judgement, field: str, involved: Collection[str]) -> str:

@@ -16,7 +16,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.scopes import atoms_of
 from supportable.policy.engine.clauses import fields_read
 from supportable.policy.engine.compile import Compiled
-from supportable.policy.engine.topics import for_topics
+from supportable.policy.engine.topics import add_topic_packs
 from supportable.policy.tables.defaults import defaults
 
 _PLATFORM_FIELDS = frozenset({"cluster.service", "nodes.hypervisor", "nodes.hypervisor_version", "nodes.cloud", "nodes.virtual"})
@@ -46,7 +46,7 @@ def _advice_about(point: set[str], decision: Decision, deployment: Deployment, p
     unmet = {advice.clause: advice for advice in decision.details.advice}
     if not unmet:
         return None
-    for compiled in for_topics(packs, deployment):
+    for compiled in add_topic_packs(packs, deployment):
         for clause in compiled.pack.clauses:
             if clause.id in unmet and not point.isdisjoint(fields_read(clause, compiled.pack.matrices)):
                 return unmet[clause.id]

@@ -14,7 +14,7 @@ from supportable.facts.conditions import All, Condition, Not, Present
 from supportable.facts.field_names import SERVICE
 from supportable.pages.words import joined
 from supportable.policy.engine.fixes import Impact
-from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, Note, Part, Procedure, procedure_notes, procedures
+from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, Procedure, ProcedureNote, WorkPhase, procedure_notes, procedures
 
 
 def procedure_flaws(folder: str) -> Iterator[Flaw]:
@@ -33,7 +33,7 @@ def procedure_flaws(folder: str) -> Iterator[Flaw]:
             )
 
 
-def list_required_parts(procedure: Procedure) -> tuple[Part, ...]:
+def list_required_parts(procedure: Procedure) -> tuple[WorkPhase, ...]:
     """Return the parts that the keys of a procedure call for."""
     if procedure.beside:
         return PARTS_OF_A_MOVE
@@ -41,10 +41,10 @@ def list_required_parts(procedure: Procedure) -> tuple[Part, ...]:
     if not (procedure.rolling or interrupts_each_node):
         return ()
     may_be_cluster = can_hold(All((procedure.before, Present(SERVICE))), {})
-    return (Part.WAIT,) if may_be_cluster else ()
+    return (WorkPhase.WAIT,) if may_be_cluster else ()
 
 
-def list_missing_parts(procedure: Procedure) -> list[Part]:
+def list_missing_parts(procedure: Procedure) -> list[WorkPhase]:
     """Return the required parts that neither a procedure has, nor a note that always goes with it."""
     missing = []
     for part in list_required_parts(procedure):
@@ -54,11 +54,11 @@ def list_missing_parts(procedure: Procedure) -> list[Part]:
     return missing
 
 
-def _has_part(entry: Procedure | Note, part: Part) -> bool:
+def _has_part(entry: Procedure | ProcedureNote, part: WorkPhase) -> bool:
     return any(step.part is part for step in entry.steps)
 
 
-def _always_goes_with(note: Note, procedure: Procedure) -> bool:
+def _always_goes_with(note: ProcedureNote, procedure: Procedure) -> bool:
     if note.field != procedure.field or note.beside != procedure.beside or note.most_nodes:
         return False
     return _implies(procedure.before, note.before) and _implies(procedure.after, note.after)

@@ -25,7 +25,7 @@ from supportable.facts.short_term import long_term_only
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.compile import CODE_FALSE
-from supportable.policy.engine.documents import LookedFor
+from supportable.policy.engine.documents import MissingDocument
 from supportable.policy.engine.evaluate import evaluate
 from supportable.verdict.pack_runs import outcome_of
 
@@ -49,7 +49,7 @@ class Subject(NamedTuple):
     clauses: tuple[tuple[Clause, Pack], ...]
 
 
-def release_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor] = ()) -> Iterator[Flaw]:
+def release_gaps(packs: Sequence[Pack], looked_for: Sequence[MissingDocument] = ()) -> Iterator[Flaw]:
     """Yield a note for each subject and the releases in support to which none of its clauses applies."""
     for field in RELEASES:
         supported = _find_supported_releases(field, packs)
@@ -64,7 +64,7 @@ def release_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor] = ()) ->
                 yield _flaw(NOTE, "release not covered", first, field, missing)
 
 
-def table_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor], severity: Mapping[str, str]) -> Iterator[Flaw]:
+def table_gaps(packs: Sequence[Pack], looked_for: Sequence[MissingDocument], severity: Mapping[str, str]) -> Iterator[Flaw]:
     """Yield a flaw for each subject whose tables name releases of a product and leave out one in support; `severity` is by pack."""
     for field in RELEASES:
         supported = _find_supported_releases(field, packs)
@@ -128,7 +128,7 @@ def _covers_release(table: Matrix, field: str, deployment: Deployment) -> bool:
     return False
 
 
-def _find_omitted(field: str, supported: Mapping[str, Deployment], covered: set[str], searches: Sequence[LookedFor]) -> list[str]:
+def _find_omitted(field: str, supported: Mapping[str, Deployment], covered: set[str], searches: Sequence[MissingDocument]) -> list[str]:
     """Return the uncovered releases of products that have a covered one, except those with a recorded search for a document."""
     families = {_family_number(field, release) for release in covered}
     missing = []
@@ -139,7 +139,7 @@ def _find_omitted(field: str, supported: Mapping[str, Deployment], covered: set[
     return missing
 
 
-def _recorded_searches(subject: Subject, looked_for: Sequence[LookedFor]) -> list[LookedFor]:
+def _recorded_searches(subject: Subject, looked_for: Sequence[MissingDocument]) -> list[MissingDocument]:
     clause_ids = {clause.id for clause, _ in subject.clauses}
     return [entry for entry in looked_for if not clause_ids.isdisjoint(entry.clauses)]
 

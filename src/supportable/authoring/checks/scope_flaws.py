@@ -22,12 +22,12 @@ from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.truth import TRUE
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.clauses import Clause, Example, Level, Pack, conditions_read, fields_in, fields_read
-from supportable.policy.parsing.upkeep import Reviewed
+from supportable.policy.parsing.upkeep import ReviewedValues
 
 _RELEASE_FIELDS = ("nodes.os.release", "workload.release")
 
 
-def scope_flaws(pack: Pack, reviewed: Sequence[Reviewed], check_deployment: Answering, *, day: str, severity: str) -> Iterator[Flaw]:
+def scope_flaws(pack: Pack, reviewed: Sequence[ReviewedValues], check_deployment: Answering, *, day: str, severity: str) -> Iterator[Flaw]:
     """Yield the flaws of all requirements that lower support. An example without its own date is checked on `day`."""
     for clause in pack.clauses:
         if clause.caps is None or clause.life_cycle or pack.tier(clause.caps).level is Level.FULL:

@@ -40,7 +40,7 @@ from supportable.facts.topic_fields import TopicValue, topic_definitions
 from supportable.facts.truth import FALSE, TRUE, Truth, negate
 from supportable.facts.vocabulary import table
 from supportable.policy.engine.clauses import Clause, Level, Pack
-from supportable.policy.engine.topics import unused, with_all_topics
+from supportable.policy.engine.topics import unused_value, with_all_topics
 
 _Fact = tuple[str, Value | Absence]
 
@@ -96,7 +96,7 @@ class Showable(NamedTuple):
     def _values(self, field: str) -> list[Value | Absence]:
         """Return the values that evidence can show for a field. A topic can also turn out to be unused."""
         values = [value for name, value in self.facts if name == field]
-        return [*values, unused(field)] if field in TOPICS else values
+        return [*values, unused_value(field)] if field in TOPICS else values
 
 
 class Reach(NamedTuple):

@@ -1,6 +1,6 @@
 """`policy update --dates`: takes newer release dates and builds from a source such as endoflife.date, and reports what changed.
 
-A pack (a folder of rules) has its dates in vocabulary files. `merge_source` computes each such file anew, as a `Replacement`.
+A pack (a folder of rules) has its dates in vocabulary files. `merge_source` computes each such file anew, as a `DateUpdate`.
 `install_dates` saves these in one file of the user's, which is laid over the packs when they load; `undo_dates` removes that file.
 `write_dates` edits the packs themselves. Nothing is written unless all packs load with the new dates.
 
@@ -37,14 +37,14 @@ from supportable.files.decoding import decode
 from supportable.files.save import save_files
 from supportable.pages.words import counted, day_in_words, joined
 from supportable.policy.folders.date_overrides import Override, read_overrides
-from supportable.policy.folders.entry_files import EntryFile
+from supportable.policy.folders.entry_files import ReleaseFile
 from supportable.policy.folders.installed_dates import (
     DATES_VARIABLE,
     PROGRAMS,
-    Replacement,
+    DateUpdate,
     apply_corrections,
     read_replacements,
-    serialised,
+    serialise_updates,
 )
 from supportable.policy.folders.installed_programs import read_renewed_programs
 from supportable.policy.folders.pack_files import VOCABULARY_PARTS, pack_folders, pack_folders_in, read_files
@@ -62,7 +62,7 @@ _HAS_IMPORTED_DATES = re.compile(rb"^(?:dates_from|builds):", re.M)
 class Update(NamedTuple):
     """The result of a merge, whose lists are filled file by file."""
 
-    replacements: list[Replacement]
+    replacements: list[DateUpdate]
     differences: list[Difference]
     updated: list[str]
     """The titles of the products whose dates were merged."""
@@ -92,11 +92,11 @@ def install_dates(data: SourceData, file: Path, updates: Sequence[Path], *, toda
     programs = {**shipped_table().life_cycles, **renewed}
     update = merged(data, pack_folders(tuple(updates)), apply_corrections(installed), programs, today=today, confirmed=confirmed)
     if renewed := renewed | update.programs:
-        update.replacements.append(Replacement(PROGRAMS, "", {PROGRAMS: write_life_cycles(renewed)}))
+        update.replacements.append(DateUpdate(PROGRAMS, "", {PROGRAMS: write_life_cycles(renewed)}))
     lines = _report(update, data)
     if tuple(update.replacements) != installed:
         _check_loading(update.replacements, updates, today)
-        _save({file: serialised(update.replacements)})
+        _save({file: serialise_updates(update.replacements)})
     if update.replacements:
         lines.append("These dates are not signed. Answers that rely on them say so in their footer.")
         lines.append("`supportable policy update --dates --undo` restores the dates of the packs.")
@@ -156,7 +156,7 @@ def unused_dates(file: Path | None, updates: Sequence[Path]) -> str:
 def merged(
     data: SourceData,
     folders: Sequence[Path],
-    installed: Sequence[Replacement],
+    installed: Sequence[DateUpdate],
     programs: Mapping[str, LifeCycle] = {},
     *,
     today: str,
@@ -179,7 +179,7 @@ def merged(
         elif data.products:
             texts |= _merge_dates(name, texts[name], data, overrides, update, today=today, confirmed=confirmed)
         if texts != unchanged:
-            update.replacements.append(Replacement(name, fingerprint(original), texts))
+            update.replacements.append(DateUpdate(name, fingerprint(original), texts))
     for product, life_cycle in programs.items():
         _merge_program(product, life_cycle, data, update, today=today, confirmed=confirmed)
     _check_acceptable(update, day)
@@ -248,9 +248,9 @@ def _dated_files(folders: Sequence[Path]) -> list[tuple[str, bytes]]:
     return [(name, data) for name, data in files if _HAS_IMPORTED_DATES.search(data)]
 
 
-def _entry_file(name: str, text: str) -> EntryFile:
+def _entry_file(name: str, text: str) -> ReleaseFile:
     try:
-        file = EntryFile(text)
+        file = ReleaseFile(text)
         if file.entries and {"product", "as_of"} <= file.source.keys():
             return file
     except (yaml.YAMLError, LookupError, AttributeError, TypeError, ValueError):
@@ -284,11 +284,11 @@ def _explain_doubts(update: Update, result: str) -> SupportableError | None:
     return SupportableError(message, hint=f"compare this with the vendor's pages, and add `--yes` to accept it; {result}")
 
 
-def _check_loading(replacements: Sequence[Replacement], packs: Sequence[Path], today: str) -> None:
+def _check_loading(replacements: Sequence[DateUpdate], packs: Sequence[Path], today: str) -> None:
     """Load all packs with the new dates, in another process because this one cannot unload the names and dates that it has."""
     with TemporaryDirectory() as scratch:
         file = Path(scratch) / "dates.json"
-        _save({file: serialised(replacements)})
+        _save({file: serialise_updates(replacements)})
         command = [sys.executable, "-P", "-m", trial.__name__, today, *map(str, packs)]
         environment = {**os.environ, DATES_VARIABLE: str(file)}
         process = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, check=False)

@@ -21,7 +21,7 @@ from supportable.authoring.dates.source import Cycle
 from supportable.authoring.importing.life_cycle_products import Product
 from supportable.authoring.importing.life_cycles import find_extension, limit_extension
 from supportable.policy.folders.date_overrides import Override
-from supportable.policy.folders.entry_files import Entry, EntryFile, end_of, set_end
+from supportable.policy.folders.entry_files import ReleaseEntry, ReleaseFile, end_of, set_end
 from supportable.policy.parsing.parse_shown_releases import BUILD
 from supportable.policy.tables.release_dates import OUT, SHORT_TERM, is_later_release, next_number, numbers_in
 from supportable.program_dates import records
@@ -65,7 +65,7 @@ class Difference(NamedTuple):
 class Merge:
     """One merge: `run`, called once, changes the file's entries in place. New dates count as known from the day `published`."""
 
-    def __init__(self, file: EntryFile, product: Product, overrides: Sequence[Override], *, published: str, today: str) -> None:
+    def __init__(self, file: ReleaseFile, product: Product, overrides: Sequence[Override], *, published: str, today: str) -> None:
         self._file, self._product, self._published, self._today = file, product, published, today
         self._overrides = {(override.release, override.date): override for override in overrides if override.product == product.name}
         self._previous_day = file.source["as_of"][:10]
@@ -76,7 +76,7 @@ class Merge:
 
     def run(self, cycles: Sequence[Cycle]) -> list[Difference]:
         """Merge the source's releases, and return the differences."""
-        matched_entries: list[Entry] = []
+        matched_entries: list[ReleaseEntry] = []
         for cycle in sorted(cycles, key=lambda cycle: numbers_in(cycle.name)):
             identifiers = self._product.translate(cycle.name, cycle.label)
             entries = self._entries_for(*identifiers) if identifiers else []
@@ -92,13 +92,13 @@ class Merge:
                 self._differences.append(Difference(Kind.MISSING, self._product, entry.get("row") or _release_of(entry)))
         return self._differences
 
-    def _is_in_support(self, entry: Entry) -> bool:
+    def _is_in_support(self, entry: ReleaseEntry) -> bool:
         if self._main_end not in entry.get("ends", {}):
             return False
         last_day = end_of(entry, self._main_end)
         return not last_day or last_day >= self._today
 
-    def _entries_for(self, release: str, service_pack: int | None) -> list[Entry]:
+    def _entries_for(self, release: str, service_pack: int | None) -> list[ReleaseEntry]:
         """Return the entries that a release of the source stands for: all, if it does not tell the product's service packs apart."""
         entries = [entry for entry in self._file.entries if _release_of(entry) == release]
         if not self._product.pattern:
@@ -123,8 +123,8 @@ class Merge:
             known_releases = [other for other in known_releases if numbers_in(other) < numbers_in(release)]
         return bool(known_releases) and is_later_release(release, known_releases)
 
-    def _add(self, cycle: Cycle, release: str, service_pack: int | None) -> Entry:
-        entry: Entry = {"id": release, "row": cycle.name} if self._file.family else {"release": release}
+    def _add(self, cycle: Cycle, release: str, service_pack: int | None) -> ReleaseEntry:
+        entry: ReleaseEntry = {"id": release, "row": cycle.name} if self._file.family else {"release": release}
         if service_pack is not None:
             # From now on, the original release must not cover its service packs.
             for original in self._entries_for(release, 0):
@@ -152,7 +152,7 @@ class Merge:
         until, support = cycle.ends.get(end), cycle.ends.get(self._main_end)
         return limit_extension(find_extension(until, support), support, self._product.addition_years) if end == EXTENDED else until
 
-    def _update(self, cycle: Cycle, entries: Sequence[Entry]) -> None:
+    def _update(self, cycle: Cycle, entries: Sequence[ReleaseEntry]) -> None:
         first = entries[0]
         if first.get(OUT, cycle.out) != cycle.out and not self._check_override(cycle, OUT, first[OUT], cycle.out):
             self._record(Kind.MOVED, cycle, OUT, first[OUT], cycle.out)
@@ -167,7 +167,7 @@ class Merge:
         for end in reversed(list(cycle.ends)):
             self._update_end(cycle, entries, end)
 
-    def _update_term(self, cycle: Cycle, entry: Entry) -> None:
+    def _update_term(self, cycle: Cycle, entry: ReleaseEntry) -> None:
         if cycle.short_term == (entry.get(SHORT_TERM) == "true"):
             return
         if cycle.short_term:
@@ -176,7 +176,7 @@ class Merge:
             del entry[SHORT_TERM]
         self._record(Kind.NOW_SHORT_TERM if cycle.short_term else Kind.NOW_LONG_TERM, cycle)
 
-    def _update_end(self, cycle: Cycle, entries: Sequence[Entry], end: str) -> None:
+    def _update_end(self, cycle: Cycle, entries: Sequence[ReleaseEntry], end: str) -> None:
         """Give one end of a release the source's date."""
         source_day = self._source_end(cycle, end)
         with_end = [entry for entry in entries if end in entry.get("ends", {})]
@@ -226,12 +226,12 @@ def classify_change(old_last_day: str | None, new_last_day: str | None, today: s
     return Kind.MOVED
 
 
-def _find_last_to_end(entries: Sequence[Entry], end: str) -> tuple[str | None, list[Entry]]:
+def _find_last_to_end(entries: Sequence[ReleaseEntry], end: str) -> tuple[str | None, list[ReleaseEntry]]:
     """Return the latest date for an end, and the entries that have it. A whole release ends with its last service pack."""
     days = [end_of(entry, end) for entry in entries]
     latest = max(filter(None, days), default=None)
     return latest, [entry for entry, day in zip(entries, days, strict=True) if day == latest]
 
 
-def _release_of(entry: Entry) -> str:
+def _release_of(entry: ReleaseEntry) -> str:
     return str(entry.get("id") or entry["release"])

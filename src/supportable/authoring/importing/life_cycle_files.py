@@ -18,7 +18,7 @@ from supportable.files.save import keep_copy, save_files
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import YamlNode
-from supportable.policy.folders.pack_files import PARTS, VOCABULARY_PARTS, Files
+from supportable.policy.folders.pack_files import PACK_PARTS, VOCABULARY_PARTS, FileContents
 from supportable.policy.folders.pack_writing import write_folder
 
 SIZE_MAX = 8 * 2**20
@@ -76,7 +76,7 @@ def save_pack(folder: Path, files: Mapping[str, str]) -> str:
         raise UsageError(f"`{folder}` already exists and is not an imported pack", hint="specify a folder that does not exist")
     contents = {folder / name: text.encode() for name, text in files.items()}
     hand_written = [file for file in contents if file.exists() and not _is_imported(file)]
-    existing = [file for part in PARTS for file in sorted(folder.glob(part))]
+    existing = [file for part in PACK_PARTS for file in sorted(folder.glob(part))]
     # These get a copy too: one may be the user's, begun as a copy of an imported file.
     outdated = [file for file in existing if file not in contents and _is_imported(file)]
     notes = []
@@ -93,7 +93,7 @@ def save_pack(folder: Path, files: Mapping[str, str]) -> str:
     return "".join(notes)
 
 
-def read_waiting_vocabulary(folder: Path) -> Files:
+def read_waiting_vocabulary(folder: Path) -> FileContents:
     """Return the files that name the releases of a new life cycle, in a folder that is not a pack yet."""
     if not _awaits_import(folder):
         return []

@@ -24,7 +24,7 @@ from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack, Tier, TopicRule
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document
-from supportable.policy.engine.topics import all_topic_clauses, ruling_of
+from supportable.policy.engine.topics import all_topic_clauses, describe_ruling
 from supportable.reference.life_cycles import life_cycles_in
 
 SCHEMA = "supportable/packs/1"
@@ -135,7 +135,7 @@ def _topic_clause_values(rule: TopicRule, clause: Clause) -> dict[str, Any]:
         **_clause_values(clause),
         "part_of": rule.part_of,
         "topics": {topic.removeprefix(TOPIC_PREFIX): label(topic) for topic in rule.required_topics},
-        "ruling": ruling_of(clause),
+        "ruling": describe_ruling(clause),
         "provided": rule.provided or None,
     }
 

@@ -24,7 +24,7 @@ from supportable.files.yaml_nodes import YamlList, YamlNode, YamlScalar
 from supportable.pages.words import source_age_in_words, wrap_lines
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.condition_words import condition_lines
-from supportable.policy.engine.topics import all_topic_clauses, ruling_of
+from supportable.policy.engine.topics import all_topic_clauses, describe_ruling
 from supportable.search.entries import rule_sentence
 from supportable.verdict.words import CONFIDENCE_WORDS, cite_clause
 
@@ -108,7 +108,7 @@ def _topic_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
         else:
             ruling = f"allowed, provided {clause.provided}" if clause.provided else "allowed"
         return _section("Topic rule", [ruling, f"part of {clause.part_of}"], width)
-    parts = [f"  {part.id} ({ruling_of(part)})" for part in pack.clauses if part.part_of == clause.id]
+    parts = [f"  {part.id} ({describe_ruling(part)})" for part in pack.clauses if part.part_of == clause.id]
     return ["", "Topics", *parts] if parts else []
 
 
@@ -160,7 +160,7 @@ def show(pack: Pack, width: int) -> str:
         lines += ["", *wrap_lines(f"{document.id}: {document.title} ({document.revision})", width, 0, 2)]
         for clause in (clause for clause in pack.clauses if clause.citation.document == document.id):
             lines += wrap_lines(f"{clause.id} ({clause.kind}): {rule_sentence(clause, pack)}", width, 2, 6)
-            lines += [f"    {part.id} ({ruling_of(part)})" for part in parts if part.part_of == clause.id]
+            lines += [f"    {part.id} ({describe_ruling(part)})" for part in parts if part.part_of == clause.id]
     return "\n".join(lines) + "\n"
 
 

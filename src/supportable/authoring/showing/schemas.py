@@ -17,7 +17,7 @@ from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD_BY_G
 from supportable.facts.conditions import OPERATORS, PARITIES
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.facts.schema import DIALECT, WORD, Schema, closed_object, deployment_schema, facts_schema, list_of, value_schema
-from supportable.policy.parsing.parse import CLAUSE, CLAUSE_FILE, HEAD, NEEDED_BY_KIND
+from supportable.policy.parsing.parse import CLAUSE, CLAUSE_FILE, NEEDED_BY_KIND, PACK_FILE
 from supportable.policy.parsing.parse_asked import ASKED_FILE
 from supportable.policy.parsing.parse_conditions import IF_EMPTY
 from supportable.policy.parsing.parse_matrices import MATRIX, ROW
@@ -97,7 +97,7 @@ def pack_schema() -> Schema:
         "then": {"$ref": "#/$defs/head"},
         "else": {"if": {"required": ["matrix"]}, "then": {"$ref": "#/$defs/matrix"}, "else": other_files},
         "$defs": {
-            "head": mapping(HEAD).schema,
+            "head": mapping(PACK_FILE).schema,
             "clauses": mapping(CLAUSE_FILE).schema,
             "vocabulary": vocabulary,
             "clause": _clause_schema(),

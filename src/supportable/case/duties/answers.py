@@ -34,7 +34,7 @@ from supportable.facts.fact import Source
 from supportable.facts.third_party import components_of, without_component
 from supportable.pages.status import LABELS, shown_status
 from supportable.policy.engine.compile import Compiled
-from supportable.policy.engine.topics import for_topics
+from supportable.policy.engine.topics import add_topic_packs
 from supportable.policy.question import PolicyQuery
 from supportable.redaction.text import redact_with_accounts
 from supportable.verdict.judge import Verdict, judge
@@ -151,7 +151,7 @@ def _make_answer(deployment: Deployment, packs: Sequence[Compiled], question: Po
 
 
 def _judge(deployment: Deployment, packs: Sequence[Compiled], question: PolicyQuery, waivers: Sequence[Waiver]) -> Judgement:
-    waiver_statuses = check_waivers(waivers, [compiled.pack for compiled in for_topics(packs, deployment)], deployment.name, question)
+    waiver_statuses = check_waivers(waivers, [compiled.pack for compiled in add_topic_packs(packs, deployment)], deployment.name, question)
     return make_judgement(deployment, packs, as_of=question.as_of, known=question.known, waivers=waiver_statuses)
 
 

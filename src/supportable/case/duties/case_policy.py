@@ -35,7 +35,7 @@ from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, truth_of
 from supportable.policy.engine.clauses import Level, Pack, select
 from supportable.policy.engine.compile import Compiled, compile_pack
 from supportable.policy.folders.pack_files import pack_folders
-from supportable.policy.load import compiled_packs, opened_pack
+from supportable.policy.load import compiled_packs, load_compiled_pack
 from supportable.policy.pack_copies import copy_pack, load_copy
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import Finding, Verdict
@@ -252,11 +252,11 @@ def stored_policy(store: Contents, opening: Mapping[str, Any], cache: Path | Non
     for entry in (*opening["packs"], *opening.get("other_packs", ())):
         folder = folder_by_id.get(entry["id"])
         if folder is not None and sha256(copy_pack(folder)).hexdigest() == entry["digest"]:
-            packs.append(opened_pack(folder, question))
+            packs.append(load_compiled_pack(folder, question))
             continue
         stored = select(load_copy(store.content(entry["digest"])), question.documents, question.as_of, question.known)
         if folder is not None and any(clause.kind == "duty" for clause in stored.clauses):
-            updated = with_installed_reading(stored, opened_pack(folder, question).pack, has_components="third_party" in opening)
+            updated = with_installed_reading(stored, load_compiled_pack(folder, question).pack, has_components="third_party" in opening)
             corrected |= {document for document, _ in _list_duty_meanings(stored) ^ _list_duty_meanings(updated)}
             stored = updated
         packs.append(compile_pack(stored))

@@ -20,7 +20,7 @@ from supportable.case.duties.actions import ACTS, HELP, PROVIDER
 from supportable.case.duties.rules import Duty
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
-from supportable.policy.engine.clauses import Clause, Level, Meaning
+from supportable.policy.engine.clauses import Clause, Level, TierDuty
 from supportable.verdict.judge import Finding, Verdict
 
 _IN_A_RELATED_CASE = ("case-open", "issue-related-to-workload")
@@ -29,9 +29,9 @@ SUPPORTED, LIMITED, NOT_SUPPORTED, OPEN = "supported", "limited", "not-supported
 _STATUS_OF_LEVEL = {Level.FULL: SUPPORTED, Level.LIMITED: LIMITED, Level.UNSUPPORTED: NOT_SUPPORTED}
 
 MEANS = {
-    SUPPORTED: (Meaning(PROVIDER, "must", HELP, _IN_A_RELATED_CASE),),
-    LIMITED: (Meaning(PROVIDER, "will-try", HELP, _IN_A_RELATED_CASE),),
-    NOT_SUPPORTED: (Meaning(PROVIDER, "may", "refuse-help"), Meaning("customer", "may", "change-deployment")),
+    SUPPORTED: (TierDuty(PROVIDER, "must", HELP, _IN_A_RELATED_CASE),),
+    LIMITED: (TierDuty(PROVIDER, "will-try", HELP, _IN_A_RELATED_CASE),),
+    NOT_SUPPORTED: (TierDuty(PROVIDER, "may", "refuse-help"), TierDuty("customer", "may", "change-deployment")),
 }
 """The default duties by level: full support means help, limited support an attempt to help, and no support no obligation."""
 
@@ -95,7 +95,7 @@ def _caps_support(finding: Finding) -> bool:
     return finding.outcome == "false" and bool(finding.clause.caps)
 
 
-def _find_tier_meanings(finding: Finding, status: str) -> Sequence[Meaning]:
+def _find_tier_meanings(finding: Finding, status: str) -> Sequence[TierDuty]:
     """Return the duties, if any, that the vendor defines for the tier at which a failed requirement caps support."""
     if not _caps_support(finding):
         return ()
@@ -104,14 +104,14 @@ def _find_tier_meanings(finding: Finding, status: str) -> Sequence[Meaning]:
     return tier.means if _STATUS_OF_LEVEL[tier.level] == status else ()
 
 
-def _drop_refusable(duties: Sequence[Duty], meanings: Sequence[Meaning]) -> list[Duty]:
+def _drop_refusable(duties: Sequence[Duty], meanings: Sequence[TierDuty]) -> list[Duty]:
     """Drop support's duties to do what it may now refuse: "may refuse-help" drops those to help."""
     allowed_acts = [meaning.act for meaning in meanings if meaning.modality == "may"]
     refusable = {ACTS[act].denies for act in allowed_acts if act in ACTS} - {""}
     return [duty for duty in duties if duty.clause.party != PROVIDER or duty.clause.act not in refusable]
 
 
-def _makes_redundant(duty: Duty, meaning: Meaning, status: str) -> bool:
+def _makes_redundant(duty: Duty, meaning: TierDuty, status: str) -> bool:
     """Whether a duty of the policy already says what the status would add, and is known to apply."""
     clause = duty.clause
     if duty.applies is not TRUE or (clause.party, clause.act) != (meaning.party, meaning.act):
@@ -124,7 +124,7 @@ def _makes_redundant(duty: Duty, meaning: Meaning, status: str) -> bool:
     return True
 
 
-def _make_clause(finding: Finding, meaning: Meaning) -> Clause:
+def _make_clause(finding: Finding, meaning: TierDuty) -> Clause:
     """Return the clause of a duty that follows from the status. It has the id and source of the finding's requirement."""
     clause = finding.clause._replace(kind="duty", requires=None, caps=None, until=(), our_reading=True)
     clause = clause._replace(party=meaning.party, modality=meaning.modality, act=meaning.act, when=meaning.when)

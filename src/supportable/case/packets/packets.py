@@ -45,7 +45,7 @@ from supportable.facts.truth import FALSE, TRUE
 from supportable.files.archive import build_zip
 from supportable.files.save import save_files
 from supportable.policy.engine.clauses import PARTIES
-from supportable.policy.engine.topics import for_topics, topics_of
+from supportable.policy.engine.topics import add_topic_packs, topics_of
 from supportable.verdict.judge import Verdict
 
 RECIPIENTS = tuple(party for party in PARTIES if party != "support-provider")
@@ -122,7 +122,7 @@ def _collect_rules(case: CaseFile) -> Rules:
     """Return the clauses whose facts a packet retains: those of the case's vendor, and the duties of the component's vendor."""
     vendor_rules = [
         (clause, compiled.pack.matrices)
-        for compiled in for_topics(case.policy.compiled, case.deployment)
+        for compiled in add_topic_packs(case.policy.compiled, case.deployment)
         for clause in compiled.pack.clauses
     ]
     makers = [compiled.pack for compiled in case.policy.others if compiled.pack.issuer == case.component.issuer]

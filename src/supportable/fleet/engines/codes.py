@@ -19,7 +19,7 @@ from numpy.typing import NDArray
 from supportable.errors import EngineError
 from supportable.facts.fact import Value
 from supportable.facts.fields import FIELDS
-from supportable.policy.engine.classes import UNKNOWN_CLASS, Classes
+from supportable.policy.engine.classes import UNKNOWN_CLASS, ValueClasses
 
 Codes = NDArray[Any]
 _MEMO_MAX = 1 << 17
@@ -83,7 +83,7 @@ class Coder:
     For "at least 100,000", it is [1, 2] and starts at 99,999.
     """
 
-    def __init__(self, classes: Classes) -> None:
+    def __init__(self, classes: ValueClasses) -> None:
         self.classes = classes
         self.kind = FIELDS[classes.field].kind
         self.type = smallest_type(classes.size)

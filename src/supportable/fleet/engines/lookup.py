@@ -68,7 +68,7 @@ from supportable.fleet.engines.lookup_steps import (
     Step,
     TableCodes,
 )
-from supportable.policy.engine.classes import Classes
+from supportable.policy.engine.classes import ValueClasses
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 
 GROUP_BYTES = 1 << 17
@@ -128,7 +128,7 @@ class Scope:
 
     def __init__(
         self,
-        classes: Mapping[str, Classes],
+        classes: Mapping[str, ValueClasses],
         matrices: Mapping[str, Matrix],
         above: Scope | None = None,
         slots: Mapping[Condition, tuple[str, int]] | None = None,

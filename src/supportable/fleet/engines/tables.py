@@ -47,7 +47,7 @@ from supportable.fleet.engines.lookup import Formula, Scope, formula_of, layer_o
 from supportable.fleet.engines.lookup_steps import Layer
 from supportable.fleet.engines.run_tables import ItemLayer, Run, Words
 from supportable.fleet.rows import absent_column, columns_read, complete_column
-from supportable.policy.engine.classes import Classes, classes_read
+from supportable.policy.engine.classes import ValueClasses, classes_read
 from supportable.policy.engine.clauses import Clause, Pack, conditions_read
 
 
@@ -62,7 +62,7 @@ class Tables(NamedTuple):
     clauses: tuple[str, ...]
     order: tuple[int, ...]
     columns: tuple[str, ...]
-    classes: Mapping[str, Classes]
+    classes: Mapping[str, ValueClasses]
     layer: Layer
     below: Mapping[str, ItemLayer]
     """The tables for the items of each listing, such as the nodes."""
@@ -191,7 +191,7 @@ def _list_count_bounds(conditions: list[Condition]) -> dict[str, tuple[int, ...]
 def _compile_item_layer(
     listing: str,
     slots: Mapping[Condition, tuple[str, int]],
-    classes: Mapping[str, Classes],
+    classes: Mapping[str, ValueClasses],
     matrices: Mapping[str, Anything],
     deployment_scope: Scope,
 ) -> ItemLayer:

@@ -18,7 +18,7 @@ from supportable.facts.scopes import topic_test
 from supportable.facts.topic_fields import Setting, TopicDefinition, TopicValue, topic_definitions
 from supportable.fleet.engines.columns import Columns, Flags, Rows, as_flags
 from supportable.fleet.rows import DOUBTS, topics_among
-from supportable.policy.engine.topics import unused
+from supportable.policy.engine.topics import unused_value
 
 
 def add_fields_of_topics(rows: Rows) -> None:
@@ -35,10 +35,10 @@ def add_fields_of_topics(rows: Rows) -> None:
 def mark_unused(whole: Columns, further_topics: Iterable[str]) -> None:
     """Mark the topics of a batch, and those in `further_topics`, as not used in the rows where they have no value and are not disputed."""
     for topic in topics_among((*whole.columns, *further_topics)):
-        if unused(topic) is False:
+        if unused_value(topic) is False:
             # The engines read a yes/no topic from one column.
             whole.replace_absent(topic, False)
-        whole.add(topic, unused(topic), np.ones(whole.rows, np.bool_))
+        whole.add(topic, unused_value(topic), np.ones(whole.rows, np.bool_))
 
 
 def _add_fields(definition: TopicDefinition, rows: Rows) -> None:

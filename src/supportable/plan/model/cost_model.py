@@ -20,8 +20,8 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, family_of
 from supportable.facts.short_term import short_term_releases
-from supportable.policy.tables.moves import Move as Move
-from supportable.policy.tables.moves import Rule as Rule
+from supportable.policy.tables.moves import CompatibilityRule as CompatibilityRule
+from supportable.policy.tables.moves import FieldMove as FieldMove
 
 PRICE_KEYS = ("effort", "downtime", "risk", "licence")
 """The keys of a price in cost files and in output, in the order of the fields of `Price`."""
@@ -67,11 +67,11 @@ class CostModel(NamedTuple):
     """
 
     work: Mapping[str, WorkKind]
-    moves: Mapping[str, Move]
+    moves: Mapping[str, FieldMove]
     unchangeable: Mapping[str, str]
     weights: Price
     name: str = "default"
-    rules: tuple[Rule, ...] = ()
+    rules: tuple[CompatibilityRule, ...] = ()
     identity_fields: tuple[str, ...] = ()
     usual_values: Mapping[str, tuple[Value | Absence, ...]] = MappingProxyType({})
     release_dates: Mapping[str, Mapping[Value, str]] = MappingProxyType({})
@@ -106,7 +106,7 @@ class CostModel(NamedTuple):
     def price_of_checking(self, field: str, value: Value | Absence) -> Price:
         return self.check_price.plus(self.work[UNUSUAL_WORK].price) if self.is_unusual(field, value) else self.check_price
 
-    def price(self, move: Move, old: Value | Absence | None, new: Value | Absence, known_distance: int | None = None) -> Price:
+    def price(self, move: FieldMove, old: Value | Absence | None, new: Value | Absence, known_distance: int | None = None) -> Price:
         """Return the price of a move from one value to another; `None` is an unknown one. `known_distance` overrides the computed one."""
         work = self.work[move.work]
         distance = distance_between(move.field, old, new) if known_distance is None else known_distance
@@ -115,7 +115,7 @@ class CostModel(NamedTuple):
         return work.price.plus(work.further.times(max(0, distance - 1)))
 
 
-def _is_in_force(rule: Rule, day: str, roadmap_day: str) -> bool:
+def _is_in_force(rule: CompatibilityRule, day: str, roadmap_day: str) -> bool:
     if not rule.before:
         return True
     is_about_minors = any(isinstance(part, Is) and part.field == OS_MINOR_RELEASE for part in walk(rule.requires))
@@ -168,10 +168,10 @@ def release_family(field: str, value: Value | Absence) -> object:
     return key[0] if isinstance(key, tuple) else None
 
 
-def can_reach(move: Move, old: Value | Absence | None, new: Value | Absence) -> bool:
+def can_reach(move: FieldMove, old: Value | Absence | None, new: Value | Absence) -> bool:
     """Return whether a move leads from one value to another.
 
-    >>> upgrade = Move("nodes.os.release", "upgrade", later=True)
+    >>> upgrade = FieldMove("nodes.os.release", "upgrade", later=True)
     >>> can_reach(upgrade, "rhel-8", "rhel-9"), can_reach(upgrade, "rhel-9", "rhel-8")
     (True, False)
     """
@@ -185,7 +185,7 @@ def can_reach(move: Move, old: Value | Absence | None, new: Value | Absence) -> 
     return new is not ABSENT and _is_upgrade(move, old, new)
 
 
-def _is_upgrade(move: Move, old: Value, new: Value) -> bool:
+def _is_upgrade(move: FieldMove, old: Value, new: Value) -> bool:
     """Whether `new` is a later value, or belongs to the family that replaces a discontinued one."""
     field = FIELDS[move.field]
     old_key, new_key = field.order_key(old), field.order_key(new)

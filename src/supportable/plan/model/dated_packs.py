@@ -10,7 +10,7 @@ from supportable.policy.cache import Cache
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import compiled_with_topics, with_topics
 from supportable.policy.folders.pack_files import pack_folders
-from supportable.policy.load import compiled_packs, narrowed
+from supportable.policy.load import compiled_packs, narrow_packs
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.pack_history import PackHistory
 
@@ -35,7 +35,9 @@ class PacksByDay:
             if issuers is None or compiled.pack.issuer in issuers:
                 if position not in self._dated:
                     full_pack = self._cache.whole(self._folders[position])
-                    (selected_pack,) = narrowed([full_pack], [doc.id for doc in full_pack.documents if doc.id in self.question.documents])
+                    (selected_pack,) = narrow_packs(
+                        [full_pack], [doc.id for doc in full_pack.documents if doc.id in self.question.documents]
+                    )
                     self._dated[position] = PackHistory(
                         with_topics(selected_pack, self._topics), self._load_even_if_skipped(position), None, self.question.known
                     )

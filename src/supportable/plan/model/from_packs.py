@@ -14,7 +14,16 @@ from supportable.facts.fields import Field
 from supportable.facts.vocabulary import SERIES, SHIPPED, added_vocabularies, all_names, tables_of_all_revisions
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.releases import with_release_dates
-from supportable.policy.tables.moves import CHANGES, COMPATIBILITY, SETTING, UPDATE, FieldChange, Move, Rule, resets_itself
+from supportable.policy.tables.moves import (
+    CHANGES,
+    COMPATIBILITY,
+    SETTING,
+    UPDATE,
+    CompatibilityRule,
+    FieldChange,
+    FieldMove,
+    resets_itself,
+)
 
 _KINDS_OF_SETTINGS = ("name", "boolean", "integer", "version")
 
@@ -34,7 +43,7 @@ def with_packs(prices: CostModel) -> CostModel:
     for name in moves:
         if resets_itself(name, moves):
             raise SupportableError(f"the `resets` of `{name}` form a cycle", hint="remove one of the `resets` from the pack's vocabulary")
-    rules: dict[str, Rule] = {rule.id: rule for table in tables_of_all_revisions(COMPATIBILITY) for rule in table}
+    rules: dict[str, CompatibilityRule] = {rule.id: rule for table in tables_of_all_revisions(COMPATIBILITY) for rule in table}
     model = prices._replace(
         moves=moves,
         unchangeable={change.field: change.given for change in changes if change.given},
@@ -76,9 +85,9 @@ def _fields_of_updates() -> dict[str, str]:
     return release_by_update
 
 
-def _default_move(field: Field, *, is_update: bool) -> Move:
+def _default_move(field: Field, *, is_update: bool) -> FieldMove:
     name = label(field.name)
     if is_update or field.kind == "version":
-        return Move(field.name, UPDATE, later=True, does=f"Update to {name} {{value}}")
+        return FieldMove(field.name, UPDATE, later=True, does=f"Update to {name} {{value}}")
     does = f"Enable {name} | Disable {name}" if field.kind == "boolean" else f"Set the {name} to {{value}}"
-    return Move(field.name, SETTING, does=does)
+    return FieldMove(field.name, SETTING, does=does)

@@ -11,9 +11,16 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, check_keys, date_of, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
-from supportable.plan.model.cost_model import CHECK_WORK, PRICE_KEYS, UNUSUAL_WORK, CostModel, Move, Price, Rule, WorkKind
+from supportable.plan.model.cost_model import CHECK_WORK, PRICE_KEYS, UNUSUAL_WORK, CompatibilityRule, CostModel, FieldMove, Price, WorkKind
 from supportable.policy.parsing.parse_entries import is_field
-from supportable.policy.parsing.parse_moves import MOVE_KEYS, field_list, parse_move, parse_rule_condition, parse_value_list, yes_of
+from supportable.policy.parsing.parse_moves import (
+    MOVE_KEYS,
+    parse_field_list,
+    parse_move,
+    parse_rule_condition,
+    parse_true_or_false,
+    parse_value_list,
+)
 from supportable.policy.tables.moves import resets_itself
 
 _TOP_KEYS = ("model", "weights", "work", "fields", "given", "first", "usual", "released", "rules")
@@ -52,7 +59,7 @@ def parse_overrides(tree: YamlNode, base: CostModel, problems: Problems) -> Cost
     kept_rules = [rule for rule in base.rules if rule.id not in new_ids]
     weights_node = tree.get("weights")
     weights = base.weights if weights_node is None else _parse_price(weights_node, problems)
-    identity_fields = base.identity_fields if tree.get("first") is None else field_list(tree, "first", problems)
+    identity_fields = base.identity_fields if tree.get("first") is None else parse_field_list(tree, "first", problems)
     return CostModel(
         work=work,
         moves=moves,
@@ -68,7 +75,7 @@ def parse_overrides(tree: YamlNode, base: CostModel, problems: Problems) -> Cost
 
 def _parse_moves_and_given(
     tree: YamlMapping, base: CostModel, work: dict[str, WorkKind], problems: Problems
-) -> tuple[dict[str, Move], dict[str, str]]:
+) -> tuple[dict[str, FieldMove], dict[str, str]]:
     """Return how each field is changed, and why the `given` fields cannot be. If a file lists a field as both, it is given."""
     moves, given = dict(base.moves), dict(base.unchangeable)
     for key, node in _section_entries(tree, "fields", problems):
@@ -114,7 +121,7 @@ def _parse_usual_values(tree: YamlMapping, problems: Problems) -> dict[str, tupl
     return usual
 
 
-def _parse_rules(tree: YamlMapping, problems: Problems) -> list[Rule]:
+def _parse_rules(tree: YamlMapping, problems: Problems) -> list[CompatibilityRule]:
     rules = []
     for key, node in _section_entries(tree, "rules", problems):
         if not isinstance(node, YamlMapping):
@@ -133,7 +140,9 @@ def _parse_rules(tree: YamlMapping, problems: Problems) -> list[Rule]:
         if before_node is not None:
             hint = "write the first date on which the rule no longer applies as YYYY-MM-DD"
             before = date_of(before_node, "`before` is not a date", hint, problems)
-        rules.append(Rule(id=key.text, applies=applies, requires=requires, why=why.text if why is not None else "", before=before))
+        rules.append(
+            CompatibilityRule(id=key.text, applies=applies, requires=requires, why=why.text if why is not None else "", before=before)
+        )
     return rules
 
 
@@ -151,7 +160,9 @@ def _parse_work(tree: YamlMapping, problems: Problems) -> dict[str, WorkKind]:
             says=says.text if says else "",
             price=_parse_price(price_table, problems),
             further=_parse_price(further, problems) if further is not None else Price(),
-            takes_node_out=yes_of(node, "takes_node_out", "write `takes_node_out: true` if the work takes a node offline", problems),
+            takes_node_out=parse_true_or_false(
+                node, "takes_node_out", "write `takes_node_out: true` if the work takes a node offline", problems
+            ),
         )
     for special, general in _SPECIAL_CASES.items():
         if general in work:
@@ -175,7 +186,7 @@ def _parse_price(node: YamlNode, problems: Problems) -> Price:
     return Price(*(points.get(name, 0) for name in PRICE_KEYS))
 
 
-def _parse_field_move(key: YamlScalar, node: YamlNode, work: dict[str, WorkKind], problems: Problems) -> Move | None:
+def _parse_field_move(key: YamlScalar, node: YamlNode, work: dict[str, WorkKind], problems: Problems) -> FieldMove | None:
     if not isinstance(node, YamlMapping):
         problems.add(f"the entry for `{key.text}` must be a mapping", node.place, "write `{work: ...}`")
         return None

@@ -17,7 +17,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.truth import TRUE
-from supportable.plan.model.cost_model import CostModel, Move, Rule
+from supportable.plan.model.cost_model import CompatibilityRule, CostModel, FieldMove
 from supportable.policy.engine.clauses import Pack, matrices_read
 from supportable.policy.tables.procedures import NumberedReleases, all_numbered_releases, numbered_releases
 from supportable.policy.tables.products import all_minor_releases, minor_releases
@@ -46,11 +46,11 @@ def with_release_dates(model: CostModel) -> CostModel:
     return model._replace(release_dates=released, rules=(*model.rules, *rules))
 
 
-def _forbid(name: str, unreleased: Condition, fields: Iterable[str], before: str = "") -> Rule:
+def _forbid(name: str, unreleased: Condition, fields: Iterable[str], before: str = "") -> CompatibilityRule:
     """Return a rule against an unreleased version, for every item that has these fields. It ends on the date `before`, if any."""
     listing = next(filter(None, (FIELDS[field].listing for field in fields)), None)
     requires = Not(unreleased) if listing is None else Every(listing, Not(unreleased))
-    return Rule(name, Always(TRUE), requires, "Only released versions can be installed", before=before)
+    return CompatibilityRule(name, Always(TRUE), requires, "Only released versions can be installed", before=before)
 
 
 def with_releases(model: CostModel, packs: Iterable[Pack]) -> CostModel:
@@ -64,7 +64,7 @@ def with_releases(model: CostModel, packs: Iterable[Pack]) -> CostModel:
         if product.work in model.work and product.field not in model.unchangeable and product.field not in model.moves:
             is_shared = len(numbered_releases(product.field)) > 1
             name = f"{label(product.field)} {{value}}" if is_shared else product.name.replace("{release}", "{value}")
-            moves[product.field] = Move(product.field, product.work, later=True, does=f"Upgrade to {name}")
+            moves[product.field] = FieldMove(product.field, product.work, later=True, does=f"Upgrade to {name}")
     rules = (*model.rules, *_tie_versions_to_products(products), *_forbid_unreleased(packs), *_forbid_later_minors(model.roadmap_day))
     return model._replace(moves={**moves, **model.moves}, rules=rules, listed_only=frozenset(moves))
 
@@ -100,14 +100,14 @@ def choose_new_minors(choice: Mapping[FactRef, Value | Absence], day: str) -> It
             yield (OS_MINOR_RELEASE, node), newest
 
 
-def _forbid_later_minors(day: str) -> Iterator[Rule]:
+def _forbid_later_minors(day: str) -> Iterator[CompatibilityRule]:
     for minors in all_minor_releases():
         for os_release, newest in find_newest_minors(minors, as_of=day).items():
             later = All((Is(OS_RELEASE, (os_release,)), Order(OS_MINOR_RELEASE, "above", newest)))
             yield _forbid(f"{os_release} after {newest}", later, (OS_MINOR_RELEASE,))
 
 
-def _forbid_unreleased(packs: Iterable[Pack]) -> Iterator[Rule]:
+def _forbid_unreleased(packs: Iterable[Pack]) -> Iterator[CompatibilityRule]:
     """Yield a rule for each table in which a pack lists what is not released yet."""
     for pack in packs:
         for clause in pack.clauses:
@@ -121,7 +121,7 @@ def _forbid_unreleased(packs: Iterable[Pack]) -> Iterator[Rule]:
                     yield _forbid(table.id, Any(conditions), table.columns)
 
 
-def _tie_versions_to_products(products: tuple[NumberedReleases, ...]) -> Iterator[Rule]:
+def _tie_versions_to_products(products: tuple[NumberedReleases, ...]) -> Iterator[CompatibilityRule]:
     """Yield rules against another product's version, where products share a field as hypervisors do."""
     for number, product in enumerate(products):
         own_versions = [release.value for release in product.releases]
@@ -132,4 +132,4 @@ def _tie_versions_to_products(products: tuple[NumberedReleases, ...]) -> Iterato
             fits_product: Condition = Any((Not(product.when), Not(Is(product.field, tuple(foreign_versions)))))
             requires = fits_product if field.listing is None else Every(field.listing, fits_product)
             why = f"The releases are {', '.join(release.name for release in product.releases)}"
-            yield Rule(f"releases-{number}", Always(TRUE), requires, why)
+            yield CompatibilityRule(f"releases-{number}", Always(TRUE), requires, why)

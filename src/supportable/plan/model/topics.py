@@ -13,10 +13,10 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.topic_spellings import fields_saying, fields_showing
-from supportable.plan.model.cost_model import CostModel, Move
+from supportable.plan.model.cost_model import CostModel, FieldMove
 from supportable.plan.model.quotients import quotients
 from supportable.policy.engine.clauses import Pack, conditions_read
-from supportable.policy.engine.topics import topics_of, unused
+from supportable.policy.engine.topics import topics_of, unused_value
 
 TOPIC_WORK = "change-of-use"
 _UPGRADED_FROM_PREFIXES = {OS_RELEASE: "uses.os-upgrade-from", WORKLOAD_RELEASE: "uses.upgrade-from"}
@@ -75,11 +75,11 @@ def extend_kept_fields(keep: Sequence[str], deployment: Deployment) -> tuple[str
     return tuple(dict.fromkeys(kept))
 
 
-def _default_move(topic: str, *, compared: bool) -> Move:
+def _default_move(topic: str, *, compared: bool) -> FieldMove:
     kind, name = FIELDS[topic].kind, FIELDS[topic].meaning
     if kind == "integer" and compared:
-        return Move(topic, TOPIC_WORK, does=f"Change the {name} to {{value}}")
-    return Move(topic, TOPIC_WORK, to=(unused(topic),), does=describe_any_fix(topic))
+        return FieldMove(topic, TOPIC_WORK, does=f"Change the {name} to {{value}}")
+    return FieldMove(topic, TOPIC_WORK, to=(unused_value(topic),), does=describe_any_fix(topic))
 
 
 def describe_any_fix(topic: str) -> str:

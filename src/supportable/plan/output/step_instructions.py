@@ -17,7 +17,7 @@ from supportable.plan.output.words import fill_in_title, list_real_names
 from supportable.plan.schedule.minimums import Minimum
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.policy.engine.fixes import Impact
-from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, Part
+from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, WorkPhase
 from supportable.upgrades.catching_up import describe_replacing
 from supportable.upgrades.checklist import Checklist, list_needed_parts, with_cutover, without_cutover
 from supportable.upgrades.pairs import PairStatus
@@ -56,7 +56,7 @@ def place_cutover(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> S
 
 def find_needed_parts(
     scheduled: ScheduledStep, phase: Sequence[ScheduledStep], impact: Impact | None, *, is_single_machine: bool
-) -> Sequence[Part]:
+) -> Sequence[WorkPhase]:
     """Return the parts that a step's checklist must have, even if no pack describes them. `impact` is that of the step's fix."""
     if scheduled.beside:
         return PARTS_OF_A_MOVE if moves_services(scheduled, phase) else ()

@@ -13,7 +13,7 @@ from supportable.plan.model.cost_model import CostModel
 from supportable.plan.schedule.minimums import Minimum
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.policy.engine.clauses import Clause, Pack
-from supportable.policy.tables.procedures import Procedure, Source
+from supportable.policy.tables.procedures import Procedure, ProcedureSource
 from supportable.upgrades.checklist import Checklist, make_checklist
 
 _UPGRADES = frozenset(("update", "upgrade", "migration", "hypervisor", "other-hypervisor", "directory"))
@@ -58,7 +58,7 @@ def find_guide(scheduled: ScheduledStep) -> str:
     return printable(source.address or source.name)
 
 
-def _find_source_of_building(scheduled: ScheduledStep) -> Source | None:
+def _find_source_of_building(scheduled: ScheduledStep) -> ProcedureSource | None:
     """Return the note that the work on a new cluster begins with. That step has no procedure if the next one moves the application."""
     work = make_checklist(None, scheduled.prerequisites).do
     if not (scheduled.beside and work):
@@ -66,9 +66,11 @@ def _find_source_of_building(scheduled: ScheduledStep) -> Source | None:
     return next((note.source for note in scheduled.prerequisites if note.says == work[0]), None)
 
 
-def cite_step(scheduled: ScheduledStep, procedure: Procedure | None, minimums: Sequence[Minimum]) -> tuple[str, tuple[Source, ...]]:
+def cite_step(
+    scheduled: ScheduledStep, procedure: Procedure | None, minimums: Sequence[Minimum]
+) -> tuple[str, tuple[ProcedureSource, ...]]:
     """Return a step's sources as one text, and as records. Without a vendor's procedure, the first rule that requires it is one."""
-    requiring: list[Source] = []
+    requiring: list[ProcedureSource] = []
     if procedure is None or not procedure.source.vendor:
         requiring = [source for rule in scheduled.step.unmet_without for source in _find_document(rule.clause, rule.pack)][:1]
     describing = [part.source for part in (scheduled.path, procedure, *scheduled.prerequisites, *scheduled.settings) if part is not None]
@@ -78,5 +80,7 @@ def cite_step(scheduled: ScheduledStep, procedure: Procedure | None, minimums: S
     return printable("; ".join(dict.fromkeys(texts))), tuple(cited)
 
 
-def _find_document(clause: Clause, pack: Pack) -> list[Source]:
-    return [Source(document.title, document.address or "") for document in pack.documents if document.id == clause.citation.document]
+def _find_document(clause: Clause, pack: Pack) -> list[ProcedureSource]:
+    return [
+        ProcedureSource(document.title, document.address or "") for document in pack.documents if document.id == clause.citation.document
+    ]

@@ -7,7 +7,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from supportable.pages.words import capitalised
-from supportable.policy.tables.procedures import Source
+from supportable.policy.tables.procedures import ProcedureSource
 from supportable.upgrades.checklist import Checklist
 
 
@@ -53,7 +53,7 @@ class StepSummary(NamedTuple):
     takes: str
     after: str
     source: str
-    cited: tuple[Source, ...]
+    cited: tuple[ProcedureSource, ...]
     documented: bool = True
     label: str = ""
     impact: str = ""

@@ -24,7 +24,7 @@ from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.minimums import Minimum, find_minimums
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.schedule import ScheduledStep
-from supportable.policy.tables.procedures import NoteKind, Part
+from supportable.policy.tables.procedures import NoteKind, WorkPhase
 from supportable.upgrades.checklist import Checklist, make_checklist
 from supportable.upgrades.parts import PrerequisiteState
 
@@ -54,7 +54,7 @@ class StepWords:
         place, effects = find_place(scheduled, is_single_machine=is_single_machine), self._fixes.find_effects(scheduled)
         interruptions = list_interruptions(scheduled, phase, fix_effects=effects, is_single_machine=is_single_machine)
         needed_parts = instructions.find_needed_parts(scheduled, phase, effects.impact, is_single_machine=is_single_machine)
-        leaves_nodes = Part.RETIRE in needed_parts and not scheduled.hosts
+        leaves_nodes = WorkPhase.RETIRE in needed_parts and not scheduled.hosts
         cutover = instructions.prepare_cutover(scheduled, phase, left_behind) if leaves_nodes else Checklist()
         scheduled = instructions.place_cutover(scheduled, phase)
 
@@ -65,7 +65,7 @@ class StepWords:
 
         from_packs = self._gather_from_packs(scheduled, needed_parts)
         # What to wait for between nodes is no procedure by itself.
-        other_notes = tuple(note for note in scheduled.prerequisites if note.part is not Part.WAIT)
+        other_notes = tuple(note for note in scheduled.prerequisites if note.part is not WorkPhase.WAIT)
         has_work = bool(self._gather_from_packs(scheduled._replace(prerequisites=other_notes), needed_parts=()).do)
         after = scheduled.after or phase[-1].after or self._initial_answer
         confirmation = ask_for_confirmation(scheduled, procedure, self._model, after, has_instructions=has_work)
@@ -107,7 +107,7 @@ class StepWords:
             place=place.value,
         )
 
-    def _gather_from_packs(self, scheduled: ScheduledStep, needed_parts: Sequence[Part]) -> Checklist:
+    def _gather_from_packs(self, scheduled: ScheduledStep, needed_parts: Sequence[WorkPhase]) -> Checklist:
         """Return what the rules and the procedures of the packs say about a step."""
         procedure_checklist = _make_printable(make_checklist(scheduled.procedure, scheduled.prerequisites, needed_parts))
         return instructions.add_own_work(

@@ -1,7 +1,7 @@
 """Splits the values that a plan has chosen into tasks, and evaluates any deployment on the way to them.
 
 A `FactRef` is a field with its item, such as `("nodes.os.release", "n1")`, and a choice gives facts their target values. If
-n1 and n2 go to Windows Server 2019, that is one task, done node by node. The cost model's `Move` for the field says which other facts the
+n1 and n2 go to Windows Server 2019, that is one task, done node by node. The cost model's `FieldMove` for the field says which other facts the
 work resets. An unknown fact that the plan only checks is assumed to have the expected value from the first step.
 
 A task's stations are the values that it can reach. Its progress is a number: 0 before any work, and otherwise the station, counted from 1.
@@ -19,7 +19,7 @@ from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ABSENT, Absence, Value, fact_for
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import FactValue, with_chosen_values
-from supportable.plan.model.cost_model import Move
+from supportable.plan.model.cost_model import FieldMove
 from supportable.plan.search.search import Choice
 from supportable.plan.search.search_space import RequirementSet, SearchSpace
 from supportable.policy.engine.clauses import Level
@@ -45,7 +45,7 @@ class RolloutTask(NamedTuple):
 
     number: int
     field: str
-    move: Move
+    move: FieldMove
     nodes: tuple[str, ...]
     stations: tuple[Mapping[str | None, Effects], ...]
     """The values that it can reach, each with its effects by node (`None`: deployment-wide). The last is the target."""
@@ -173,7 +173,7 @@ class RolloutTasks:
         validation_move = self.space.model.moves.get(VALIDATED_BY)
         for number, fact_refs in enumerate(by_task.values()):
             field = fields[number]
-            move = self.space.move(field) or Move(field, "allowed")
+            move = self.space.move(field) or FieldMove(field, "allowed")
             effects = self._effects_by_node(fact_refs)
             nodes = tuple(name for name in effects if name is not None)
             earlier_fields = set(move.after) - {field}

@@ -12,7 +12,7 @@ from supportable.plan.rewrite.deployment import LocatedFile, parse_located
 from supportable.plan.rewrite.edits import remove_list_item, replace_scalar
 from supportable.plan.rewrite.offsets import Span, TextEdit, apply_text_edits
 from supportable.plan.rewrite.values import format_scalar
-from supportable.policy.engine.topics import unused
+from supportable.policy.engine.topics import unused_value
 
 
 def with_topic(text: str, file: str, topic: str, value: Value | Absence) -> str:
@@ -27,7 +27,7 @@ def with_topic(text: str, file: str, topic: str, value: Value | Absence) -> str:
 
 def _next_edits(located: LocatedFile, topic: str, value: Value | Absence) -> list[TextEdit]:
     """Return the edits for the first location that still has another value for the topic."""
-    is_removal = value is unused(topic)
+    is_removal = value is unused_value(topic)
     for key, span in located.root.pairs:
         if key.text == topic:
             return _replace_if_different(located, span, value)
@@ -56,7 +56,7 @@ def _edit_uses(located: LocatedFile, key: Span, uses: Span, topic: str, value: V
         old_value = next((span for name, span in pairs if topic_called(name.text) == topic), None)
         if old_value is None:
             continue
-        if is_list and len(pairs) == 1 and value is unused(topic):
+        if is_list and len(pairs) == 1 and value is unused_value(topic):
             return remove_list_item(located.text, key, uses, position)
         if not is_bare_name:
             if edits := _replace_if_different(located, old_value, value):

@@ -24,7 +24,7 @@ from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import PlanStep
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.engine.templates import placeholders_of, render_template
-from supportable.policy.tables.products import ending_of
+from supportable.policy.tables.products import find_expiry_phrase
 from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name, releases_for
 from supportable.verdict.explain import Explainer
 
@@ -110,7 +110,7 @@ def _find_unlisted_end(
 
 def _describe_from_pack(clause: Clause, pack: Pack, deployment: Deployment) -> str:
     """Say what ends: from the table `endings`, or else with the rule's sentence for a failure. Empty if neither fits."""
-    future_template = ending_of(clause.id)
+    future_template = find_expiry_phrase(clause.id)
     # A sentence with the end date is in the past tense, so it does not fit here.
     template = future_template or ("" if "end" in placeholders_of(clause.failed) else clause.failed)
     if not template:

@@ -28,7 +28,7 @@ from supportable.plan.schedule.route import Route
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import PlanStep, Solution
-from supportable.policy.tables.procedures import Setting, new_system_settings
+from supportable.policy.tables.procedures import NodeSetting, new_system_settings
 from supportable.upgrades.outdated import carries_over
 from supportable.upgrades.pairs import PairStatus, look_up_pair
 from supportable.upgrades.parts import Hop, HopChain, Method
@@ -199,7 +199,7 @@ class Schedule:
         # If a new cluster gets a new application too, the step for the OS only builds it. That for the application moves the service.
         moves_with_application = beside and migrates_application(phase)
         procedure, reinstalls = hop.procedure, False
-        settings: tuple[Setting, ...] = ()
+        settings: tuple[NodeSetting, ...] = ()
         if step.field == OS_RELEASE:
             # If the vendor knows only a new cluster, but these nodes stay in theirs, they are installed anew.
             reinstalls = hop.method is Method.NEW_CLUSTER and not beside

@@ -25,7 +25,7 @@ from supportable.plan.schedule.migration import (
     MIGRATION_FIELDS,
 )
 from supportable.plan.search.steps import PlanStep
-from supportable.policy.tables.procedures import Procedure, Setting, UpgradePath, numbered_releases
+from supportable.policy.tables.procedures import NodeSetting, Procedure, UpgradePath, numbered_releases
 from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Prerequisite
 from supportable.upgrades.releases import RELEASE_SPECIFIC
@@ -57,7 +57,7 @@ class ScheduledStep(NamedTuple):
     procedure: Procedure | None
     beside: bool
     """Whether it is done on a new cluster, which is built beside the old one."""
-    settings: tuple[Setting, ...]
+    settings: tuple[NodeSetting, ...]
     """The settings that a new operating system needs."""
     name: str = ""
     """The name of the target release, if the value alone is unclear."""

@@ -18,7 +18,7 @@ from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.truth import UNKNOWN
 from supportable.facts.vocabulary import per_catalogue
 from supportable.plan.model.changing import FactValue
-from supportable.plan.model.cost_model import CostModel, Rule
+from supportable.plan.model.cost_model import CompatibilityRule, CostModel
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier, conditions_read, fields_in, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_TRUE, NOT_APPLICABLE, Compiled, compile_pack
 from supportable.verdict.deciding import candidate_values
@@ -110,7 +110,9 @@ class RequirementSet:
     requirement must be at the level, and there must be at least one.
     """
 
-    def __init__(self, packs: Sequence[Compiled], level: Level, named: Sequence[str] = (), rules: tuple[Rule, ...] = ()) -> None:
+    def __init__(
+        self, packs: Sequence[Compiled], level: Level, named: Sequence[str] = (), rules: tuple[CompatibilityRule, ...] = ()
+    ) -> None:
         self.packs = [pack for pack in packs if not named or pack.pack.issuer in (*named, YOU)]
         self.level = level
         self.named_issuers = tuple(named)
@@ -293,14 +295,14 @@ def _nearest_numbers(pack: Pack) -> Iterator[tuple[str, Value]]:
 
 
 @per_catalogue
-def _compiled_rules(rules: tuple[Rule, ...]) -> Compiled:
+def _compiled_rules(rules: tuple[CompatibilityRule, ...]) -> Compiled:
     """Return the rules of a cost model as a pack, so that they run like any other."""
     tiers = (Tier(id="", label="", level=Level.UNSUPPORTED, why=""),)
     clauses = tuple(clause_of(rule, caps=None) for rule in rules)
     return compile_pack(Pack(id="rules", issuer="", subject="", revision="", tiers=tiers, documents=(), clauses=clauses))
 
 
-def clause_of(rule: Rule, *, caps: str | None) -> Clause:
+def clause_of(rule: CompatibilityRule, *, caps: str | None) -> Clause:
     """Return a rule that no document states as a requirement."""
     return Clause(
         id=rule.id,

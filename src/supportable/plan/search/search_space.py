@@ -14,7 +14,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import FactValue, with_chosen_values
-from supportable.plan.model.cost_model import CostModel, Move
+from supportable.plan.model.cost_model import CostModel, FieldMove
 from supportable.plan.search.options import CHECK_ONLY, OptionFinder
 from supportable.plan.search.requirements import YOU, Atom, Option, Requirement, RequirementSet, is_number_of_topic
 from supportable.plan.search.slots import SearchExceptions, SearchFacts
@@ -46,7 +46,7 @@ class SearchSpace(SearchFacts):
         codes = requirement_set.rules.run(deployment.values, listings_of(deployment)).outcomes
         self.broken = frozenset(number for position, number in requirement_set.by_rule if codes[position] == CODE_FALSE)
         """The cost model's compatibility rules that are broken before any change. A plan need not meet them."""
-        self._resetting_moves: dict[str, list[Move]] = {}
+        self._resetting_moves: dict[str, list[FieldMove]] = {}
         for move in model.moves.values():
             for field in move.resets:
                 self._resetting_moves.setdefault(field, []).append(move)

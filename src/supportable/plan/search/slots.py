@@ -14,7 +14,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Known, Value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import FactValue
-from supportable.plan.model.cost_model import CostModel, Move, Price, release_family
+from supportable.plan.model.cost_model import CostModel, FieldMove, Price, release_family
 from supportable.plan.search.requirements import RequirementSet
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
 from supportable.upgrades.releases import later_releases, releases_for
@@ -117,13 +117,13 @@ class SearchFacts:
         """Whether an unknown fact is set to a value rather than checked."""
         return self.certain or fact_ref in self.exceptions.doubted
 
-    def move(self, field: str) -> Move | None:
+    def move(self, field: str) -> FieldMove | None:
         """Return how a field can be changed, or `None` if the cost model or `--keep` excludes it."""
         if field in self.keep:
             return None
         move = None if field in self.unlisted_fields else self.model.moves.get(field)
         if field in self.allow:
-            return (move or Move(field, "allowed"))._replace(to=self.allow[field])
+            return (move or FieldMove(field, "allowed"))._replace(to=self.allow[field])
         if move is not None and field in self.exceptions.values_from_fixes and field not in self.requirement_set.wanted:
             return move.limit_to(self.exceptions.values_from_fixes[field])
         return move

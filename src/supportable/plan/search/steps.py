@@ -17,7 +17,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.fields import LISTINGS, sort_field_names
 from supportable.plan.model.changing import FactValue, with_chosen_values
-from supportable.plan.model.cost_model import CostModel, Move, Price
+from supportable.plan.model.cost_model import CostModel, FieldMove, Price
 from supportable.plan.model.releases import choose_new_minors
 from supportable.plan.search.alternatives import find_equally_cheap
 from supportable.plan.search.conflicts import find_conflict
@@ -315,7 +315,7 @@ def _make_step(planner: Planner, choice: Choice, work: _Work, fact_refs: Sequenc
     )
 
 
-def _price_of_correcting(check: PlanStep, move: Move, model: CostModel, *, times: int) -> Price | None:
+def _price_of_correcting(check: PlanStep, move: FieldMove, model: CostModel, *, times: int) -> Price | None:
     """Return the price of the cheapest change to a value that a check accepts, or `None` if none can be reached."""
     prices = [model.price(move, None, value) for value in check.values if move.to is None or value in move.to]
     return min(prices, key=model.cost).times(times) if prices else None

@@ -14,7 +14,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.pages.words import joined
-from supportable.plan.model.cost_model import Rule
+from supportable.plan.model.cost_model import CompatibilityRule
 from supportable.plan.search.requirements import YOU, clause_of
 from supportable.policy.engine.clauses import Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import Compiled, compile_pack
@@ -32,7 +32,9 @@ def build_want_pack(values: Mapping[str, tuple[Value | Absence, ...]], alike: tu
     rules = [_build_want_rule(field, allowed) for field, allowed in values.items()]
     for number, condition in enumerate(alike, 1):
         rules.append(
-            Rule(f"unfinished-upgrade-{number}", Always(TRUE), condition, "The nodes must end on one release, and none goes back.")
+            CompatibilityRule(
+                f"unfinished-upgrade-{number}", Always(TRUE), condition, "The nodes must end on one release, and none goes back."
+            )
         )
     clauses = tuple(clause_of(rule, caps="not") for rule in rules)
     return compile_pack(Pack(id=YOU, issuer=YOU, subject="", revision="", tiers=tiers, documents=(), clauses=clauses))
@@ -43,7 +45,7 @@ def is_wish(clause: Clause) -> bool:
     return clause.id.startswith(_WANT_PREFIX)
 
 
-def _build_want_rule(field: str, values: tuple[Value | Absence, ...]) -> Rule:
+def _build_want_rule(field: str, values: tuple[Value | Absence, ...]) -> CompatibilityRule:
     listing = FIELDS[field].listing
     test: Condition = Is(field, values)
     for release in values:
@@ -51,4 +53,4 @@ def _build_want_rule(field: str, values: tuple[Value | Absence, ...]) -> Rule:
             test = Any((test, All((Order(field, "at_least", release), Order(field, "below", end)))))
     condition = test if listing is None else Every(listing, test)
     says = f"You requested: {FIELDS[field].meaning.partition(';')[0]}: {joined([name_of(field, value) for value in values], 'or')}."
-    return Rule(_WANT_PREFIX + field, Always(TRUE), condition, says)
+    return CompatibilityRule(_WANT_PREFIX + field, Always(TRUE), condition, says)

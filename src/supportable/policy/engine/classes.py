@@ -24,7 +24,7 @@ _ClassNumbers = dict[tuple[int, ...], int]
 """The number of each class found so far, by the truths that the atoms have for its values."""
 
 
-class Classes(NamedTuple):
+class ValueClasses(NamedTuple):
     """The classes of one field.
 
     A value gets the class of the first test that it passes: `named`; `unordered`, if the field is ordered but the value is not; `below`
@@ -60,7 +60,7 @@ class Classes(NamedTuple):
         return self.other
 
 
-def classes_read(conditions: Iterable[Condition], matrices: Mapping[str, Matrix]) -> dict[str, Classes]:
+def classes_read(conditions: Iterable[Condition], matrices: Mapping[str, Matrix]) -> dict[str, ValueClasses]:
     """Return the classes of each field that these conditions test, directly or through a matrix."""
     atoms: dict[str, dict[Atom, None]] = {}
     matrix_ids: dict[str, None] = {}
@@ -82,7 +82,7 @@ def classes_read(conditions: Iterable[Condition], matrices: Mapping[str, Matrix]
     return {field: classes_of(field, field_atoms) for field, field_atoms in atoms.items()}
 
 
-def classes_of(field: str, atoms: Iterable[Atom]) -> Classes:
+def classes_of(field: str, atoms: Iterable[Atom]) -> ValueClasses:
     """Return the classes that these atoms make of the values of the field."""
     distinct_atoms = tuple(dict.fromkeys(atoms))
     kind = FIELDS[field].kind
@@ -107,7 +107,7 @@ def classes_of(field: str, atoms: Iterable[Atom]) -> Classes:
         named = {value: number for value, number in named.items() if number != other}
 
     truths = {atom: tuple(class_truths[index] for class_truths in numbers) for index, atom in enumerate(distinct_atoms)}
-    return Classes(
+    return ValueClasses(
         field=field, size=len(numbers), absent=absent, named=named, unordered=unordered, below=tuple(below), other=other, truths=truths
     )
 
@@ -149,13 +149,13 @@ def _list_equated_values(atoms: Iterable[Atom]) -> list[Value]:
 
 
 def _register_ranges(numbers: _ClassNumbers, field: str, atoms: tuple[Atom, ...]) -> tuple[list[tuple[Any, bool, int]], int]:
-    """Register the classes of an ordered field, and return `Classes.below` and the class above its last bound.
+    """Register the classes of an ordered field, and return `ValueClasses.below` and the class above its last bound.
 
     The values that the atoms mention are *points* on a line. Each point and each gap has a *rank*, within which no truth changes.
     With the points 2 and 5, the ranks 0 to 4 are: below 2, exactly 2, between the two, exactly 5, and above 5.
     """
     order_key = FIELDS[field].order_key
-    # An `Is` of a version compares texts, not order keys, so its values are in `Classes.named` instead.
+    # An `Is` of a version compares texts, not order keys, so its values are in `ValueClasses.named` instead.
     equates_by_key = FIELDS[field].kind != "version"
     mentioned = [atom.bound for atom in atoms if isinstance(atom, Order)]
     if equates_by_key:

@@ -31,7 +31,7 @@ from supportable.facts.conditions import (
 from supportable.facts.dates import NO_DATE, UNDATED, ValidityPeriod, next_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues, fits
-from supportable.policy.engine.documents import Document, LookedFor
+from supportable.policy.engine.documents import Document, MissingDocument
 from supportable.policy.engine.fixes import NOT_STATED, Effects, Fix, FixesFor
 
 
@@ -59,7 +59,7 @@ class Basis(StrEnum):
     """A requirement is broken, and the document names no consequence."""
 
 
-class Meaning(NamedTuple):
+class TierDuty(NamedTuple):
     """What a party must, may or must not do in a case because of a deployment's tier. `when` are case conditions, as in a duty."""
 
     party: str
@@ -78,7 +78,7 @@ class Tier(NamedTuple):
     label: str
     level: Level
     why: str
-    means: tuple[Meaning, ...] = ()
+    means: tuple[TierDuty, ...] = ()
     provided: str = ""
     basis: Basis = Basis.GRADE
 
@@ -127,7 +127,7 @@ class Offer(NamedTuple):
     covers: str | None = None
 
 
-class Checked(NamedTuple):
+class CheckedProviso(NamedTuple):
     """Says that a clause tests the `provided` text of a topic `rule`. With `partly`, the test covers only a part of that text."""
 
     rule: str
@@ -191,7 +191,7 @@ class Clause(NamedTuple):
     fix_for: FixesFor = ()
     life_cycle: bool = False
     """Whether it says when support for a release begins or ends, or what can be bought after that."""
-    checks: Checked | None = None
+    checks: CheckedProviso | None = None
     move: str = ""
     """The beginning of `fix`, if it only says to move to another release."""
     effects: Effects = NOT_STATED
@@ -250,7 +250,7 @@ class TopicRule(NamedTuple):
     """The matrix from which it has its conditions and examples, if any."""
     unquoted: bool = False
     """Whether the clause's quotation is about something else, and must not be shown as the vendor's words for this rule."""
-    checks: Checked | None = None
+    checks: CheckedProviso | None = None
     unchecked: str = ""
     """Why no field expresses `provided`."""
     section: str = ""
@@ -283,7 +283,7 @@ class Pack(NamedTuple):
     row_sentences: tuple[tuple[str, str, str], ...] = ()
     no_rules: tuple[NoRule, ...] = ()
     set_aside: tuple[tuple[str, str], ...] = ()
-    looked_for: tuple[LookedFor, ...] = ()
+    looked_for: tuple[MissingDocument, ...] = ()
     topic_rules: Sequence[TopicRule] = ()
     life_cycle: bool = False
     unsigned: bool = False
@@ -355,7 +355,7 @@ class PackSelector:
         return pack._replace(clauses=self._clauses[ids], set_aside=set_aside, matrices=matrices)
 
 
-class Calendar(NamedTuple):
+class PackCalendar(NamedTuple):
     """The dated parts of a pack, and the dates on which it changes.
 
     `clauses` has the id, document and dates of each dated clause; the last field, the id and document of each that uses a dated table.
@@ -366,7 +366,7 @@ class Calendar(NamedTuple):
     clauses: tuple[tuple[str, str, ValidityPeriod], ...]
     as_of: tuple[str, ...]
     known: tuple[str, ...]
-    asking: tuple[tuple[str, str], ...] = ()
+    with_dated_tables: tuple[tuple[str, str], ...] = ()
 
     def in_force(self, document_ids: Sequence[str], as_of: str, known: str) -> tuple[tuple[str, ...], tuple[tuple[str, str], ...]]:
         """Return which of the asked documents (all when empty) are in force, and the other documents and clauses with the reason."""
@@ -378,23 +378,25 @@ class Calendar(NamedTuple):
         reasons += [(clause, _explain_not_in_force(dates, as_of)) for clause, document, dates in self.clauses if document in in_force]
         if as_of == NO_DATE:
             reasons += [
-                (clause, "uses a table with dates, but no date was given") for clause, document in self.asking if document in in_force
+                (clause, "uses a table with dates, but no date was given")
+                for clause, document in self.with_dated_tables
+                if document in in_force
             ]
         return in_force, tuple((name, reason) for name, reason in reasons if reason is not None)
 
-    def left_out(self, as_of: str, known: str) -> "Calendar":
+    def keep_not_in_force(self, as_of: str, known: str) -> "PackCalendar":
         """Return the part of the calendar that explains why clauses are not in force, valid for the whole period of these dates."""
         _, set_aside = self.in_force((), as_of, known)
         names = {name for name, _ in set_aside}
         clauses = tuple((clause, document, dates) for clause, document, dates in self.clauses if clause in names)
-        asking = tuple((clause, document) for clause, document in self.asking if clause in names)
+        asking = tuple((clause, document) for clause, document in self.with_dated_tables if clause in names)
         names |= {document for _, document, _ in clauses} | {document for _, document in asking}
-        return Calendar(
+        return PackCalendar(
             documents=tuple(document for document in self.documents if document.id in names),
             clauses=clauses,
             as_of=(),
             known=(),
-            asking=asking,
+            with_dated_tables=asking,
         )
 
     def period(self, as_of: str, known: str) -> tuple[int, int]:
@@ -408,7 +410,7 @@ def _explain_not_in_force(dates: ValidityPeriod, as_of: str) -> str | None:
     return f"ended on {dates.until}, before {as_of}" if dates.over_by(as_of) else None
 
 
-def calendar_of(pack: Pack) -> Calendar:
+def calendar_of(pack: Pack) -> PackCalendar:
     """Return the calendar of a pack."""
     clauses = tuple((clause.id, clause.citation.document, clause.dates) for clause in pack.clauses if clause.dates != UNDATED)
     periods = [dates for _, _, dates in clauses]
@@ -424,7 +426,9 @@ def calendar_of(pack: Pack) -> Calendar:
     asking = tuple((clause.id, clause.citation.document) for clause in pack.clauses if not dated_tables.isdisjoint(matrices_read(clause)))
     if asking:
         as_of.add(NO_DATE)
-    return Calendar(documents=pack.documents, clauses=clauses, as_of=tuple(sorted(as_of)), known=tuple(sorted(known)), asking=asking)
+    return PackCalendar(
+        documents=pack.documents, clauses=clauses, as_of=tuple(sorted(as_of)), known=tuple(sorted(known)), with_dated_tables=asking
+    )
 
 
 def _with_shared_conditions(clause: Clause, interned: dict[Condition, Condition]) -> Clause:

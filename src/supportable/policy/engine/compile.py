@@ -67,7 +67,7 @@ class Outcomes(NamedTuple):
     worst_literal: int
 
 
-def ends_of(pack: Pack, codes: list[int], applies: bool) -> Outcomes:
+def rank_outcomes(pack: Pack, codes: list[int], applies: bool) -> Outcomes:
     """Return outcomes with the tier ranks that they imply. `applies` is whether a requirement definitely applies."""
     best = worst = literal = 0
     for clause, code in zip(pack.clauses, codes, strict=True):
@@ -135,8 +135,8 @@ def compile_pack(pack: Pack) -> Compiled:
     """Return the pack with its generated function."""
     writer = _CodeWriter(pack)
     source = writer.write()
-    code = code_of(source)
-    return Compiled(pack=pack, code=code, constants=writer.constants, run=load(code, writer.constants), source=source)
+    code = compile_source(source)
+    return Compiled(pack=pack, code=code, constants=writer.constants, run=load_function(code, writer.constants), source=source)
 
 
 def with_matrices(compiled: Compiled, matrices: tuple[Matrix, ...]) -> Compiled:
@@ -144,16 +144,18 @@ def with_matrices(compiled: Compiled, matrices: tuple[Matrix, ...]) -> Compiled:
     if all(new is old for new, old in zip(matrices, compiled.pack.matrices, strict=True)):
         return compiled
     constants = compiled.constants | {f"m{index}": table for index, table in enumerate(matrices) if f"m{index}" in compiled.constants}
-    return compiled._replace(pack=compiled.pack._replace(matrices=matrices), constants=constants, run=load(compiled.code, constants))
+    return compiled._replace(
+        pack=compiled.pack._replace(matrices=matrices), constants=constants, run=load_function(compiled.code, constants)
+    )
 
 
 @lru_cache(maxsize=256)
-def code_of(source: str) -> CodeType:
+def compile_source(source: str) -> CodeType:
     """Compile generated source, with a cache: most packs are the same on many dates, and compiling costs more than generating."""
     return compile(source, "<compiled pack>", "exec")
 
 
-def load(code: CodeType, constants: dict[str, object]) -> Run:
+def load_function(code: CodeType, constants: dict[str, object]) -> Run:
     """Return the function of generated code; the code must come from `compile_pack`."""
     evaluators = {"same": _evaluate_same, "count": _evaluate_count, "matrix": _evaluate_matrix, "holds": holds}
     memos: dict[str, object] = {f"memo_{name}": {} for name in constants if name.startswith("m")}

@@ -80,7 +80,7 @@ class Document(NamedTuple):
         return None
 
 
-class LookedFor(NamedTuple):
+class MissingDocument(NamedTuple):
     """A missing document: its description, the date of the search, and the facts that it would cover.
 
     `clauses` are those that leave something open without it. `differs` is a field in which the nodes differ.

@@ -75,11 +75,11 @@ def evaluate(
             if listed.complete and not listed.items:
                 return Evaluation(if_empty, (FactUsed(listing, None, Known(0, listed.sources)),))
             results = [evaluate_part(part, member) for member in listed.items]
-            return _join(all_of, [*results, completeness(listing, listed, TRUE)])
+            return _join(all_of, [*results, evaluate_unlisted(listing, listed, TRUE)])
         case Some(listing, part):
             listed = deployment.listing(listing)
             results = [evaluate_part(part, member) for member in listed.items]
-            return _join(any_of, [*results, completeness(listing, listed, FALSE)])
+            return _join(any_of, [*results, evaluate_unlisted(listing, listed, FALSE)])
         case Same(name):
             return _evaluate_same(name, deployment)
         case Count(listing, operator, bound):
@@ -110,7 +110,7 @@ def _join(join: Callable[[Iterable[Truth]], Truth], parts: list[Evaluation]) -> 
     return Evaluation(truth, tuple(dict.fromkeys(reads)))
 
 
-def completeness(listing: str, listed: Listing, neutral: Truth) -> Evaluation:
+def evaluate_unlisted(listing: str, listed: Listing, neutral: Truth) -> Evaluation:
     """Return the contribution of unlisted items: `neutral` if the list is complete, otherwise unknown."""
     if listed.complete:
         return Evaluation(neutral, (FactUsed(listing, None, Known(len(listed.items), listed.sources)),))
@@ -131,7 +131,7 @@ def _evaluate_same(name: str, deployment: Deployment) -> Evaluation:
     if len({_same_key(name, read.fact) for read in known}) > 1:
         return Evaluation(FALSE, tuple(known))
     # An item that is not listed might differ.
-    unlisted_items = completeness(listing, listed, TRUE)
+    unlisted_items = evaluate_unlisted(listing, listed, TRUE)
     if unlisted_items.truth is UNKNOWN:
         return Evaluation(UNKNOWN, (*unknown, *unlisted_items.reads))
     # A single item has nothing to differ from, even if its value is unknown.
@@ -149,7 +149,7 @@ def _same_key(name: str, fact: Fact) -> object:
 
 
 def _evaluate_count(listing: str, operator: str, bound: int, listed: Listing) -> Evaluation:
-    unlisted_items = completeness(listing, listed, TRUE)
+    unlisted_items = evaluate_unlisted(listing, listed, TRUE)
     truth = count_holds(operator, bound, len(listed.items), listed.complete)
     if listed.complete or truth is UNKNOWN:
         return Evaluation(truth, unlisted_items.reads)

@@ -24,7 +24,7 @@ TOPIC, LIMIT = "{topic}", "{limit}"
 """What a rule's texts may contain: the name of the column's topic, and the number in the cell."""
 
 
-class Cell(NamedTuple):
+class TopicCell(NamedTuple):
     """What a row says about a topic. `key` is the row's first cell, such as its editions; `limit` is the highest value allowed."""
 
     row: str
@@ -38,7 +38,7 @@ class Cell(NamedTuple):
         return not self.allowed or self.limit is not None
 
 
-def shape_problem(matrix: Matrix) -> str:
+def find_shape_problem(matrix: Matrix) -> str:
     """Return why rules cannot be made from a matrix, or nothing if they can."""
     first, *others = matrix.columns or ("",)
     starts_with_deployment_field = first in FIELDS and not first.startswith(TOPIC_PREFIX) and not FIELDS[first].listing
@@ -61,19 +61,19 @@ def _is_valid_topic_cell(cell: Condition | None) -> bool:
     return cell is None  # `any`
 
 
-def cells_of(matrix: Matrix, column: str) -> list[Cell]:
-    """Return one column of a matrix that has no `shape_problem`."""
+def cells_of(matrix: Matrix, column: str) -> list[TopicCell]:
+    """Return one column of a matrix that has no `find_shape_problem`."""
     return [_read_cell(row, row.cells[matrix.columns.index(column)]) for row in matrix.rows]
 
 
-def _read_cell(row: Row, condition: Condition | None) -> Cell:
+def _read_cell(row: Row, condition: Condition | None) -> TopicCell:
     key = row.cells[0]
     assert isinstance(key, Is)
     limit = condition.bound if isinstance(condition, Order) and isinstance(condition.bound, int) else None
-    return Cell(row.id, key, allowed=not isinstance(condition, Is), limit=limit)
+    return TopicCell(row.id, key, allowed=not isinstance(condition, Is), limit=limit)
 
 
-def rule_for(template: TopicRule, column: str, cells: Sequence[Cell]) -> TopicRule:
+def complete_rule(template: TopicRule, column: str, cells: Sequence[TopicCell]) -> TopicRule:
     """Complete a rule as written in the pack with the conditions, texts and examples that follow from some cells of a column.
 
     A rule with `caps` fails where the cells do not allow the topic. One with `provided` instead applies only there, and allows the
@@ -107,12 +107,12 @@ def without_copied_matrices(pack: Pack) -> Pack:
     return pack._replace(matrices=matrices, matrix_citations=citations)
 
 
-def _match_rows(cells: Sequence[Cell]) -> Is:
+def _match_rows(cells: Sequence[TopicCell]) -> Is:
     """Return the condition that a deployment is in the row of one of these cells."""
     return Is(cells[0].key.field, tuple(value for cell in cells for value in cell.key.values))
 
 
-def _match_allowed_use(topic: str, cells: Sequence[Cell]) -> Condition:
+def _match_allowed_use(topic: str, cells: Sequence[TopicCell]) -> Condition:
     """Return the condition under which the cells allow a topic, for a deployment that is in one of their rows."""
     if len(cells) == 1 and cells[0].limit is not None:
         return Order(topic, "at_most", cells[0].limit)
@@ -124,7 +124,7 @@ def _match_allowed_use(topic: str, cells: Sequence[Cell]) -> Condition:
     return alternatives[0] if len(alternatives) == 1 else Any(tuple(alternatives))
 
 
-def _fill_texts(rule: TopicRule, column: str, restrictions: Sequence[Cell]) -> TopicRule:
+def _fill_texts(rule: TopicRule, column: str, restrictions: Sequence[TopicCell]) -> TopicRule:
     limits = dict.fromkeys(str(cell.limit) for cell in restrictions if cell.limit is not None)
 
     def fill(text: str) -> str:
@@ -133,7 +133,7 @@ def _fill_texts(rule: TopicRule, column: str, restrictions: Sequence[Cell]) -> T
     return rule._replace(failed=fill(rule.failed), fix=fill(rule.fix), provided=fill(rule.provided))
 
 
-def _make_example(rule: TopicRule, cell: Cell, kind: str, *, beyond: bool) -> Example:
+def _make_example(rule: TopicRule, cell: TopicCell, kind: str, *, beyond: bool) -> Example:
     """Return an example in the row of a cell, at its limit or just `beyond` it."""
     facts = {cell.key.field: str(cell.key.values[0])}
     if cell.limit is not None:

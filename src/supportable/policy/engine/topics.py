@@ -69,10 +69,10 @@ class StoredRules(Sequence[TopicRule]):
 def topics_of(deployment: Deployment) -> frozenset[str]:
     """Return the topics that a deployment is stated to use or that follow from its fields, and those on which its sources disagree."""
     values = deployment.values
-    return frozenset(name for name in TOPICS.keys() & deployment.facts.keys() if values.get(name) is not unused(name))
+    return frozenset(name for name in TOPICS.keys() & deployment.facts.keys() if values.get(name) is not unused_value(name))
 
 
-def unused(topic: str) -> bool | Absence:
+def unused_value(topic: str) -> bool | Absence:
     """Return the value of a topic that is not used."""
     return False if FIELDS[topic].kind == "boolean" else ABSENT
 
@@ -80,7 +80,7 @@ def unused(topic: str) -> bool | Absence:
 def with_unused(deployment: Deployment, topics: Iterable[str]) -> Deployment:
     """Return a deployment in which these topics are known to be unused, unless it states them."""
     unstated = [topic for topic in topics if topic not in deployment.facts]
-    facts = {topic: Absent() if unused(topic) is ABSENT else UNSTATED for topic in unstated}
+    facts = {topic: Absent() if unused_value(topic) is ABSENT else UNSTATED for topic in unstated}
     return deployment.with_facts(facts) if facts else deployment
 
 
@@ -112,10 +112,10 @@ def compiled_with_topics(packs: Iterable[Compiled], stated: Collection[str]) -> 
     return [compiled if len(pack.clauses) == len(compiled.pack.clauses) else compile_pack(pack) for compiled, pack in merged]
 
 
-def for_topics(packs: Iterable[Compiled], deployment: Deployment) -> Sequence[Compiled]:
+def add_topic_packs(packs: Iterable[Compiled], deployment: Deployment) -> Sequence[Compiled]:
     """Return compiled packs, each followed by a small one with its clauses about the topics of a deployment, if it has any."""
     stated = topics_of(deployment)
-    general = [compiled for compiled in packs if not is_about_topics(compiled.pack)]
+    general = [compiled for compiled in packs if not is_topic_pack(compiled.pack)]
     if not stated:
         return general
     with_topic_packs = []
@@ -129,12 +129,12 @@ def for_topics(packs: Iterable[Compiled], deployment: Deployment) -> Sequence[Co
     return with_topic_packs
 
 
-def is_about_topics(pack: Pack) -> bool:
-    """Return whether a pack is one of the small ones that `for_topics` adds."""
+def is_topic_pack(pack: Pack) -> bool:
+    """Return whether a pack is one of the small ones that `add_topic_packs` adds."""
     return bool(pack.clauses and pack.clauses[0].part_of)
 
 
-def only_topics(pack: Pack, clauses: Iterable[Clause]) -> Compiled:
+def compile_topic_pack(pack: Pack, clauses: Iterable[Clause]) -> Compiled:
     """Return a pack that has nothing but these clauses about topics."""
     return compile_pack(pack._replace(clauses=tuple(clauses), topic_rules=(), set_aside=(), looked_for=(), no_rules=()))
 
@@ -145,7 +145,7 @@ def _make_topic_compiler(pack: Pack) -> Callable[[frozenset[str]], Compiled | No
     @lru_cache(maxsize=_COMBINATIONS_MAX)
     def compile_topics(stated: frozenset[str]) -> Compiled | None:
         clauses = topic_clauses(pack, stated)
-        return only_topics(pack, clauses) if clauses else None
+        return compile_topic_pack(pack, clauses) if clauses else None
 
     return compile_topics
 
@@ -166,8 +166,8 @@ def _make_clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str
         yield Clause(
             id=rule.id,
             kind="requirement" if rule.caps else "statement",
-            applies=All((parent.applies, closed(rule.applies, stated), *unless)),
-            requires=rule.requires and closed(rule.requires, stated),
+            applies=All((parent.applies, decide_unstated_topics(rule.applies, stated), *unless)),
+            requires=rule.requires and decide_unstated_topics(rule.requires, stated),
             caps=rule.caps,
             says=parent.says,
             why=parent.why,
@@ -189,21 +189,21 @@ def _make_clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str
         )
 
 
-def ruling_of(clause: Clause) -> str:
+def describe_ruling(clause: Clause) -> str:
     """Describe briefly whether a topic clause allows its topic."""
     if clause.requires == Always(FALSE):
         return "not allowed"
     return "allowed on a condition" if clause.requires is not None or clause.provided else "allowed"
 
 
-def closed(condition: Condition, stated: Collection[str] | None) -> Condition:
+def decide_unstated_topics(condition: Condition, stated: Collection[str] | None) -> Condition:
     """Return a condition in which unstated topics count as unused; unchanged if `stated` is `None`."""
     if stated is None:
         return condition
 
     def decide_unstated(node: Condition) -> Condition:
         if isinstance(node, (Is, Order, Present)) and node.field.startswith(TOPIC_PREFIX) and node.field not in stated:
-            return Always(holds(node, unused(node.field)))
+            return Always(holds(node, unused_value(node.field)))
         return node
 
     return rewrite_condition(condition, decide_unstated)

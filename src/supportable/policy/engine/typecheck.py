@@ -20,7 +20,7 @@ from supportable.policy.engine.topics import all_topic_clauses
 _EXAMPLE_KINDS = ("holds", "fails", "unknown")
 
 
-def check(pack: Pack, place: Place, examples: bool = True) -> list[ErrorDetail]:
+def check_pack(pack: Pack, place: Place, examples: bool = True) -> list[ErrorDetail]:
     """Return every problem of a pack. `place` locates the pack as a whole. Examples are required only if `examples` is set."""
     return [
         *_check_names(pack, place),

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 import yaml
 
-from supportable.policy.folders.entry_files import LOADER, Entry, EntryFile, end_of
+from supportable.policy.folders.entry_files import LOADER, ReleaseEntry, ReleaseFile, end_of
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.tables.release_dates import OUT, SHORT_TERM, may_be_short_term
 
@@ -34,7 +34,7 @@ def is_correction(file: str, *, before: str, after: str) -> bool:
 
 def copy_corrections(shipped_text: str, installed_text: str) -> str:
     """Return an installed file of releases with the overridden dates and the short-term releases of the shipped one."""
-    shipped, installed = EntryFile(shipped_text), EntryFile(installed_text)
+    shipped, installed = ReleaseFile(shipped_text), ReleaseFile(installed_text)
     for override in read_overrides():
         if override.product == shipped.source["product"]:
             corrected = _find_dates(shipped, override)[override.date]
@@ -44,7 +44,7 @@ def copy_corrections(shipped_text: str, installed_text: str) -> str:
     return installed.text
 
 
-def _add_short_term(shipped: EntryFile, installed: EntryFile) -> None:
+def _add_short_term(shipped: ReleaseFile, installed: ReleaseFile) -> None:
     """Mark the short-term releases in a file that an older version installed. For releases that are not shipped, the dates decide."""
     not_installed = {entry["id"]: entry for entry in shipped.entries}
     for entry in installed.entries:
@@ -55,7 +55,7 @@ def _add_short_term(shipped: EntryFile, installed: EntryFile) -> None:
     installed.entries += not_installed.values()
 
 
-def _find_dates(file: EntryFile, override: Override) -> Entry:
+def _find_dates(file: ReleaseFile, override: Override) -> ReleaseEntry:
     """Return the mapping that has the date: the release's entry for `out`, and otherwise its ends."""
     entry = next(entry for entry in file.entries if override.release in (entry.get("row"), entry.get("release")))
     return entry if override.date in entry else entry["ends"]

@@ -10,11 +10,11 @@ import yaml
 LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 """Reads every scalar as text."""
 
-Entry = dict[str, Any]
+ReleaseEntry = dict[str, Any]
 """A mapping of the file, in which every scalar is text."""
 
 
-class EntryFile:
+class ReleaseFile:
     """A file with `dates_from`. Change `source` and `entries` in place, then read `text`. New entries join its last group."""
 
     def __init__(self, text: str) -> None:
@@ -30,8 +30,8 @@ class EntryFile:
         """Empty for numbered releases."""
         self._source_node = top["dates_from"]
         self._nodes = [node for group in groups for node in _by_key(group)["releases"].value]
-        self.source: Entry = _to_python(self._source_node)
-        self.entries: list[Entry] = [_to_python(node) for node in self._nodes]
+        self.source: ReleaseEntry = _to_python(self._source_node)
+        self.entries: list[ReleaseEntry] = [_to_python(node) for node in self._nodes]
 
     @property
     def text(self) -> str:
@@ -49,21 +49,21 @@ class EntryFile:
         return text
 
 
-def end_of(entry: Entry, end: str) -> str | None:
+def end_of(entry: ReleaseEntry, end: str) -> str | None:
     """Return the current date of one of an entry's ends, or `None` if it has none."""
     history = _history(entry, end)
     until = history[-1].get("until", "none") if history else "none"
     return None if until == "none" else until
 
 
-def set_end(entry: Entry, end: str, until: str | None, published: str) -> None:
+def set_end(entry: ReleaseEntry, end: str, until: str | None, published: str) -> None:
     """Give an end another date. The earlier ones stay, for questions about what was known before."""
     earlier = [dates for dates in _history(entry, end) if dates.get("published", "") < published]
     current = {"until": until or "none", "published": published}
     entry.setdefault("ends", {})[end] = [*earlier, current] if earlier else current
 
 
-def _history(entry: Entry, end: str) -> list[dict[str, str]]:
+def _history(entry: ReleaseEntry, end: str) -> list[dict[str, str]]:
     dates = entry.get("ends", {}).get(end, [])
     items = dates if isinstance(dates, list) else [dates]
     return [{"until": item} if isinstance(item, str) else item for item in items]

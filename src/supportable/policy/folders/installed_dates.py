@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.files.cache import fingerprint
-from supportable.policy.folders.pack_files import PARTS, SHIPPED, Files, is_vocabulary, read_files
+from supportable.policy.folders.pack_files import PACK_PARTS, SHIPPED, FileContents, is_vocabulary, read_files
 from supportable.policy.folders.updates import updates_folder
 
 DATES_VARIABLE = "SUPPORTABLE_DATES"
@@ -21,7 +21,7 @@ PROGRAMS = "program_dates/cycles.yaml"
 _FORMAT = "supportable/dates/1"
 
 
-class Replacement(NamedTuple):
+class DateUpdate(NamedTuple):
     """New `texts`, by file name, for a file of releases and for the rules of its new releases.
 
     They are used only while `file` has the fingerprint `made_from`.
@@ -44,7 +44,7 @@ def dates_file(environment: Mapping[str, str]) -> Path | None:
     return None if folder is None else folder.parent / f"{folder.name}.dates.json"
 
 
-def serialised(replacements: Iterable[Replacement]) -> str:
+def serialise_updates(replacements: Iterable[DateUpdate]) -> str:
     """Return the text of the file."""
     import json
 
@@ -52,7 +52,7 @@ def serialised(replacements: Iterable[Replacement]) -> str:
     return json.dumps([_FORMAT, fingerprint(entries), entries])
 
 
-def read_replacements(file: Path | None) -> tuple[Replacement, ...]:
+def read_replacements(file: Path | None) -> tuple[DateUpdate, ...]:
     """Return the contents of the file. A damaged one counts as empty, since every command reads it, also the one that removes it."""
     if file is None:
         return ()
@@ -66,21 +66,21 @@ def read_replacements(file: Path | None) -> tuple[Replacement, ...]:
         return ()
     if format_name != _FORMAT or checksum != fingerprint(entries):
         return ()
-    return tuple(Replacement(*entry) for entry in entries)
+    return tuple(DateUpdate(*entry) for entry in entries)
 
 
 @cache
-def installed_dates() -> tuple[Replacement, ...]:
+def installed_dates() -> tuple[DateUpdate, ...]:
     """Return the dates that were installed when this process started. Its catalogue is made from them, so it keeps them."""
     return read_replacements(dates_file(os.environ))
 
 
-def apply_corrections(replacements: Iterable[Replacement]) -> tuple[Replacement, ...]:
+def apply_corrections(replacements: Iterable[DateUpdate]) -> tuple[DateUpdate, ...]:
     """Return the replacements as if they had been installed after the corrections to the built-in packs."""
     return tuple(map(_correct, replacements))
 
 
-def _correct(replacement: Replacement) -> Replacement:
+def _correct(replacement: DateUpdate) -> DateUpdate:
     name = replacement.file
     try:
         shipped = (SHIPPED / name).read_bytes()
@@ -95,11 +95,11 @@ def _correct(replacement: Replacement) -> Replacement:
     if not is_correction(name, before=replacement.made_from, after=current):
         return replacement
     text = copy_corrections(shipped.decode(), replacement.texts[name])
-    return Replacement(name, current, {**replacement.texts, name: text})
+    return DateUpdate(name, current, {**replacement.texts, name: text})
 
 
 @cache
-def _replacements_in_use() -> tuple[Replacement, ...]:
+def _replacements_in_use() -> tuple[DateUpdate, ...]:
     """Return the replacements with and without corrections, because an updated pack may still have the uncorrected file."""
     return (*installed_dates(), *apply_corrections(installed_dates()))
 
@@ -109,15 +109,15 @@ def dates_stamp() -> str:
     return fingerprint([list(replacement) for replacement in installed_dates()])
 
 
-def files_in_use(folder: Path, parts: Sequence[str] = PARTS) -> Files:
+def files_in_use(folder: Path, parts: Sequence[str] = PACK_PARTS) -> FileContents:
     """Return all files of a pack, or those of its vocabulary, with the installed dates."""
     files = dict(read_files(folder, parts))
     for replacement in _replacements_in_use():
         if replacement.fits(files):
-            files |= {name: text.encode() for name, text in replacement.texts.items() if parts == PARTS or is_vocabulary(name)}
+            files |= {name: text.encode() for name, text in replacement.texts.items() if parts == PACK_PARTS or is_vocabulary(name)}
     return list(files.items())
 
 
-def has_installed_dates(files: Files) -> bool:
+def has_installed_dates(files: FileContents) -> bool:
     """Return whether a result of `files_in_use` has installed dates."""
     return any((replacement.file, replacement.texts[replacement.file].encode()) in files for replacement in _replacements_in_use())

@@ -6,12 +6,12 @@ Those of a product count until a newer version of supportable ships later ones.
 from collections.abc import Iterable
 
 from supportable.files.cache import cached, fingerprint
-from supportable.policy.folders.installed_dates import PROGRAMS, Replacement
+from supportable.policy.folders.installed_dates import PROGRAMS, DateUpdate
 from supportable.program_dates.records import LifeCycle
 from supportable.program_dates.table import shipped_table
 
 
-def read_renewed_programs(installed: Iterable[Replacement]) -> dict[str, LifeCycle]:
+def read_renewed_programs(installed: Iterable[DateUpdate]) -> dict[str, LifeCycle]:
     """Return the life cycles, by product, that take the place of the shipped ones."""
     text = next((replacement.texts[PROGRAMS] for replacement in installed if replacement.file == PROGRAMS), "")
     if not text:

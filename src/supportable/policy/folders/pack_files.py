@@ -17,9 +17,9 @@ BASE = SHIPPED / "base"
 """The vocabulary that no vendor owns. It has no `pack.yaml`, because it has no issuer and no clauses."""
 
 VOCABULARY_PARTS = ("vocabulary.yaml", "vocabulary/*.yaml")
-PARTS = (*VOCABULARY_PARTS, "clauses/*.yaml", "matrices/*.yaml", "topics/*.yaml", "rewritten.yaml", "asked.yaml")
+PACK_PARTS = (*VOCABULARY_PARTS, "clauses/*.yaml", "matrices/*.yaml", "topics/*.yaml", "rewritten.yaml", "asked.yaml")
 
-Files = list[tuple[str, bytes]]
+FileContents = list[tuple[str, bytes]]
 """The files of one pack: each name, relative to the folder's parent, with its bytes."""
 
 
@@ -58,7 +58,7 @@ def pack_folders_in(paths: Sequence[Path]) -> list[Path]:
     return folders
 
 
-def read_files(folder: Path, parts: Sequence[str] = PARTS) -> Files:
+def read_files(folder: Path, parts: Sequence[str] = PACK_PARTS) -> FileContents:
     """Return `pack.yaml` and the other files of a pack in a fixed order."""
     paths = [*([] if folder == BASE else [folder / "pack.yaml"]), *(path for part in parts for path in sorted(folder.glob(part)))]
     try:
@@ -67,8 +67,8 @@ def read_files(folder: Path, parts: Sequence[str] = PARTS) -> Files:
         raise UsageError(f"pack `{folder.name}` cannot be read: {reason_of(error)}", Place(str(error.filename))) from None
 
 
-def text_of(file: str, data: bytes) -> str:
-    """Return the text of a file, named as in `Files`. Signatures and stored copies need its bytes, so only the parser gets text."""
+def decode_pack_file(file: str, data: bytes) -> str:
+    """Return the text of a file, named as in `FileContents`. Signatures and stored copies need its bytes, so only the parser gets text."""
     shipped = SHIPPED / file
     # The names in an imported case could lead anywhere.
     is_inside = shipped.is_relative_to(SHIPPED) and ".." not in shipped.parts
@@ -85,7 +85,7 @@ def is_installed(folder: Path) -> bool:
 
 
 def is_vocabulary(file: str) -> bool:
-    """Return whether a file, named as in `Files`, is part of a vocabulary."""
+    """Return whether a file, named as in `FileContents`, is part of a vocabulary."""
     return file.partition("/")[2].startswith(("vocabulary.", "vocabulary/"))
 
 
@@ -117,7 +117,7 @@ def revision_in(head: bytes) -> str:
     return match[1].decode("utf-8", "replace").strip() if match else ""
 
 
-def newer_than_shipped(files: Sequence[tuple[str, bytes]], name: str) -> list[ErrorDetail]:
+def advise_upgrade(files: Sequence[tuple[str, bytes]], name: str) -> list[ErrorDetail]:
     """For an invalid pack that is newer than its built-in counterpart, return the advice to upgrade the program."""
     built_in = revision_of(SHIPPED / name)
     revision = next((revision_in(data) for file, data in files if file.endswith("/pack.yaml")), "")

@@ -12,14 +12,14 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from supportable.errors import SupportableError, UsageError, reason_of
-from supportable.policy.folders.updates import set_aside
+from supportable.policy.folders.updates import backup_path
 
 
 def write_folder(folder: Path, files: Mapping[str, str | bytes], replace: bool = False) -> None:
     """Write the files into a new folder; with `replace`, in place of an existing one."""
     if not replace and (folder.exists() or folder.is_symlink()):
         raise UsageError(f"`{folder}` already exists", hint="specify a folder that does not exist; nothing is ever overwritten")
-    new, old = folder.with_name(f".{folder.name}.new.{os.getpid()}"), set_aside(folder)
+    new, old = folder.with_name(f".{folder.name}.new.{os.getpid()}"), backup_path(folder)
     try:
         shutil.rmtree(new, ignore_errors=True)
         for name, content in files.items():

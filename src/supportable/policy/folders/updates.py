@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from supportable.files.data_folder import data_folder, earlier_folders
-from supportable.policy.folders.pack_files import SHIPPED, Files, issuer_of, pack_folders, read_files, revision_of
+from supportable.policy.folders.pack_files import SHIPPED, FileContents, issuer_of, pack_folders, read_files, revision_of
 
 RECEIPT = "signed.yaml"
 """Written into an installed pack that came from a verified feed, and never taken from an update."""
@@ -38,14 +38,14 @@ def _recency(folder: Path) -> tuple[float, bool]:
     return installed.stat().st_mtime if installed.is_dir() else 0, keys_folder(folder).is_dir()
 
 
-def set_aside(folder: Path) -> Path:
+def backup_path(folder: Path) -> Path:
     """Return the temporary path of a folder that is being replaced."""
     return folder.parent / f".{folder.name}.old"
 
 
 def readable_folder(folder: Path) -> Path:
     """Return the folder, or its previous contents where a replacement was interrupted."""
-    return set_aside(folder) if not folder.is_dir() and set_aside(folder).is_dir() else folder
+    return backup_path(folder) if not folder.is_dir() and backup_path(folder).is_dir() else folder
 
 
 def updated_packs(folder: Path | None, named: Iterable[Path | str] = ()) -> tuple[Path, ...]:
@@ -68,7 +68,7 @@ def keys_folder(folder: Path) -> Path:
     return folder.parent / f"{folder.name}.trusted"
 
 
-def receipt(files: Files, key: str) -> bytes:
+def make_receipt(files: FileContents, key: str) -> bytes:
     """Return the record that these files of a pack were verified with a key."""
     return f"{_digest_line(files)}key: {key}\n".encode()
 
@@ -81,10 +81,10 @@ def is_signed(pack: Path) -> bool:
 def is_unsigned_update(pack: Path, environment: Mapping[str, str]) -> bool:
     """Return whether a pack is an installed update that no verified feed vouches for."""
     folder = updates_folder(environment)
-    return folder is not None and pack.absolute().parent in (folder.absolute(), set_aside(folder).absolute()) and not is_signed(pack)
+    return folder is not None and pack.absolute().parent in (folder.absolute(), backup_path(folder).absolute()) and not is_signed(pack)
 
 
-def _digest_line(files: Files) -> str:
+def _digest_line(files: FileContents) -> str:
     from hashlib import sha256
 
     return f"sha256: {sha256(repr(sorted(files)).encode()).hexdigest()}\n"

@@ -25,7 +25,7 @@ def reference_to(document: str, row: str, end: str, *, day_after: bool = False) 
     return f"@{document}/{row}/{end}{'+1' if day_after else ''}"
 
 
-def with_dates(text: str, file: str, own_releases: Sequence[DatedRelease], problems: Problems) -> str:
+def resolve_dates(text: str, file: str, own_releases: Sequence[DatedRelease], problems: Problems) -> str:
     """Return a file with its references replaced: by YYYY-MM-DD if one stands alone in quotes, and in a sentence by words."""
 
     def replacement(match: re.Match[str]) -> str:

@@ -34,7 +34,7 @@ from supportable.policy.parsing.parse_documents import DOCUMENT, PERIOD, parse_d
 from supportable.policy.parsing.parse_entries import table_entries
 from supportable.policy.parsing.parse_examples import EXAMPLES, examples_of
 from supportable.policy.parsing.parse_fixes import BESIDE_FIX, parse_effects, parse_fixes_for
-from supportable.policy.parsing.parse_matrices import Tables, parse_matrices
+from supportable.policy.parsing.parse_matrices import ParsedMatrices, parse_matrices
 from supportable.policy.parsing.parse_tiers import CASE_CONDITION_NAMES, TIER, parse_case_conditions, parse_tier
 from supportable.policy.parsing.parse_values import (
     choice_of,
@@ -69,7 +69,7 @@ from supportable.policy.tables.release_dates import DatedRelease
 WORDS_MAX = 12
 _PRECEDENCE_RULES = ("later-document", "narrower-subject", "supersedes")
 
-HEAD: Keys = {
+PACK_FILE: Keys = {
     "pack": required(TEXT),
     "issuer": required(TEXT),
     "subject": required(TEXT),
@@ -153,7 +153,7 @@ def parse_pack(
     if not isinstance(head, YamlMapping):
         problems.add("a pack file must be a mapping", head.place, "start with `pack: NAME`")
         return None
-    check_keys(head, HEAD, problems)
+    check_keys(head, PACK_FILE, problems)
     tiers = tuple(parse_tier(entry, problems) for entry in tables_of(head, "tiers", problems))
     documents = tuple(parse_document(entry, problems) for entry in tables_of(head, "documents", problems))
     known_documents = {document.id: document for document in documents}
@@ -192,7 +192,7 @@ def _is_life_cycle(head: YamlMapping, problems: Problems) -> bool:
 
 
 def _parse_clause_file(
-    file: YamlNode, documents: dict[str, Document], tables: Tables, problems: Problems
+    file: YamlNode, documents: dict[str, Document], tables: ParsedMatrices, problems: Problems
 ) -> tuple[list[Clause], list[NoRule]]:
     """Return the clauses of one document, and its sentences that contain no rule."""
     if not isinstance(file, YamlMapping):

@@ -30,7 +30,7 @@ from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_entries import names_of, table_entries
 from supportable.policy.parsing.parse_values import check_day, tables_of, text_of, text_or_empty
 from supportable.policy.parsing.shapes import DAY, TEXT, Keys, entries, required
-from supportable.policy.tables.versions import Range, Versions
+from supportable.policy.tables.versions import VersionRange, VersionRanges
 
 _BUILD: Keys = {"build": required(TEXT), "update": TEXT, "out": DAY, "branch": TEXT}
 RELEASE_BUILDS: Keys = {"product": required(TEXT), "release": required(TEXT), "as_of": required(DAY), "rows": required(entries(_BUILD))}
@@ -71,14 +71,14 @@ def parse_rules_of_builds(file: YamlMapping) -> Iterator[DerivationRule]:
                 yield _make_rule(target, (is_release, in_range), reasons)._replace(lookup=BuildLookup(release.release, field))
 
 
-def parse_newest_builds(file: YamlMapping) -> Iterator[Versions]:
+def parse_newest_builds(file: YamlMapping) -> Iterator[VersionRanges]:
     """Yield an entry of `current_builds` for each release: its last service pack or, if it has none, its newest cumulative update."""
     for release in parse_builds(file, Problems()):
         first = release.first_with_newest(release.levels[0])
-        yield Versions(
+        yield VersionRanges(
             when=Is(WORKLOAD_RELEASE, (release.release,)),
             fields=tuple(_REASONS_BY_BUILD_FIELD),
-            ranges=(Range(dotted(first.numbers[:3]), dotted(release.end)),),
+            ranges=(VersionRange(dotted(first.numbers[:3]), dotted(release.end)),),
             source=f"the builds known on {release.as_of}",
             shows=(SERVICE_PACK,) if ROLLUP in release.levels else tuple(LEVELS),
         )

@@ -9,7 +9,7 @@ from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import facts_of, families_of, field_of, names_of, number_of, table_entries
 from supportable.policy.parsing.parse_values import text_of, text_or_empty
 from supportable.policy.parsing.shapes import CONDITION, NUMBER, PAIRS, TEXT, TEXTS, Keys, entries, required
-from supportable.policy.tables.choices import Choice, Choices
+from supportable.policy.tables.choices import Choice, FieldChoices
 
 _OPTION_LIST_KEYS = ("options", "values", "families")
 
@@ -25,12 +25,12 @@ CHOICES: Keys = {
 }
 
 
-def parse_choices(entry: YamlMapping, problems: Problems) -> Choices:
+def parse_choices(entry: YamlMapping, problems: Problems) -> FieldChoices:
     """Return one entry of `choices`."""
     field = field_of(entry, problems)
     if sum(entry.get(key) is not None for key in _OPTION_LIST_KEYS) > 1:
         problems.add("`options`, `values` and `families` are mutually exclusive", entry.place, "keep one of them")
-    return Choices(
+    return FieldChoices(
         field=field,
         when=parse_scope(entry, "when", problems),
         options=tuple(parse_option(option, problems) for option in table_entries(entry, "options", OPTION, problems)),

@@ -32,7 +32,7 @@ def parse_platforms(file: YamlMapping, problems: Problems) -> list[tuple[str, Co
     return [(key.text, parse_scope(platforms, key.text, problems)) for key, _ in platforms.pairs]
 
 
-def parse_ways(
+def parse_methods(
     file: YamlMapping, platforms: Mapping[str, Condition], problems: Problems
 ) -> Iterator[tuple[str, tuple[CollectionMethod, ...]]]:
     """Yield each field and listing whose `collect` is a list, with its collection methods."""

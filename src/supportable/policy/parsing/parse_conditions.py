@@ -55,14 +55,14 @@ def _parse_pair(key: YamlScalar, node: YamlNode, problems: Problems) -> Conditio
     if parse is not None:
         return parse(node, problems)
     if key.text in FIELDS:
-        return parse_test(key.text, node, problems)
+        return parse_field_test(key.text, node, problems)
     problems.add(
         f"unknown field `{key.text}`", key.place, typo_hint(key.text, [*FIELDS, *_FORMS], "All fields: `supportable facts --fields`")
     )
     return NEVER
 
 
-def parse_test(field: str, node: YamlNode, problems: Problems) -> Condition:
+def parse_field_test(field: str, node: YamlNode, problems: Problems) -> Condition:
     """Return the condition on one field: a value, a list of values, or a mapping of operators."""
     if isinstance(node, YamlScalar):
         return Is(field, _parse_values(field, [node], problems))

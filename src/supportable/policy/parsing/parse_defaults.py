@@ -16,7 +16,7 @@ from supportable.policy.parsing.parse_fixes import FIX, parse_fix
 from supportable.policy.parsing.parse_values import flag_of, mapping_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.parse_versions import version_fields
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, mapping, required
-from supportable.policy.tables.defaults import AS_REQUIRED, Default, NodeCount, OrdinaryTopics, Trap, Usual
+from supportable.policy.tables.defaults import AS_REQUIRED, Default, FewestNodes, OrdinaryTopics, Trap, UsualValues
 
 RANGE_MAX = 10_000
 
@@ -78,7 +78,7 @@ def _parse_warning(entry: YamlMapping, problems: Problems) -> Fix | None:
     return parse_fix(warning, problems)
 
 
-def _parse_assumed_values(entry: YamlMapping, problems: Problems) -> Iterator[tuple[str, Usual]]:
+def _parse_assumed_values(entry: YamlMapping, problems: Problems) -> Iterator[tuple[str, UsualValues]]:
     for key, node in pairs_of(entry, "assume", problems):
         if key.text in LISTINGS:
             if key.text == "nodes" or not isinstance(node, YamlScalar) or node.text != "none":
@@ -90,7 +90,7 @@ def _parse_assumed_values(entry: YamlMapping, problems: Problems) -> Iterator[tu
             yield key.text, _parse_usual_values(key.text, node, problems)
 
 
-def _parse_usual_values(field: str, node: YamlNode, problems: Problems) -> Usual:
+def _parse_usual_values(field: str, node: YamlNode, problems: Problems) -> UsualValues:
     if isinstance(node, YamlMapping):
         return _parse_range(field, node, problems)
     if isinstance(node, YamlScalar) and node.text == AS_REQUIRED.value:
@@ -98,7 +98,7 @@ def _parse_usual_values(field: str, node: YamlNode, problems: Problems) -> Usual
     return tuple(value_of(field, item, problems) for item in (node.items if isinstance(node, YamlList) and node.items else [node]))
 
 
-def _parse_range(field: str, node: YamlMapping, problems: Problems) -> Usual:
+def _parse_range(field: str, node: YamlMapping, problems: Problems) -> UsualValues:
     check_keys(node, ("from", "to"), problems)
     first, last = (number_of(node, key, problems) if required_scalar(node, key, problems) else 0 for key in ("from", "to"))
     if FIELDS[field].kind != "integer" or abs(last - first) > RANGE_MAX:
@@ -135,10 +135,10 @@ def parse_trap(entry: YamlMapping, problems: Problems) -> Trap:
     )
 
 
-def parse_fewest_nodes(entry: YamlMapping, problems: Problems) -> NodeCount:
+def parse_fewest_nodes(entry: YamlMapping, problems: Problems) -> FewestNodes:
     """Return one entry of `fewest_nodes`."""
     field = field_of(entry, problems, "one_for_each") if entry.get("one_for_each") else ""
     if field and (FIELDS[field].kind != "integer" or FIELDS[field].listing):
         problems.add(f"`{field}` is not an integer field of the whole deployment", place_of(entry, "one_for_each"))
     nodes = number_of(entry, "nodes", problems) if required_scalar(entry, "nodes", problems) else 0
-    return NodeCount(parse_scope(entry, "when", problems), nodes, field)
+    return FewestNodes(parse_scope(entry, "when", problems), nodes, field)

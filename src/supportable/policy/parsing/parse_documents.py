@@ -8,7 +8,7 @@ from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.engine.clauses import CONFIDENCES
 from supportable.policy.engine.documents import Document, LabNeed
 from supportable.policy.parsing.parse_conditions import parse_scope
-from supportable.policy.parsing.parse_matrices import dates_of
+from supportable.policy.parsing.parse_matrices import parse_dates
 from supportable.policy.parsing.parse_values import choice_of, flag_of, optional_text, tables_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import (
     ANY_TEXT,
@@ -110,7 +110,7 @@ def parse_effective(entry: YamlMapping, problems: Problems) -> ValidityPeriod:
         )
         return UNDATED
     check_keys(period, PERIOD, problems)
-    return dates_of(period, problems)
+    return parse_dates(period, problems)
 
 
 def _is_day_month_or_year(text: str) -> bool:

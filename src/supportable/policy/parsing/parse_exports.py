@@ -8,7 +8,7 @@ from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_values import mapping_of, mapping_or_empty, optional_text, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import PAIRS, TEXT, TEXTS, Keys, mapping, required
-from supportable.policy.tables.exports import ROLES, Export, HostSheet
+from supportable.policy.tables.exports import ROLES, ExportFormat, HostSheet
 
 _KEYS_FOR_ALL_ROWS = ("hypervisor", "system", "product")
 _HOST_COLUMNS = ("column", "matches", "version")
@@ -32,7 +32,7 @@ EXPORT: Keys = {
 }
 
 
-def parse_export(entry: YamlMapping, problems: Problems) -> Export:
+def parse_export(entry: YamlMapping, problems: Problems) -> ExportFormat:
     """Return one entry of `exports`."""
     headers = mapping_or_empty(entry, "headers", problems)
     aliases = mapping_or_empty(entry, "aliases", problems)
@@ -45,7 +45,7 @@ def parse_export(entry: YamlMapping, problems: Problems) -> Export:
         if entry.get(key) is not None and not signs:
             problems.add(f"`{key}` needs `signs`", place_of(entry, key), "write the start of a header that only this tool has")
     versions = mapping_or_empty(entry, "shared_versions", problems)
-    return Export(
+    return ExportFormat(
         name=text_of(entry, "name", problems) if managed.pairs else text_or_empty(entry, "name"),
         headers={role.text: tuple(texts_of(headers, role.text, problems)) for role, _ in headers.pairs},
         signs=signs,

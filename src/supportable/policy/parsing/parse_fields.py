@@ -16,7 +16,7 @@ from supportable.files.yaml_checks import Problems, check_keys, one_of, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.parsing.parse_collect import COLLECT, parse_collect
 from supportable.policy.parsing.parse_moves import CHANGE
-from supportable.policy.parsing.parse_names import OWN_VALUE, VALUE_NAMES, entries_of, identifier
+from supportable.policy.parsing.parse_names import OWN_VALUE, VALUE_NAMES, check_identifier, entries_of
 from supportable.policy.parsing.parse_values import (
     choice_of,
     flag_of,
@@ -115,8 +115,10 @@ def parse_field(key: YamlScalar, entry: YamlMapping, problems: Problems) -> Fiel
 
 def _parse_value_ids(table: YamlMapping, key: str, problems: Problems) -> tuple[str, ...]:
     if key != "values":
-        return tuple(identifier(text, table, key, problems) for text in texts_of(table, key, problems))
-    return tuple(identifier(text_of(value, "id", problems), value, "id", problems) for value in entries_of(table, key, "id", problems))
+        return tuple(check_identifier(text, table, key, problems) for text in texts_of(table, key, problems))
+    return tuple(
+        check_identifier(text_of(value, "id", problems), value, "id", problems) for value in entries_of(table, key, "id", problems)
+    )
 
 
 def check_other_fields(field: Field, entry: YamlMapping, problems: Problems) -> None:

@@ -76,7 +76,7 @@ MATRIX: Keys = {
 }
 
 
-class Tables(NamedTuple):
+class ParsedMatrices(NamedTuple):
     """The tables of a pack, their citations, the sentences that their rows encode, and the `life_cycle` of those that have the key."""
 
     matrices: tuple[Matrix, ...]
@@ -85,7 +85,7 @@ class Tables(NamedTuple):
     life_cycles: Mapping[str, bool]
 
 
-def parse_matrices(files: Iterable[YamlNode], releases: Sequence[DatedRelease], problems: Problems) -> Tables:
+def parse_matrices(files: Iterable[YamlNode], releases: Sequence[DatedRelease], problems: Problems) -> ParsedMatrices:
     """Return the tables in these files. `releases` are those that the pack's own vocabulary dates."""
     matrices: list[Matrix] = []
     citations: list[tuple[str, Citation]] = []
@@ -110,7 +110,7 @@ def parse_matrices(files: Iterable[YamlNode], releases: Sequence[DatedRelease], 
         citations.append((name, Citation(document, text_of(file, "section", problems), text_of(file, "words", problems))))
         if file.get("life_cycle") is not None:
             life_cycles[name] = flag_of(file, "life_cycle", problems)
-    return Tables(tuple(matrices), tuple(citations), tuple(sentences), life_cycles)
+    return ParsedMatrices(tuple(matrices), tuple(citations), tuple(sentences), life_cycles)
 
 
 def _generate_monthly_rows(file: YamlMapping, columns: Sequence[str], problems: Problems) -> list[Row]:
@@ -155,12 +155,12 @@ def _parse_row(entry: YamlMapping, columns: list[str], problems: Problems) -> tu
         id=text_of(entry, "id", problems),
         cells=tuple(cells),
         listed=optional_text(entry, "listed") != "false",
-        dates=dates_of(entry, problems),
+        dates=parse_dates(entry, problems),
     )
     return row, texts_of(entry, "sentences", problems)
 
 
-def dates_of(entry: YamlMapping, problems: Problems) -> ValidityPeriod:
+def parse_dates(entry: YamlMapping, problems: Problems) -> ValidityPeriod:
     """Parse the dates of an entry. Each is a whole day, and a period must not end before it begins."""
     days: list[str | None] = []
     for key in _DATE_KEYS:

@@ -16,11 +16,11 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.files.yaml_checks import Problems, check_keys, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
-from supportable.policy.parsing.parse_conditions import parse_condition, parse_test
+from supportable.policy.parsing.parse_conditions import parse_condition, parse_field_test
 from supportable.policy.parsing.parse_entries import is_field
 from supportable.policy.parsing.parse_values import mapping_of, mapping_or_empty, mappings_of, tables_of, text_of
 from supportable.policy.parsing.shapes import ANY_TEXT, ANY_TEXTS, TEXT, Keys, by_name, choice
-from supportable.policy.tables.moves import KINDS_OF_WORK, FieldChange, Move, Rule
+from supportable.policy.tables.moves import KINDS_OF_WORK, CompatibilityRule, FieldChange, FieldMove
 
 MOVE_KEYS: Keys = {
     "work": choice(KINDS_OF_WORK),
@@ -55,7 +55,7 @@ def parse_changes(file: YamlMapping, problems: Problems) -> list[FieldChange]:
     return changes
 
 
-def parse_compatibility(file: YamlMapping, problems: Problems) -> list[Rule]:
+def parse_compatibility(file: YamlMapping, problems: Problems) -> list[CompatibilityRule]:
     """Return the entries of `impossible` that have `unless`."""
     rules = []
     for entry in tables_of(file, "impossible", Problems(), optional=True):
@@ -63,7 +63,7 @@ def parse_compatibility(file: YamlMapping, problems: Problems) -> list[Rule]:
         if when is not None and unless is not None:
             name = text_of(entry, "id", problems)
             applies, requires = (parse_rule_condition(name, node, problems) for node in (when, unless))
-            rules.append(Rule(name, applies, requires, text_of(entry, "why", problems)))
+            rules.append(CompatibilityRule(name, applies, requires, text_of(entry, "why", problems)))
     return rules
 
 
@@ -77,25 +77,25 @@ def parse_rule_condition(rule: str, node: YamlNode, problems: Problems) -> Condi
     return condition
 
 
-def parse_move(field: YamlScalar, entry: YamlMapping, kinds: Collection[str], problems: Problems) -> Move:
+def parse_move(field: YamlScalar, entry: YamlMapping, kinds: Collection[str], problems: Problems) -> FieldMove:
     """Return how a field is changed, by one of these kinds of work."""
     kind = required_scalar(entry, "work", problems)
     if kind is not None and kind.text not in kinds:
         problems.add(f"unknown work `{kind.text}`", kind.place, typo_hint(kind.text, kinds, f"kinds of work: {', '.join(kinds)}"))
     to, does = entry.get("to"), entry.get("does")
-    later = yes_of(entry, "later", "write `later: true` if the field can only be upgraded", problems)
+    later = parse_true_or_false(entry, "later", "write `later: true` if the field can only be upgraded", problems)
     if later and not FIELDS[field.text].comparable:
         problems.add(f"the values of `{field.text}` are not ordered", field.place, "remove `later`")
     targets = None if to is None else parse_value_list(field.text, to, "`to`", problems)
-    return Move(
+    return FieldMove(
         field=field.text,
         work=kind.text if kind is not None else "",
         later=later,
         to=targets,
-        resets=field_list(entry, "resets", problems),
+        resets=parse_field_list(entry, "resets", problems),
         does=does.text if isinstance(does, YamlScalar) else "",
         records=_parse_recorded_change(entry, problems),
-        after=field_list(entry, "after", problems),
+        after=parse_field_list(entry, "after", problems),
         successors=_parse_successors(field.text, entry, problems),
     )
 
@@ -117,11 +117,11 @@ def parse_value_list(field: str, node: YamlNode, what: str, problems: Problems) 
     if isinstance(node, YamlMapping):
         problems.add(f"{what} must be a value or a list of values", node.place, "write `[VALUE, VALUE]`")
         return ()
-    test = parse_test(field, node, problems)
+    test = parse_field_test(field, node, problems)
     return test.values if isinstance(test, Is) else ()
 
 
-def yes_of(node: YamlMapping, key: str, hint: str, problems: Problems) -> bool:
+def parse_true_or_false(node: YamlMapping, key: str, hint: str, problems: Problems) -> bool:
     """Return whether a key is `true`; a missing key is false."""
     flag = node.get(key)
     if flag is None:
@@ -143,7 +143,7 @@ def _parse_recorded_change(node: YamlMapping, problems: Problems) -> str:
     return ""
 
 
-def field_list(node: YamlMapping, key: str, problems: Problems) -> tuple[str, ...]:
+def parse_field_list(node: YamlMapping, key: str, problems: Problems) -> tuple[str, ...]:
     """Return the fields that a key lists."""
     listed = node.get(key)
     if listed is None:

@@ -64,11 +64,17 @@ OWN_VALUE: Keys = {"id": required(TEXT), **_VALUE_KEYS}
 VALUE: Keys = {**OWN_VALUE, "built_on": TEXT, "numbers": ANY_TEXTS, "secondary": FLAG}
 
 END: Keys = {"until": TEXT, "published": TEXT, "planned": FLAG}
-DATING: Keys = {"row": TEXT, "with": PAIRS, "out": TEXT, "short_term": FLAG, "ends": by_name(either(TEXT, mapping(END), entries(END)))}
+RELEASE_DATE_KEYS: Keys = {
+    "row": TEXT,
+    "with": PAIRS,
+    "out": TEXT,
+    "short_term": FLAG,
+    "ends": by_name(either(TEXT, mapping(END), entries(END))),
+}
 """The keys of a release that `parse_release_dates` reads."""
 RELEASE_SHOWN_AS: Keys = {"build": TEXT, "functional_level": TEXT}
 FAMILY_SHOWN_AS: Keys = {"os_release": ANY_TEXTS}
-_RELEASE: Keys = {"release": TEXT, "id": TEXT, **_NAME_KEYS, **DATING, "shown_as": mapping(RELEASE_SHOWN_AS)}
+_RELEASE: Keys = {"release": TEXT, "id": TEXT, **_NAME_KEYS, **RELEASE_DATE_KEYS, "shown_as": mapping(RELEASE_SHOWN_AS)}
 FAMILY: Keys = {
     "family": required(TEXT),
     "prefix": ANY_TEXT,
@@ -82,7 +88,7 @@ FAMILY: Keys = {
 }
 
 
-class Values(NamedTuple):
+class ValueEntry(NamedTuple):
     """One entry of `values`: the values that it adds, their names, and its source entry."""
 
     family: Family
@@ -99,7 +105,7 @@ def parse_issuer(file: YamlMapping, issuer: str, problems: Problems) -> list[Nam
     return [_parse_name(ISSUER, issuer, entry, problems)]
 
 
-def parse_values(file: YamlMapping, problems: Problems) -> Iterator[Values]:
+def parse_values(file: YamlMapping, problems: Problems) -> Iterator[ValueEntry]:
     """Yield each entry of `values`."""
     values = mapping_or_empty(file, "values", problems)
     for key, _ in values.pairs:
@@ -169,7 +175,7 @@ def entries_of(table: YamlMapping, key: str, shorthand_key: str, problems: Probl
     ]
 
 
-def identifier(text: str, entry: YamlMapping, key: str, problems: Problems) -> str:
+def check_identifier(text: str, entry: YamlMapping, key: str, problems: Problems) -> str:
     """Return a text, reporting it if it is not a valid identifier."""
     if text in _RESERVED or (text and not _IDENTIFIER.fullmatch(text)):
         hint = f"use lower-case letters, digits, `-` and `.`, and not {', '.join(_RESERVED)}"
@@ -177,18 +183,18 @@ def identifier(text: str, entry: YamlMapping, key: str, problems: Problems) -> s
     return text
 
 
-def _parse_single_value(field: str, entry: YamlMapping, problems: Problems) -> Values:
+def _parse_single_value(field: str, entry: YamlMapping, problems: Problems) -> ValueEntry:
     check_keys(entry, VALUE, problems)
-    value = identifier(text_of(entry, "id", problems), entry, "id", problems)
+    value = check_identifier(text_of(entry, "id", problems), entry, "id", problems)
     family = Family(field, value if FIELDS[field].ordered else "", (value,), text_or_empty(entry, "built_on"))
     is_named = any(entry.get(key) is not None for key in (*_VALUE_KEYS, "secondary"))
-    return Values(family, [_parse_name(field, value, entry, problems)] if is_named else [], entry)
+    return ValueEntry(family, [_parse_name(field, value, entry, problems)] if is_named else [], entry)
 
 
-def _parse_family(field: str, entry: YamlMapping, problems: Problems) -> Values:
+def _parse_family(field: str, entry: YamlMapping, problems: Problems) -> ValueEntry:
     """Return a series of releases, from the oldest on."""
     check_keys(entry, FAMILY, problems)
-    family = identifier(text_of(entry, "family", problems), entry, "family", problems)
+    family = check_identifier(text_of(entry, "family", problems), entry, "family", problems)
     prefix = prefix_of(entry)
     releases = entries_of(entry, "releases", "release", problems)
     name_patterns = list(filter(None, (optional_text(entry, "name"), optional_text(entry, "full_name"))))
@@ -209,7 +215,7 @@ def _parse_family(field: str, entry: YamlMapping, problems: Problems) -> Values:
     for release in releases:
         check_keys(release, _RELEASE, problems)
         key = "release" if release.get("id") is None else "id"
-        value = identifier(release_id(entry, release), release, key, problems) if text_of(release, key, problems) else ""
+        value = check_identifier(release_id(entry, release), release, key, problems) if text_of(release, key, problems) else ""
         # A further entry that has `with` is about an update or an edition of the same release, and defines no new value.
         if value not in values or release.get("with") is None:
             values.append(value)
@@ -218,7 +224,7 @@ def _parse_family(field: str, entry: YamlMapping, problems: Problems) -> Values:
     if series is not None:
         names.append(series)
     family_name = family if FIELDS[field].ordered else ""
-    return Values(Family(field, family_name, tuple(values)), names, entry)
+    return ValueEntry(Family(field, family_name, tuple(values)), names, entry)
 
 
 def _parse_series(field: str, family: str, prefix: str, entry: YamlMapping, problems: Problems) -> Name:

@@ -33,7 +33,7 @@ from supportable.language.templates import Template, TemplateError, keys_of, par
 from supportable.policy.folders.pack_files import BASE
 from supportable.policy.parsing.parse_conditions import parse_scope, parse_topics
 from supportable.policy.parsing.parse_moves import CHANGE
-from supportable.policy.parsing.parse_topic_fields import lasting_values
+from supportable.policy.parsing.parse_topic_fields import values_from_topic
 from supportable.policy.parsing.parse_values import (
     choice_of,
     flag_of,
@@ -91,7 +91,7 @@ def _make_topic_phrase(topic: str, phrase: Phrase, entry: YamlMapping) -> Phrase
 
     If one of those facts is about the cluster, the phrase still counts as a sign that there is a cluster.
     """
-    derived = dict(lasting_values(topic, entry, "sets"))
+    derived = dict(values_from_topic(topic, entry, "sets"))
     sets = tuple((field, value) for field, value in phrase.sets or () if field not in derived)
     is_of_a_cluster = any(field.startswith("cluster.") and value is not ABSENT for field, value in derived.items())
     if is_of_a_cluster and not phrase.cue:

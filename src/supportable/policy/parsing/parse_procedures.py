@@ -18,7 +18,7 @@ from supportable.files.yaml_nodes import YamlList, YamlMapping, as_list
 from supportable.policy.parsing.parse_conditions import parse_node_condition, parse_scope
 from supportable.policy.parsing.parse_entries import check_placeholders, facts_of, field_of, fields_of, number_of, table_entries, value_of
 from supportable.policy.parsing.parse_fixes import IMPACT, parse_impact
-from supportable.policy.parsing.parse_names import DATING
+from supportable.policy.parsing.parse_names import RELEASE_DATE_KEYS
 from supportable.policy.parsing.parse_values import (
     flag_of,
     optional_choice,
@@ -31,22 +31,22 @@ from supportable.policy.parsing.parse_values import (
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, choice, entries, one_or_several, required
 from supportable.policy.tables.procedures import (
     Instruction,
-    Note,
+    NodeSetting,
     NoteKind,
+    NumberedRelease,
     NumberedReleases,
-    Part,
     Procedure,
-    Release,
-    Setting,
-    Source,
+    ProcedureNote,
+    ProcedureSource,
     UpgradePath,
+    WorkPhase,
     join_instructions,
 )
 
 _NOTE_KINDS = tuple(kind.value for kind in NoteKind)
 _SOURCE: Keys = {"source": required(TEXT), "address": TEXT, "no_vendor_document": FLAG}
 _CHANGE: Keys = {"field": required(TEXT), "before": CONDITION, "after": CONDITION, "beside": FLAG, **_SOURCE}
-_STEP: Keys = {**{part.value: TEXT for part in Part}, "when": one_or_several(CONDITION), "if_unknown": TEXT, "if_resumed": TEXT}
+_STEP: Keys = {**{part.value: TEXT for part in WorkPhase}, "when": one_or_several(CONDITION), "if_unknown": TEXT, "if_resumed": TEXT}
 PROCEDURE: Keys = {
     **_CHANGE,
     "title": TEXT,
@@ -76,7 +76,7 @@ PROCEDURE_NOTE: Keys = {
 }
 NEW_SYSTEM_SETTING: Keys = {"after": CONDITION, "set": required(PAIRS), "how": required(TEXT), **_SOURCE}
 
-_RELEASE: Keys = {"release": required(TEXT), "name": TEXT, "ships_with": TEXT, **DATING}
+_RELEASE: Keys = {"release": required(TEXT), "name": TEXT, "ships_with": TEXT, **RELEASE_DATE_KEYS}
 NUMBERED_RELEASES: Keys = {
     "field": required(TEXT),
     "when": CONDITION,
@@ -89,12 +89,14 @@ NUMBERED_RELEASES: Keys = {
 }
 
 
-def _parse_source(entry: YamlMapping, problems: Problems) -> Source:
+def _parse_source(entry: YamlMapping, problems: Problems) -> ProcedureSource:
     name, address = text_of(entry, "source", problems), text_or_empty(entry, "address")
-    return Source(name, address, vendor=not flag_of(entry, "no_vendor_document", problems))
+    return ProcedureSource(name, address, vendor=not flag_of(entry, "no_vendor_document", problems))
 
 
-def _parse_steps(entry: YamlMapping, key: str, problems: Problems, part: Part | None, *, waits_among: Part) -> tuple[Instruction, ...]:
+def _parse_steps(
+    entry: YamlMapping, key: str, problems: Problems, part: WorkPhase | None, *, waits_among: WorkPhase
+) -> tuple[Instruction, ...]:
     """Return the `steps` of an entry in the order of their parts, or else the text under `key` as one step of this `part`."""
     if entry.get("steps") is None and entry.get(key) is not None:
         return (Instruction(text_of(entry, key, problems), part),)
@@ -102,15 +104,15 @@ def _parse_steps(entry: YamlMapping, key: str, problems: Problems, part: Part | 
     steps = [step for step in parsed if step is not None]
     if entry.get(key) is not None or not as_list(entry.get("steps")):
         problems.add(f"an entry needs either `steps` or `{key}`", entry.place, "write `steps: [{do: Run Setup.}]`")
-    positions: dict[Part | None, int] = {step_part: position for position, step_part in enumerate(Part)}
-    positions[Part.WAIT] = positions[waits_among]
+    positions: dict[WorkPhase | None, int] = {step_part: position for position, step_part in enumerate(WorkPhase)}
+    positions[WorkPhase.WAIT] = positions[waits_among]
     return tuple(sorted(steps, key=lambda step: positions[step.part]))
 
 
 def _parse_step(item: YamlMapping, problems: Problems) -> Instruction | None:
-    parts = [part for part in Part if item.get(part) is not None]
+    parts = [part for part in WorkPhase if item.get(part) is not None]
     if len(parts) != 1:
-        names = ", ".join(f"`{part}`" for part in Part)
+        names = ", ".join(f"`{part}`" for part in WorkPhase)
         problems.add(f"a step needs exactly one of {names}", item.place, "begin each instruction with `- `, as in `- do: Run Setup.`")
         return None
     when = tuple(parse_node_condition(node, "when", problems) for node in as_list(item.get("when")))
@@ -124,7 +126,7 @@ def _parse_step(item: YamlMapping, problems: Problems) -> Instruction | None:
 def parse_procedure(entry: YamlMapping, problems: Problems) -> Procedure:
     """Return one entry of `procedures`."""
     check_placeholders(entry, "title", ("value", "nodes", "each"), problems)
-    steps = _parse_steps(entry, "how", problems, Part.DO, waits_among=Part.DO)
+    steps = _parse_steps(entry, "how", problems, WorkPhase.DO, waits_among=WorkPhase.DO)
     return Procedure(
         field=field_of(entry, problems),
         before=parse_scope(entry, "before", problems),
@@ -163,14 +165,14 @@ def parse_upgrade_path(entry: YamlMapping, problems: Problems) -> UpgradePath:
     )
 
 
-def parse_procedure_notes(file: YamlMapping, problems: Problems) -> list[Note]:
+def parse_procedure_notes(file: YamlMapping, problems: Problems) -> list[ProcedureNote]:
     """Return the entries of `procedure_notes`, one for each of their fields."""
     notes = []
     for entry in table_entries(file, "procedure_notes", PROCEDURE_NOTE, problems):
         fields = fields_of(entry, "field", problems) if isinstance(entry.get("field"), YamlList) else (field_of(entry, problems),)
         comes_first = entry.get("kind") is not None or entry.get("requires") is not None
-        steps = _parse_steps(entry, "says", problems, Part.BEFORE if comes_first else None, waits_among=Part.THEN)
-        note = Note(
+        steps = _parse_steps(entry, "says", problems, WorkPhase.BEFORE if comes_first else None, waits_among=WorkPhase.THEN)
+        note = ProcedureNote(
             field="",
             before=parse_scope(entry, "before", problems),
             after=parse_scope(entry, "after", problems),
@@ -216,7 +218,7 @@ def parse_numbered_releases(file: YamlMapping, problems: Problems) -> list[Numbe
     return numbered
 
 
-def _parse_release(row: YamlMapping, field: str, name: str, problems: Problems) -> Release | None:
+def _parse_release(row: YamlMapping, field: str, name: str, problems: Problems) -> NumberedRelease | None:
     node, release_date = row.get("release"), text_or_empty(row, "out")
     if node is None:
         problems.add("`release` is missing", row.place, 'write `{release: "8.0", out: "2022-10-11"}`')
@@ -226,10 +228,10 @@ def _parse_release(row: YamlMapping, field: str, name: str, problems: Problems) 
         return None
     os_node = row.get("ships_with")
     ships_with = "" if os_node is None else str(value_of(OS_RELEASE, os_node, problems))
-    return Release(value, optional_text(row, "name") or name.replace("{release}", str(value)), release_date, ships_with)
+    return NumberedRelease(value, optional_text(row, "name") or name.replace("{release}", str(value)), release_date, ships_with)
 
 
-def parse_new_system_settings(file: YamlMapping, problems: Problems) -> list[Setting]:
+def parse_new_system_settings(file: YamlMapping, problems: Problems) -> list[NodeSetting]:
     """Return a setting for each field that an entry of `new_system_settings` sets."""
     settings = []
     for entry in table_entries(file, "new_system_settings", NEW_SYSTEM_SETTING, problems):
@@ -237,5 +239,5 @@ def parse_new_system_settings(file: YamlMapping, problems: Problems) -> list[Set
         for field, value in facts_of(entry, "set", problems).items():
             if FIELDS[field].kind != "boolean" or FIELDS[field].listing != "nodes":
                 problems.add(f"`{field}` is not a node setting", place_of(entry, "set"), "use a node field that must be `true` or `false`")
-            settings.append(Setting(after, field, value is True, how, source))
+            settings.append(NodeSetting(after, field, value is True, how, source))
     return settings

@@ -16,9 +16,9 @@ from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TE
 from supportable.policy.tables.platform_values import PlatformValue
 from supportable.policy.tables.products import (
     LAYERS,
-    Candidates,
+    CandidateValues,
     ClusterService,
-    Ending,
+    ExpiryPhrase,
     LayerField,
     Maker,
     MinorReleases,
@@ -48,13 +48,13 @@ ENDING: Keys = {"says": required(TEXT), "clauses": TEXTS}
 PLATFORM_VALUE: Keys = {"field": required(TEXT), "values": required(TEXTS), "when": CONDITION, "name": TEXT, "replaced_by": TEXT}
 
 
-def parse_candidates(entry: YamlMapping, problems: Problems) -> Candidates:
+def parse_candidates(entry: YamlMapping, problems: Problems) -> CandidateValues:
     """Return one entry of `candidates`."""
     field = field_of(entry, problems)
     values, families = names_of(entry, "values", field, problems), families_of(entry, field, problems)
     if field and (FIELDS[field].kind != "name" or not (values or families) or "none" in values):
         problems.add("candidates must be named values of a field", entry.place, "list them under `values` or `families`")
-    return Candidates(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems))
+    return CandidateValues(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems))
 
 
 def parse_cluster_service(entry: YamlMapping, problems: Problems) -> ClusterService:
@@ -134,9 +134,9 @@ def parse_impossible(file: YamlMapping, problems: Problems) -> list[Condition]:
     return conditions
 
 
-def parse_ending(entry: YamlMapping, problems: Problems) -> Ending:
+def parse_ending(entry: YamlMapping, problems: Problems) -> ExpiryPhrase:
     """Return one entry of `endings`."""
-    ending = Ending(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems)))
+    ending = ExpiryPhrase(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems)))
     for placeholder in unknown_placeholders(ending.says):
         problems.add(f"`{{{placeholder}}}` is not a known placeholder", entry.place, "use a field")
     return ending

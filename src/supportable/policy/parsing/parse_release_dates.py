@@ -19,7 +19,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import Family
 from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
-from supportable.policy.parsing.parse_conditions import parse_test
+from supportable.policy.parsing.parse_conditions import parse_field_test
 from supportable.policy.parsing.parse_entries import is_field, value_of
 from supportable.policy.parsing.parse_names import END, entries_of, release_id
 from supportable.policy.parsing.parse_values import (
@@ -109,7 +109,7 @@ def _parse_dates_from(file: YamlMapping, problems: Problems) -> tuple[str, str]:
     return day, text_or_empty(source, "revision")
 
 
-def later_releases(file: YamlMapping, defined: Sequence[Family]) -> list[Family]:
+def find_later_releases(file: YamlMapping, defined: Sequence[Family]) -> list[Family]:
     """Return the releases that a file adds to a `defined` family just by giving their release date, oldest first.
 
     Such a release must continue the numbering, as acme-11 does after acme-10. In a file with `dates_from`, it may also stand between two
@@ -164,7 +164,7 @@ def _parse_with(entry: YamlMapping, problems: Problems) -> tuple[Cell, ...]:
 
 def parse_cell(field: str, node: YamlNode, problems: Problems) -> Cell:
     """Return the single test that a cell of a table holds."""
-    test = parse_test(field, node, problems)
+    test = parse_field_test(field, node, problems)
     if isinstance(test, Is | Order | Present):
         return test
     problems.add("a cell must contain a single test", node.place, "write a value, a list of values, or one operator")

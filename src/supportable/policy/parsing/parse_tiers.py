@@ -8,7 +8,7 @@ from __future__ import annotations
 from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
-from supportable.policy.engine.clauses import MODALITIES, PARTIES, Basis, Level, Meaning, Tier
+from supportable.policy.engine.clauses import MODALITIES, PARTIES, Basis, Level, Tier, TierDuty
 from supportable.policy.parsing.parse_entries import table_entries
 from supportable.policy.parsing.parse_values import choice_of, optional_choice, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import TEXT, Keys, choice, described, entries, one_or_several, required
@@ -56,9 +56,9 @@ def _parse_basis(tier: YamlMapping, level: str, problems: Problems) -> Basis:
     return basis
 
 
-def _parse_meaning(entry: YamlMapping, problems: Problems) -> Meaning:
+def _parse_meaning(entry: YamlMapping, problems: Problems) -> TierDuty:
     """Parse what a tier means for one party: `means: [{party: customer, modality: may, act: ask-for-information}]`."""
-    return Meaning(
+    return TierDuty(
         party=choice_of(entry, "party", PARTIES, problems),
         modality=choice_of(entry, "modality", MODALITIES, problems),
         act=text_of(entry, "act", problems),

@@ -46,7 +46,7 @@ def parse_rules_of_topics(file: YamlMapping) -> Iterator[DerivationRule]:
         for field, value in definition.values_if_used:
             if isinstance(value, TopicValue):
                 yield DerivationRule(field, ABSENT, is_used, BY_TOPIC, usual=False, value_of=topic, rank=0)
-        for field, value in lasting_values(topic, entry, "implies"):
+        for field, value in values_from_topic(topic, entry, "implies"):
             if isinstance(value, TopicValue):
                 yield DerivationRule(field, ABSENT, is_used, BY_TOPIC, usual=True, value_of=topic, rank=_LOWEST_PRIORITY)
             else:
@@ -63,7 +63,7 @@ def _parse_definition(topic: str, entry: YamlMapping, problems: Problems) -> Top
     has_meaning = entry.get("means") is not None
     means = _parse_case(topic, pairs_of(entry, "means", problems), problems) if has_meaning else ()
     includes = [_parse_case(topic, case.pairs, problems) for case in tables_of(entry, "includes", problems, optional=True)]
-    sets = lasting_values(topic, entry, "sets")
+    sets = values_from_topic(topic, entry, "sets")
     if sets and (means or includes):
         hint = "put these values into `means`, or under `implies`"
         problems.add("a topic with `means` or `includes` cannot have `sets`", place_of(entry, "sets"), hint)
@@ -99,7 +99,7 @@ def _parse_case(topic: str, pairs: list[tuple[YamlScalar, YamlNode]], problems: 
     return tuple(settings)
 
 
-def lasting_values(topic: str, entry: YamlMapping, key: str) -> Settings:
+def values_from_topic(topic: str, entry: YamlMapping, key: str) -> Settings:
     """Return the values under `sets` or `implies` that follow from the topic alone, however it was stated.
 
     The others, such as a formula, need the words of the phrase that named the topic.

@@ -15,8 +15,8 @@ from supportable.facts.scopes import ALWAYS, topic_test
 from supportable.facts.truth import FALSE
 from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
-from supportable.policy.engine.clauses import Checked, Pack, TopicGroup, TopicRule
-from supportable.policy.engine.matrix_rules import LIMIT, TOPIC, cells_of, rule_for, shape_problem
+from supportable.policy.engine.clauses import CheckedProviso, Pack, TopicGroup, TopicRule
+from supportable.policy.engine.matrix_rules import LIMIT, TOPIC, cells_of, complete_rule, find_shape_problem
 from supportable.policy.parsing.parse import short_quotation, template_of
 from supportable.policy.parsing.parse_conditions import parse_condition, parse_topics
 from supportable.policy.parsing.parse_entries import table_entries
@@ -155,7 +155,7 @@ def _parse_checks(entry: YamlMapping, rule: TopicRule, problems: Problems) -> It
             provided="",
             place=check.place,
             examples=examples_of(check, problems),
-            checks=Checked(rule.id, partly),
+            checks=CheckedProviso(rule.id, partly),
         )
 
 
@@ -168,7 +168,7 @@ def _find_matrix(group: YamlMapping, pack: Pack, problems: Problems) -> Matrix |
     if name not in matrices:
         problems.add(f"unknown matrix `{name}`", place_of(group, "matrix"), typo_hint(name, matrices, "use a matrix of this pack"))
         return None
-    if problem := shape_problem(matrices[name]):
+    if problem := find_shape_problem(matrices[name]):
         problems.add(f"topic rules cannot be made from matrix `{name}`", place_of(group, "matrix"), problem)
         return None
     return matrices[name]
@@ -188,10 +188,10 @@ def _rules_from_matrix(entry: YamlMapping, parent: str, matrix: Matrix, problems
             continue
         cells = cells_of(matrix, TOPIC_PREFIX + name)
         if not rows:
-            yield rule_for(rule, TOPIC_PREFIX + name, cells)
+            yield complete_rule(rule, TOPIC_PREFIX + name, cells)
         for cell in cells:
             if cell.row in rows:
-                yield rule_for(rule._replace(id=f"{rule.id}-{cell.row}"), TOPIC_PREFIX + name, [cell])
+                yield complete_rule(rule._replace(id=f"{rule.id}-{cell.row}"), TOPIC_PREFIX + name, [cell])
 
 
 def _fits_matrix(entry: YamlMapping, matrix: Matrix, problems: Problems) -> bool:

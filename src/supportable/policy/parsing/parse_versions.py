@@ -11,7 +11,7 @@ from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import fields_of, is_field, table_entries
 from supportable.policy.parsing.parse_values import tables_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import CONDITION, TEXT, TEXTS, Keys, entries, required
-from supportable.policy.tables.versions import Range, Versions
+from supportable.policy.tables.versions import VersionRange, VersionRanges
 
 _RANGE: Keys = {"at_least": TEXT, "below": TEXT}
 _VERSIONS: Keys = {"when": CONDITION, "fields": required(TEXTS), "ranges": required(entries(_RANGE)), "source": required(TEXT)}
@@ -19,7 +19,7 @@ CURRENT_BUILDS: Keys = {**_VERSIONS, "shows": required(TEXTS)}
 KNOWN_RELEASES: Keys = {**_VERSIONS, "name": required(TEXT), "newest": required(TEXT)}
 
 
-def parse_current_builds(file: YamlMapping, problems: Problems) -> list[Versions]:
+def parse_current_builds(file: YamlMapping, problems: Problems) -> list[VersionRanges]:
     """Return the entries of `current_builds`, with those that follow from `builds`."""
     builds = list(parse_newest_builds(file))
     for entry in table_entries(file, "current_builds", CURRENT_BUILDS, problems):
@@ -31,7 +31,7 @@ def parse_current_builds(file: YamlMapping, problems: Problems) -> list[Versions
     return builds
 
 
-def parse_known_releases(entry: YamlMapping, problems: Problems) -> Versions:
+def parse_known_releases(entry: YamlMapping, problems: Problems) -> VersionRanges:
     """Return one entry of `known_releases`."""
     return _parse_versions(entry, problems)._replace(name=text_of(entry, "name", problems), newest=text_of(entry, "newest", problems))
 
@@ -45,10 +45,10 @@ def version_fields(entry: YamlMapping, key: str, problems: Problems) -> tuple[st
     return names
 
 
-def _parse_versions(entry: YamlMapping, problems: Problems) -> Versions:
+def _parse_versions(entry: YamlMapping, problems: Problems) -> VersionRanges:
     if entry.get("fields") is None:
         problems.add("`fields` is missing", entry.place, "list the fields that contain the version")
-    return Versions(
+    return VersionRanges(
         when=parse_scope(entry, "when", problems),
         fields=version_fields(entry, "fields", problems),
         ranges=tuple(_parse_range(table, problems) for table in tables_of(entry, "ranges", problems)),
@@ -56,9 +56,9 @@ def _parse_versions(entry: YamlMapping, problems: Problems) -> Versions:
     )
 
 
-def _parse_range(entry: YamlMapping, problems: Problems) -> Range:
+def _parse_range(entry: YamlMapping, problems: Problems) -> VersionRange:
     check_keys(entry, _RANGE, problems)
     bounds = [text_or_empty(entry, key) for key in _RANGE]
     if not any(bounds) or any(bound and version_key(bound) is None for bound in bounds):
         problems.add("invalid version range", entry.place, 'write `{at_least: "2.1", below: "3"}`, or one of the two')
-    return Range(*bounds)
+    return VersionRange(*bounds)

@@ -22,7 +22,7 @@ from supportable.files.cache import dumps
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems, check_keys
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
-from supportable.policy.folders.pack_files import BASE, Files, is_vocabulary, text_of
+from supportable.policy.folders.pack_files import BASE, FileContents, decode_pack_file, is_vocabulary
 from supportable.policy.parsing import (
     parse_components,
     parse_defaults,
@@ -35,14 +35,14 @@ from supportable.policy.parsing import (
 )
 from supportable.policy.parsing.parse_builds import RELEASE_BUILDS, parse_builds
 from supportable.policy.parsing.parse_choices import CHOICES, parse_choices
-from supportable.policy.parsing.parse_collect import parse_platforms, parse_ways
+from supportable.policy.parsing.parse_collect import parse_methods, parse_platforms
 from supportable.policy.parsing.parse_derived import DERIVED, parse_derived
 from supportable.policy.parsing.parse_entries import table_entries
 from supportable.policy.parsing.parse_exports import EXPORT, parse_export
 from supportable.policy.parsing.parse_fixes import CAUSE, parse_cause
 from supportable.policy.parsing.parse_moves import parse_changes, parse_compatibility
 from supportable.policy.parsing.parse_programs import PROGRAM, parse_programs
-from supportable.policy.parsing.parse_release_dates import DATES_FROM, later_releases, parse_release_dates
+from supportable.policy.parsing.parse_release_dates import DATES_FROM, find_later_releases, parse_release_dates
 from supportable.policy.parsing.parse_shown_releases import parse_shown_releases
 from supportable.policy.parsing.parse_signs import SIGN, parse_signs
 from supportable.policy.parsing.parse_topic_fields import parse_definitions
@@ -174,7 +174,7 @@ class _VocabularyFiles(NamedTuple):
             yield from parse(file, *args, **kwargs)
 
 
-def parse_vocabularies(packs: Sequence[Files], *, words: bool = True, beside: Sequence[Vocabulary] = ()) -> list[Vocabulary]:
+def parse_vocabularies(packs: Sequence[FileContents], *, words: bool = True, beside: Sequence[Vocabulary] = ()) -> list[Vocabulary]:
     """Return the vocabulary of each pack, with its `WORD_TABLES` unless `words` is false. The catalogue is not modified.
 
     The names of the loaded packs in `beside` are taken, except by another revision of the same pack.
@@ -201,7 +201,7 @@ def parse_vocabularies(packs: Sequence[Files], *, words: bool = True, beside: Se
             for value in values[index]:
                 names += value.names
             vocabularies[index] = vocabularies[index]._replace(
-                later_releases=tuple(pack.collect(later_releases, defined_families)),
+                later_releases=tuple(pack.collect(find_later_releases, defined_families)),
                 families=tuple(value.family for value in values[index]),
                 names=dumps(names),
                 topics=tuple(_parse_new_fields(pack, "topics", parse_fields.parse_topic, owners, problems)),
@@ -231,7 +231,7 @@ def _scope_of(vocabulary: Vocabulary) -> AbstractContextManager[None]:
     return Scope(without_displacing()).activate() if is_built_in(vocabulary) else nullcontext()
 
 
-def parse_word_tables(packs: Sequence[Files]) -> list[tuple[tuple[str, bytes], ...]]:
+def parse_word_tables(packs: Sequence[FileContents]) -> list[tuple[tuple[str, bytes], ...]]:
     """Return the `WORD_TABLES` of each pack, whose vocabulary is in the catalogue."""
     problems = Problems()
     tables = [_parse_pack_word_tables(_read_vocabulary_files(files, problems), problems) for files in packs]
@@ -240,18 +240,20 @@ def parse_word_tables(packs: Sequence[Files]) -> list[tuple[tuple[str, bytes], .
     return tables
 
 
-def _read_vocabulary_files(files: Files, problems: Problems) -> _VocabularyFiles:
+def _read_vocabulary_files(files: FileContents, problems: Problems) -> _VocabularyFiles:
     # The folder names a pack, unless its `pack.yaml` does.
     first_name, _ = files[0]
     pack = first_name.partition("/")[0]
     issuer = ""
     tables = []
     for name, data in files:
-        if name.partition("/")[2] == "pack.yaml" and isinstance(head := parse_yaml_tree(text_of(name, data), name)[0], YamlMapping):
+        if name.partition("/")[2] == "pack.yaml" and isinstance(
+            head := parse_yaml_tree(decode_pack_file(name, data), name)[0], YamlMapping
+        ):
             pack = optional_text(head, "pack") or pack
             issuer = text_or_empty(head, "issuer")
         elif is_vocabulary(name):
-            tree, yaml_problems = parse_yaml_tree(text_of(name, data), name)
+            tree, yaml_problems = parse_yaml_tree(decode_pack_file(name, data), name)
             problems.extend(yaml_problems)
             if isinstance(tree, YamlMapping):
                 check_keys(tree, BASE_KEYS if pack == BASE.name and not issuer else KEYS, problems)
@@ -338,7 +340,7 @@ def _parse_issuer_and_field_names(pack: _VocabularyFiles, vocabulary: Vocabulary
         yield from parse_names.parse_own_names(field.name, entry, problems)
 
 
-def _check_references(pack: _VocabularyFiles, vocabulary: Vocabulary, values: list[parse_names.Values], problems: Problems) -> None:
+def _check_references(pack: _VocabularyFiles, vocabulary: Vocabulary, values: list[parse_names.ValueEntry], problems: Problems) -> None:
     for value in values:
         parse_names.check_references(value.family.field, value.entry, problems)
     for field, entry in _field_entries(pack, vocabulary):
@@ -349,7 +351,7 @@ def _check_references(pack: _VocabularyFiles, vocabulary: Vocabulary, values: li
             parse_names.check_references(field.name, name_entry, problems)
 
 
-def _parse_new_values(pack: _VocabularyFiles, owners: _Owners, problems: Problems) -> Iterator[parse_names.Values]:
+def _parse_new_values(pack: _VocabularyFiles, owners: _Owners, problems: Problems) -> Iterator[parse_names.ValueEntry]:
     """Yield the entries of `values` and add them to `owners`, reporting those that are defined already."""
     for family, names, entry in pack.collect(parse_names.parse_values, problems):
         for value in family.values:
@@ -358,7 +360,7 @@ def _parse_new_values(pack: _VocabularyFiles, owners: _Owners, problems: Problem
                 hint = f"it is defined {owners[claim]}; use it in clauses without defining it again"
                 problems.add(f"`{value}` is already a value of `{family.field}`", entry.place, hint)
             owners[claim] = f"at {entry.place}"
-        yield parse_names.Values(family, names, entry)
+        yield parse_names.ValueEntry(family, names, entry)
 
 
 def _collect_platforms(files: Sequence[YamlMapping]) -> dict[str, Condition]:
@@ -371,7 +373,7 @@ def _collect_platforms(files: Sequence[YamlMapping]) -> dict[str, Condition]:
 
 def _parse_tables(pack: _VocabularyFiles, platforms: Mapping[str, Condition], problems: Problems) -> tuple[tuple[str, bytes], ...]:
     tables: dict[str, Iterable[object]] = {
-        "collect": pack.collect(parse_ways, platforms, problems),
+        "collect": pack.collect(parse_methods, platforms, problems),
         "involved": pack.collect(parse_questions.parse_involved, pack.issuer, problems),
         "topic_fields": pack.collect(parse_definitions, problems),
     }

@@ -15,8 +15,8 @@ from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
-from supportable.policy.engine.documents import Document, LookedFor
-from supportable.policy.parsing.parse_conditions import parse_test
+from supportable.policy.engine.documents import Document, MissingDocument
+from supportable.policy.parsing.parse_conditions import parse_field_test
 from supportable.policy.parsing.parse_values import check_day, text_if_present, text_of, texts_of
 
 
@@ -34,7 +34,7 @@ class DocumentSource(NamedTuple):
     parts: tuple[str, ...] = ()
 
 
-class Reviewed(NamedTuple):
+class ReviewedValues(NamedTuple):
     """Values for which the outcome of some clauses was compared with their document, and what the document says.
 
     Without `values`, the document excludes everything that it does not list.
@@ -49,8 +49,8 @@ class Upkeep(NamedTuple):
     """What `upkeep.yaml` of a pack holds."""
 
     kept_in: tuple[DocumentSource, ...] = ()
-    looked_for: tuple[LookedFor, ...] = ()
-    reviewed: tuple[Reviewed, ...] = ()
+    looked_for: tuple[MissingDocument, ...] = ()
+    reviewed: tuple[ReviewedValues, ...] = ()
     tested: frozenset[str] = frozenset()
     """The rules that a case of their document makes fail; `policy lint` checks the list."""
     copies: frozenset[str] = frozenset()
@@ -134,7 +134,7 @@ def _parse_document_source(entry: YamlMapping, pack: Pack, problems: Problems) -
     return DocumentSource(document=document, repository=repository, path=paths[0], commit=commit, branch=branch, parts=tuple(paths[1:]))
 
 
-def _parse_looked_for(entry: YamlMapping, pack: Pack, problems: Problems) -> LookedFor:
+def _parse_looked_for(entry: YamlMapping, pack: Pack, problems: Problems) -> MissingDocument:
     """Parse a document that was looked for and not found. `about` says which deployments it would concern."""
     check_keys(entry, ("text", "day", "about", "clauses", "differs", "last_covered"), problems)
     text = text_of(entry, "text", problems)
@@ -150,7 +150,7 @@ def _parse_looked_for(entry: YamlMapping, pack: Pack, problems: Problems) -> Loo
     if last_covered and not (is_version and HYPERVISOR_VERSION in dict(tests)):
         hint = f"write a version such as 8.0, and the later ones in `about`, under {HYPERVISOR_VERSION}"
         problems.add("`last_covered` must be the version before those in `about`", place_of(entry, "last_covered"), hint)
-    return LookedFor(text=text, day=day, about=tuple(tests), clauses=clauses, differs=differs, last_covered=last_covered)
+    return MissingDocument(text=text, day=day, about=tuple(tests), clauses=clauses, differs=differs, last_covered=last_covered)
 
 
 def _parse_about(entry: YamlMapping, problems: Problems) -> list[tuple[str, Condition]]:
@@ -161,7 +161,7 @@ def _parse_about(entry: YamlMapping, problems: Problems) -> list[tuple[str, Cond
     tests = []
     for key, node in about.pairs:
         if key.text in FIELDS:
-            tests.append((key.text, parse_test(key.text, node, problems)))
+            tests.append((key.text, parse_field_test(key.text, node, problems)))
         else:
             problems.add(f"unknown field `{key.text}`", key.place, typo_hint(key.text, FIELDS, "`supportable facts --fields` lists them"))
     return tests
@@ -179,13 +179,13 @@ def _parse_clause_ids(entry: YamlMapping, pack: Pack, problems: Problems) -> tup
     return ids
 
 
-def _parse_reviewed(entry: YamlMapping, pack: Pack, problems: Problems) -> Reviewed:
+def _parse_reviewed(entry: YamlMapping, pack: Pack, problems: Problems) -> ReviewedValues:
     check_keys(entry, ("clauses", "values", "why"), problems)
     clauses, values = (tuple(texts_of(entry, key, problems)) for key in ("clauses", "values"))
     if not clauses:
         problems.add("an entry of `reviewed` needs `clauses`", entry.place, "write `clauses: [ID]`")
     _check_names(clauses, [clause.id for clause in pack.clauses], (entry, "clauses"), problems)
-    return Reviewed(clauses, values, text_of(entry, "why", problems))
+    return ReviewedValues(clauses, values, text_of(entry, "why", problems))
 
 
 def _check_names(names: Iterable[str], known: list[str], where: tuple[YamlMapping, str], problems: Problems) -> None:

@@ -22,7 +22,7 @@ class Choice(NamedTuple):
         return {field: ABSENT if value == "none" else value for field, value in self.facts.items()}
 
 
-class Choices(NamedTuple):
+class FieldChoices(NamedTuple):
     """The options for `field` where `when` holds: explicit `options`, `values`, or the values of `families`.
 
     Without any of these, every value of the field is offered. `none` is the text for "absent".
@@ -37,16 +37,16 @@ class Choices(NamedTuple):
     rank: int
 
 
-def choices_of(field: str) -> list[Choices]:
+def choices_of(field: str) -> list[FieldChoices]:
     """Return the entries about a field; the first that fits counts."""
     return [entry for entry in ranked_table("choices") if entry.field == field]
 
 
-def asked_first() -> tuple[FieldQuestion, ...]:
+def first_questions() -> tuple[FieldQuestion, ...]:
     """Return the questions asked before the operating system and cluster software, because they narrow those down."""
     return ranked_table("ask_first")
 
 
-def asked_last() -> tuple[FieldQuestion, ...]:
+def last_questions() -> tuple[FieldQuestion, ...]:
     """Return the questions asked before answering "supported", because they decide which common mistakes are listed."""
     return ranked_table("ask_last")

@@ -23,7 +23,7 @@ class AsRequired(Enum):
 AS_REQUIRED = AsRequired.AS_REQUIRED
 """Whatever value the clauses accept, because the product's setup insists on it."""
 
-Usual = AsRequired | tuple[Value | Absence, ...]
+UsualValues = AsRequired | tuple[Value | Absence, ...]
 """The usual values of a field. The first is assumed."""
 
 
@@ -40,7 +40,7 @@ class Default(NamedTuple):
     """
 
     says: str
-    values: Mapping[str, Usual]
+    values: Mapping[str, UsualValues]
     when: Condition
     why: str
     source: str
@@ -97,7 +97,7 @@ class OrdinaryTopics(NamedTuple):
     when: Condition
 
 
-class NodeCount(NamedTuple):
+class FewestNodes(NamedTuple):
     """Where `when` holds there are at least `nodes` nodes; with `one_for_each`, as many as that field says, up to `nodes`."""
 
     when: Condition

@@ -25,7 +25,7 @@ class HostSheet(NamedTuple):
     version: str
 
 
-class Export(NamedTuple):
+class ExportFormat(NamedTuple):
     """Headers by role, most reliable first. With `signs`, it also describes the tool that has a header which begins with one of them.
 
     `hypervisor`, `system` and `product` are true of all the tool's rows. `aliases` maps its internal column names to its usual headers.
@@ -56,6 +56,6 @@ class Export(NamedTuple):
     """Words with which a header is about another thing if a second column has the same role, as in `Client OS`."""
 
 
-def exports() -> tuple[Export, ...]:
+def exports() -> tuple[ExportFormat, ...]:
     """Return the entries of all packs, those of the base pack last."""
     return table("exports")

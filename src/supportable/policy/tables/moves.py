@@ -8,7 +8,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.vocabulary import table
 
 CHANGES, COMPATIBILITY = "changes", "compatibility"
-"""The vocabulary tables that hold each field's `FieldChange`, and each `Rule`."""
+"""The vocabulary tables that hold each field's `FieldChange`, and each `CompatibilityRule`."""
 
 SETTING, UPDATE = "setting", "update"
 KINDS_OF_WORK = (
@@ -19,7 +19,7 @@ KINDS_OF_WORK = (
 """The kinds of work that a pack can name. The default cost model has a price for each."""
 
 
-class Move(NamedTuple):
+class FieldMove(NamedTuple):
     """How a field can be changed: by which work, in which direction, and to which values (`None`: all).
 
     `resets` are the fields that the same work resets, so they can take any value at no extra cost. `records` is the matching value of
@@ -37,7 +37,7 @@ class Move(NamedTuple):
     after: tuple[str, ...] = ()
     successors: tuple[tuple[str, str], ...] = ()
 
-    def limit_to(self, offered: tuple[Value | Absence, ...]) -> "Move":
+    def limit_to(self, offered: tuple[Value | Absence, ...]) -> "FieldMove":
         """Return the move, limited to the values that fixes offer. If `to` has none of them, it stays as it is: it may be the user's."""
         # In `to`, "none" would evade every rule on the field, so a fix can offer it without that.
         allowed = tuple(value for value in offered if not self.to or value in self.to or isinstance(value, Absence))
@@ -48,12 +48,12 @@ class FieldChange(NamedTuple):
     """A field's key `change`: its move, or else the reason why it is `given`. `usual` are the values that a plan may assume."""
 
     field: str
-    move: Move | None
+    move: FieldMove | None
     given: str = ""
     usual: tuple[Value | Absence, ...] = ()
 
 
-class Rule(NamedTuple):
+class CompatibilityRule(NamedTuple):
     """A compatibility rule, independent of any policy: where `applies` holds, `requires` must not be false.
 
     `why` gives the source. With `before` (an ISO date), the rule applies only to earlier dates.
@@ -72,7 +72,7 @@ def fields_reset_by(field: str) -> tuple[str, ...]:
     return moves[-1].resets if moves else ()
 
 
-def resets_itself(field: str, moves: Mapping[str, Move]) -> bool:
+def resets_itself(field: str, moves: Mapping[str, FieldMove]) -> bool:
     """Return whether the `resets` of a field form a cycle, in which no order determines its final value."""
     reached, waiting = set[str](), [field]
     while waiting:

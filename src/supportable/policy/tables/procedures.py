@@ -13,7 +13,7 @@ from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.release_dates import dated_releases
 
 
-class Source(NamedTuple):
+class ProcedureSource(NamedTuple):
     """The document behind an entry, with its revision. `vendor` is false for a secondary source and for our own advice."""
 
     name: str
@@ -21,7 +21,7 @@ class Source(NamedTuple):
     vendor: bool = True
 
 
-class Part(StrEnum):
+class WorkPhase(StrEnum):
     """Where an instruction stands, in the order of the work."""
 
     WARNING = "warning"
@@ -40,7 +40,7 @@ class Part(StrEnum):
     """What becomes of the old nodes."""
 
 
-PARTS_OF_A_MOVE = (Part.DATA, Part.CLIENTS, Part.RETIRE)
+PARTS_OF_A_MOVE = (WorkPhase.DATA, WorkPhase.CLIENTS, WorkPhase.RETIRE)
 """What every move to new machines must say."""
 
 
@@ -48,7 +48,7 @@ class Instruction(NamedTuple):
     """One line of a procedure or a note. `part` is `None` for a text that does not say where it belongs."""
 
     says: str
-    part: Part | None = None
+    part: WorkPhase | None = None
     when: tuple[Condition, ...] = ()
     """It is left out if the first of these that the facts decide is false."""
     if_unknown: str = ""
@@ -87,7 +87,7 @@ class Procedure(NamedTuple):
     before: Condition
     after: Condition
     how: str
-    source: Source
+    source: ProcedureSource
     title: str
     beside: bool
     next_only: bool
@@ -121,7 +121,7 @@ class UpgradePath(NamedTuple):
     via: Mapping[str, Value | Absence]
     beside: bool
     why: str
-    source: Source
+    source: ProcedureSource
     rank: int
     short_term: bool = False
     """Whether it leads through short-term releases. It then applies only from one of them, or on the last stretch to one."""
@@ -137,7 +137,7 @@ class NoteKind(StrEnum):
     """Whether the change can be undone, and until when."""
 
 
-class Note(NamedTuple):
+class ProcedureNote(NamedTuple):
     """A note on any procedure for `field`: on those for a new cluster with `beside`, otherwise on those in place.
 
     `most_nodes` limits it to small clusters; 0 is no limit. `requires` is what it asks of each node, as far as facts can show that.
@@ -150,7 +150,7 @@ class Note(NamedTuple):
     beside: bool
     most_nodes: int
     says: str
-    source: Source
+    source: ProcedureSource
     requires: Condition | None = None
     kind: NoteKind = NoteKind.PREREQUISITE
     steps: tuple[Instruction, ...] = ()
@@ -158,7 +158,7 @@ class Note(NamedTuple):
     """What must be bought for the new release, such as "a subscription"."""
 
 
-class Release(NamedTuple):
+class NumberedRelease(NamedTuple):
     """A numbered release: its value, name and release date (empty if unknown)."""
 
     value: Value
@@ -177,19 +177,19 @@ class NumberedReleases(NamedTuple):
     field: str
     when: Condition
     name: str
-    releases: tuple[Release, ...]
+    releases: tuple[NumberedRelease, ...]
     hosts: bool
     work: str
 
 
-class Setting(NamedTuple):
+class NodeSetting(NamedTuple):
     """A node setting that differs from a new operating system's default, and is made during setup."""
 
     after: Condition
     field: str
     value: bool
     how: str
-    source: Source
+    source: ProcedureSource
 
 
 def procedures() -> tuple[Procedure, ...]:
@@ -203,7 +203,7 @@ def upgrade_paths() -> tuple[UpgradePath, ...]:
 
 
 @per_catalogue
-def procedure_notes() -> tuple[Note, ...]:
+def procedure_notes() -> tuple[ProcedureNote, ...]:
     """Return the notes on procedures."""
     return table("procedure_notes")
 
@@ -236,11 +236,11 @@ def _with_later_updates(entry: NumberedReleases) -> NumberedReleases:
         for cell in dated.narrowed_by:
             number = cell.values[0] if isinstance(cell, Is) and cell.field == entry.field else None
             if isinstance(number, int) and number > newest and dated.out and fits(entry.when, {dated.field: dated.value}):
-                later.add(Release(number, entry.name.replace("{release}", str(number)), dated.out))
+                later.add(NumberedRelease(number, entry.name.replace("{release}", str(number)), dated.out))
     return entry._replace(releases=(*entry.releases, *sorted(later)))
 
 
 @per_catalogue
-def new_system_settings() -> tuple[Setting, ...]:
+def new_system_settings() -> tuple[NodeSetting, ...]:
     """Return the settings that go with a change of the operating system."""
     return table("new_system_settings")

@@ -7,7 +7,7 @@ from supportable.facts.conditions import Condition
 from supportable.facts.vocabulary import per_catalogue, ranked_table, table
 
 
-class Candidates(NamedTuple):
+class CandidateValues(NamedTuple):
     """The values to try for an unknown field where `when` holds, to find the rules that fail for all of them."""
 
     field: str
@@ -89,7 +89,7 @@ class MinorReleases(NamedTuple):
     """For `table` and the offers, the requirement that fails once a node's own stream has ended while a longer one is sold."""
 
 
-def candidates() -> tuple[Candidates, ...]:
+def candidates() -> tuple[CandidateValues, ...]:
     """Return the candidate values for unknown fields, in the order in which they are tried."""
     return ranked_table("candidates")
 
@@ -149,13 +149,13 @@ def impossible_combinations() -> tuple[Condition, ...]:
     return table("impossible")
 
 
-class Ending(NamedTuple):
+class ExpiryPhrase(NamedTuple):
     """A phrase that follows "when" and describes the expiry of these clauses, with placeholders as in `failed`."""
 
     says: str
     clauses: tuple[str, ...]
 
 
-def ending_of(clause: str) -> str:
+def find_expiry_phrase(clause: str) -> str:
     """Return the phrase for a clause's expiry, if a pack has one."""
     return next((entry.says for entry in table("endings") if clause in entry.clauses), "")

@@ -18,7 +18,7 @@ from supportable.policy.tables.defaults import defaults
 _BUILD = re.compile(r"\d+\.\d+\.\d+")
 
 
-class Range(NamedTuple):
+class VersionRange(NamedTuple):
     """The versions from `at_least` on and `below` another; an empty bound is open."""
 
     at_least: str
@@ -34,7 +34,7 @@ class Range(NamedTuple):
         return after is None or key < after
 
 
-class Versions(NamedTuple):
+class VersionRanges(NamedTuple):
     """Where `when` holds, the versions that these fields have in the `ranges` are current, or are known releases.
 
     A current build `shows` that some updates are current. Known releases are those of the product `name`, up to the `newest` one.
@@ -42,7 +42,7 @@ class Versions(NamedTuple):
 
     when: Condition
     fields: tuple[str, ...]
-    ranges: tuple[Range, ...]
+    ranges: tuple[VersionRange, ...]
     source: str
     shows: tuple[str, ...] = ()
     name: str = ""
@@ -76,7 +76,7 @@ def is_shown_current(update: str, known: KnownValues) -> bool:
     return bool(are_current) and all(are_current)
 
 
-def unknown_releases(known: KnownValues) -> Iterator[tuple[Versions, str]]:
+def unknown_releases(known: KnownValues) -> Iterator[tuple[VersionRanges, str]]:
     """Yield each entry of `known_releases` that does not know a stated version, with that version."""
     for entry in table("known_releases"):
         for version, is_known in entry.stated(known):
@@ -86,7 +86,7 @@ def unknown_releases(known: KnownValues) -> Iterator[tuple[Versions, str]]:
 
 def fields_of_assumptions() -> set[str]:
     """Return the fields that determine the assumptions and whether a release is known."""
-    tables: list[Versions] = [*table("current_builds"), *table("known_releases")]
+    tables: list[VersionRanges] = [*table("current_builds"), *table("known_releases")]
     conditions = [*(entry.when for entry in defaults()), *(entry.when for entry in tables)]
     versions = [*(entry.builds for entry in defaults()), *(entry.fields for entry in tables)]
     return {atom.field for condition in conditions for atom in atoms_of(condition)}.union(*versions, NODE_FIELD_OF.values())

@@ -23,7 +23,7 @@ from supportable.checking import interpret_remarks
 from supportable.evidence.read import Reading
 from supportable.facts.contracts import with_active_contracts
 from supportable.policy.engine.compile import Compiled
-from supportable.policy.engine.topics import for_topics
+from supportable.policy.engine.topics import add_topic_packs
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.waivers import WaiverStatus, check_waivers
 
@@ -42,7 +42,7 @@ def check_quickly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuer
     Strict verdicts, one vendor's result without assumptions, are computed only for packs that the user added.
     """
     deployment = with_active_contracts(reading.deployment, query.as_of)
-    packs = for_topics(packs, deployment)
+    packs = add_topic_packs(packs, deployment)
     waivers = check_waivers(reading.waivers, [compiled.pack for compiled in packs], deployment.name, query)
     # Verdicts group the packs by vendor, and the answer follows that order.
     issuers = dict.fromkeys(compiled.pack.issuer for compiled in packs)

@@ -19,7 +19,7 @@ from supportable.evidence.typed_lines import PASTED
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import TYPED_TEXT
 from supportable.facts.fields import ACCEPT_UNCHECKED
-from supportable.policy.engine.topics import for_topics
+from supportable.policy.engine.topics import add_topic_packs
 from supportable.serve.use_cases.fact_rows import Form, fact_groups, forms_for
 from supportable.serve.use_cases.program_rows import list_program_rows
 from supportable.serve.use_cases.questions import FREE_TEXT_ANSWER
@@ -110,6 +110,6 @@ def _question_values(advice: Advice) -> dict[str, Any]:
 def _cited_documents(advisor: Advisor, advice: Advice, link: Callable[[str], str]) -> Iterator[tuple[AnswerSource, str]]:
     """Yield each document behind an answer once, with a link to the first of its rules."""
     judgement = advice.judgement
-    packs = for_topics(advisor.packs(advisor.question(judgement.as_of, judgement.known)), judgement.deployment)
+    packs = add_topic_packs(advisor.packs(advisor.question(judgement.as_of, judgement.known)), judgement.deployment)
     for cited in documents_of(rules_behind(advice.answer), (compiled.pack for compiled in packs)):
         yield cited, f"{link(cited.pack)}#{cited.clause}"

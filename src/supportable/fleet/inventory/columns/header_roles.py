@@ -14,7 +14,7 @@ from functools import partial
 from supportable.evidence.names.atoms import squash_name
 from supportable.facts.vocabulary import per_catalogue
 from supportable.fleet.inventory.mapping.known_exports import expression, known_exports
-from supportable.policy.tables.exports import ROLES, Export, exports
+from supportable.policy.tables.exports import ROLES, ExportFormat, exports
 
 _TRAILING_NAME = re.compile(r"(?i)(?<=\w)(\.| - | |_)(name|nom|nombre|nome|naam|nazwa)$")
 """The end of "Server name" or "Clusters - Name", in several languages."""
@@ -150,14 +150,14 @@ def lists_guests(columns: Sequence[str]) -> bool:
     return has_vm_column and not headers.isdisjoint({"host", "esxhost", "vmhost", "powerstate", "datacenter", "guestos"})
 
 
-def tool_of(columns: Sequence[str]) -> Export:
+def tool_of(columns: Sequence[str]) -> ExportFormat:
     """Identify the exporting tool by its characteristic columns; the result has no name if none matches."""
     headers = [spelling for name in columns for spelling in spellings(name)]
     for tool in exports():
         signs = tuple(map(_fold_header, tool.signs))
         if any(spelling.startswith(signs) for spelling in headers):
             return tool
-    return Export()
+    return ExportFormat()
 
 
 def subject_of(name: str, attribute: str) -> str | None:
