@@ -43,7 +43,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.redaction.text import redact
 from supportable.search.index import Index, NoFullTextSearchError
 from supportable.search.query import query_of
-from supportable.search.ranking import Found, search
+from supportable.search.ranking import SearchResult, search
 from supportable.verdict.issuers import select_issuers
 
 HITS_MAX = 30
@@ -88,7 +88,7 @@ def reply(
     try:
         search_result = search(index, without(typed, parsed.repeated), question, limit=HITS_MAX, issuers=vendors)
     except NoFullTextSearchError:
-        search_result = Found(query_of(typed), (), ())
+        search_result = SearchResult(query_of(typed), (), ())
     compiled = list(add_topic_packs(compiled, parsed.deployment))
     asked = Asked(parsed, verdict.judgement, verdict.decision, search_result, compiled, index, question)
 

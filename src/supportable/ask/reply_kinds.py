@@ -38,7 +38,7 @@ from supportable.evidence.names.keys import label
 from supportable.evidence.phrases.features import read_words
 from supportable.policy.engine.topics import is_topic_pack
 from supportable.search.index import NoFullTextSearchError
-from supportable.search.ranking import as_shown, rules_of_documents
+from supportable.search.ranking import complete_for_query, rules_of_documents
 
 PASSAGES_MAX = 5
 _BEST_HITS = LEADING - 1
@@ -214,4 +214,4 @@ def look_up_rules(rule_ids: Sequence[str], asked: Asked) -> list[Rule]:
         entries = {entry.rule.clause: entry for entry in asked.rule_index.entries(asked.rule_index.numbers(rule_ids)).values()}
     except NoFullTextSearchError:
         return []
-    return [as_shown(entries[rule_id], asked.found.query, asked.question) for rule_id in rule_ids if rule_id in entries]
+    return [complete_for_query(entries[rule_id], asked.found.query, asked.question) for rule_id in rule_ids if rule_id in entries]

@@ -22,7 +22,7 @@ from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS, Field
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.tokens import stem_of
 from supportable.reference.rule_catalogue import Product, RuleCatalogue
-from supportable.search.query import word_list, words_of
+from supportable.search.query import search_word_list, words_of
 from supportable.search.scope import SCOPE_FIELDS
 
 RECOGNISED = 1.5
@@ -105,7 +105,7 @@ def _describe_field(field: Field, stems: set[str], stated_value: object, rules: 
 
 def stems_in(text: str) -> set[str]:
     """Return the stems of the words of a text or of a field's name, without stop words."""
-    return {stem_of(word) for word in words_of(re.sub(r"(?<=[a-z])\.(?=[a-z])", " ", text)) if word not in word_list("stop")}
+    return {stem_of(word) for word in words_of(re.sub(r"(?<=[a-z])\.(?=[a-z])", " ", text)) if word not in search_word_list("stop")}
 
 
 def _value_stems(field: str, value: str) -> set[str]:

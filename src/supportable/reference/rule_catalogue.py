@@ -18,9 +18,9 @@ from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.policy.engine.clauses import Clause, Pack, TopicRule, fields_read
-from supportable.search.entries import Entry
+from supportable.search.entries import IndexedRule
 from supportable.search.index import Index
-from supportable.search.scope import SCOPE_FIELDS, fit_of, values_of
+from supportable.search.scope import SCOPE_FIELDS, compare_scope, values_of
 
 _SEARCH_HINT = "`supportable search` finds rules that mention it; `supportable policy show` lists what is covered"
 
@@ -30,7 +30,7 @@ class CatalogueEntry(NamedTuple):
 
     clause: Clause
     pack: Pack
-    entry: Entry
+    entry: IndexedRule
     topic_rules: tuple[TopicRule, ...]
     fields: tuple[str, ...]
 
@@ -75,8 +75,8 @@ class Product(NamedTuple):
         """Return whether a rule is written for this product, or by this vendor."""
         if self.issuer:
             return entry.pack.issuer == self.issuer
-        fit = fit_of(entry.entry.scope, self.names)
-        return bool(fit.matched) and fit.applies is not False
+        fit = compare_scope(entry.entry.scope, self.names)
+        return bool(fit.matched_fields) and fit.applies is not False
 
 
 def product_called(text: str, catalogue: RuleCatalogue) -> Product:

@@ -21,8 +21,8 @@ from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.question import PolicyQuery
 from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue
 from supportable.reference.versions import rows_of
-from supportable.search.query import Query
-from supportable.search.ranking import as_shown
+from supportable.search.query import SearchQuery
+from supportable.search.ranking import complete_for_query
 from supportable.verdict.words import CONFIDENCE_WORDS
 
 
@@ -56,8 +56,8 @@ def rule_details(rule_id: str, catalogue: RuleCatalogue, question: PolicyQuery, 
     clause, pack = entry.clause, entry.pack
     document = pack.document(clause.citation.document)
     product_names = product.names if product else {}
-    query_without_words = Query(text="", words=(), name_words=(), synonyms=(), pairs=(), named=product_names, names=())
-    rule = as_shown(entry.entry, query_without_words, question)
+    query_without_words = SearchQuery(text="", words=(), name_words=(), synonyms=(), pairs=(), named_values=product_names, name_terms=())
+    rule = complete_for_query(entry.entry, query_without_words, question)
     tables = [matrix for matrix in pack.matrices if matrix.id in matrices_read(clause)]
     rows = rows_of(tables, [product] if product else [], question)
     notes = rule.notes

@@ -27,7 +27,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.reference.release_pairs import ReleasePair, are_one_product, pair_of, rules_on_pair
 from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue, may_be_for
 from supportable.search.entries import table_row
-from supportable.search.scope import fit_of
+from supportable.search.scope import compare_scope
 
 _UNLISTED = {FALSE: "ruled out", UNKNOWN: "the document does not say"}
 
@@ -67,7 +67,7 @@ def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Se
     life_cycle_rules, compatibility_rules = [], []
     for clause, pack, matrices in _clauses_on_releases(packs, catalogue):
         entry = catalogue[clause.id]
-        fit = fit_of(entry.entry.scope, names)
+        fit = compare_scope(entry.entry.scope, names)
         if fit.applies is False:
             continue
         subject_products = [product for product in products if _is_about(entry, product)]
@@ -87,9 +87,9 @@ def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Se
             continue
         # Without rows, a rule is shown only if it settles something, and is not for a product that nobody named.
         is_decisive = version_rule.unlisted or (met is not None and _requires_a_release(clause, subject_products))
-        if has_rows or (is_decisive and not fit.unnamed):
+        if has_rows or (is_decisive and not fit.unnamed_fields):
             # Rules for a feature or a product that nobody named come last, and so do those about more than releases.
-            unnamed_count = len(entry.entry.features) + len(fit.unnamed)
+            unnamed_count = len(entry.entry.features) + len(fit.unnamed_fields)
             further_fields = set(fields_in(clause.requires, pack.matrices)) - names.keys() - {"nodes"}
             other_field_count = sum(not _is_release(field) for field in further_fields)
             compatibility_rules.append(_Ranked((unnamed_count, not has_rows, other_field_count), version_rule))
@@ -133,7 +133,7 @@ def _pair_rules(pair: ReleasePair, catalogue: RuleCatalogue, packs: Sequence[Com
     """Yield the rules on two releases of one product that are written for it, and for no application that nobody named."""
     for pair_rule in rules_on_pair(pair, _deployment([pair.newer]), [compiled.pack for compiled in packs]):
         entry = catalogue[pair_rule.rule_id].entry
-        if fit_of(entry.scope, pair.newer.names).applies:
+        if compare_scope(entry.scope, pair.newer.names).applies:
             yield VersionRule(entry.rule, pair_rule.met, point=pair_rule.point)
 
 

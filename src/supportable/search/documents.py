@@ -22,7 +22,7 @@ _ID = re.compile(r"(?<![\w.])[\w.]+(?:-[\w.]+)+")
 """Words that are joined by hyphens."""
 
 
-def keys_of(document: Document) -> set[str]:
+def document_keys_of(document: Document) -> set[str]:
     """Return the keys by which a document can be named."""
     title = words_of(document.title)
     keys = {*_NUMBER.findall(f"{document.id} {document.title}"), *_ADDRESS.findall(f"{document.address} {document.pinned}".lower())}
@@ -33,10 +33,10 @@ def keys_of(document: Document) -> set[str]:
     return keys
 
 
-def keys_in(text: str) -> set[str]:
+def document_keys_in(text: str) -> set[str]:
     """Return the parts of a text that could be document keys.
 
-    >>> "810986" in keys_in("What does KB810986 say?")
+    >>> "810986" in document_keys_in("What does KB810986 say?")
     True
     """
     text = text.lower()

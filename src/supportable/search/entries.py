@@ -38,7 +38,7 @@ class TableRow(NamedTuple):
     dates: ValidityPeriod
 
 
-class Entry(NamedTuple):
+class IndexedRule(NamedTuple):
     """A rule as stored in the index. `rule` lacks the parts that depend on the query and the date.
 
     `document` is the id of its source, and `procedure` the headline for that source's support procedure. `dates.published` is the source's
@@ -56,7 +56,7 @@ class Entry(NamedTuple):
     overruled_from: str | None = None
 
 
-class Texts(NamedTuple):
+class SearchTexts(NamedTuple):
     """The searchable texts of a rule. `names` has one term for each value that the rule is about."""
 
     says: str
@@ -66,7 +66,7 @@ class Texts(NamedTuple):
     names: str
 
 
-def entries_of(packs: Iterable[Pack]) -> Iterator[tuple[Entry, Texts]]:
+def index_rules(packs: Iterable[Pack]) -> Iterator[tuple[IndexedRule, SearchTexts]]:
     """Yield an entry for each clause, in the order of packs and documents."""
     for pack in packs:
         matrices = {matrix.id: matrix for matrix in pack.matrices}
@@ -79,7 +79,7 @@ def entries_of(packs: Iterable[Pack]) -> Iterator[tuple[Entry, Texts]]:
             details = (clause.failed, clause.fix, clause.citation.words, clause.citation.section, clause.id)
             title = f"{issuer_name(pack.issuer)} {entry.rule.document}"
             names = " ".join(_list_name_terms(clause, entry))
-            yield entry, Texts(entry.rule.text, "\n".join(clause.asked), " ".join(details), title, names)
+            yield entry, SearchTexts(entry.rule.text, "\n".join(clause.asked), " ".join(details), title, names)
 
 
 def stance_of(clause: Clause) -> str:
@@ -102,7 +102,7 @@ def rule_sentence(clause: Clause, pack: Pack) -> str:
     return f"{party} {clause.says.rstrip('.')}."
 
 
-def _make_entry(clause: Clause, pack: Pack, document: Document, matrices: Mapping[str, Matrix]) -> Entry:
+def _make_entry(clause: Clause, pack: Pack, document: Document, matrices: Mapping[str, Matrix]) -> IndexedRule:
     scope = scope_of(clause.applies, matrices)
     features = tuple(features_of(clause.applies))
     vendor = issuer_name(pack.issuer)
@@ -133,7 +133,7 @@ def _make_entry(clause: Clause, pack: Pack, document: Document, matrices: Mappin
     all_rows = [row for name in matrices_read(clause) for row in matrices[name].rows]
     rows = tuple(table_row(row) for row in all_rows if any(row.cells))
     procedure = document.procedure or f"What {vendor} support does: {document.title}"
-    return Entry(rule, clause.kind, document.id, procedure, scope, features, dates, rows)
+    return IndexedRule(rule, clause.kind, document.id, procedure, scope, features, dates, rows)
 
 
 def _earliest_publication(document: Document) -> str | None:
@@ -163,7 +163,7 @@ def table_row(row: Row) -> TableRow:
     return TableRow(": ".join(filter(None, (", ".join(cell_texts), outcome))), values, row.dates)
 
 
-def _list_name_terms(clause: Clause, entry: Entry) -> list[str]:
+def _list_name_terms(clause: Clause, entry: IndexedRule) -> list[str]:
     """Return one term for each value that a clause is about, so that any alias of the value finds it."""
     field_values: set[tuple[str, str]] = set()
     for field, values in entry.scope.items():

@@ -24,12 +24,12 @@ from supportable.policy.engine.clauses import Pack
 from supportable.policy.folders.pack_files import pack_folders
 from supportable.policy.load import load_each
 from supportable.policy.question import PolicyQuery
-from supportable.search.documents import keys_of
-from supportable.search.entries import Entry, entries_of
-from supportable.search.query import kept_from_stemming, words_of
+from supportable.search.documents import document_keys_of
+from supportable.search.entries import IndexedRule, index_rules
+from supportable.search.query import protect_from_stemming, words_of
 
 if TYPE_CHECKING:
-    from supportable.search.vectors import Model
+    from supportable.search.vectors import VectorModel
 
 WEIGHTS = {"says": 2.0, "asked": 2.0, "details": 1.0, "title": 1.0}
 """The BM25 weight of each column of `texts`. Names have a table of their own: a long table of releases must not make a rule long."""
@@ -80,7 +80,7 @@ class Index:
 
     def _scores_of(self, term: str, table: str) -> list[tuple[int, float]]:
         """Return the scores for one term. Those of frequent terms are kept: they cost the most, and most questions have them."""
-        rows = self._frequent.get((term, table)) or self._fetch(_SCORES[table], kept_from_stemming(f'"{term}"'))
+        rows = self._frequent.get((term, table)) or self._fetch(_SCORES[table], protect_from_stemming(f'"{term}"'))
         if len(rows) >= FREQUENT_MIN and len(self._frequent) < FREQUENT_TERMS_MAX:
             self._frequent[term, table] = rows
         return rows
@@ -102,7 +102,7 @@ class Index:
             for number, vector in self._select_in("SELECT number, vector FROM rules WHERE number", numbers)
         }
 
-    def entries(self, numbers: Iterable[int]) -> dict[int, Entry]:
+    def entries(self, numbers: Iterable[int]) -> dict[int, IndexedRule]:
         """Return the entries of some rules, by their numbers."""
         return {number: loads(entry) for number, entry in self._select_in("SELECT number, entry FROM rules WHERE number", numbers)}  # noqa: S301
 
@@ -119,12 +119,12 @@ class Index:
         return sorted(self._select_in("SELECT key, document FROM documents WHERE key", keys))
 
     @cached_property
-    def _model(self) -> Model | None:
+    def _model(self) -> VectorModel | None:
         if self._vectors is None:
             return None
-        from supportable.search.vectors import Model
+        from supportable.search.vectors import VectorModel
 
-        return Model(self._vectors)
+        return VectorModel(self._vectors)
 
     def _select_in(self, select: str, values: Iterable[str | int]) -> list[Any]:
         """Return the rows of `select` + `IN (values)`, in batches, because SQLite limits the number of parameters."""
@@ -170,14 +170,14 @@ def index_for(question: PolicyQuery, environment: Mapping[str, str], cache: Cach
     return Index(pack_folders(tuple(map(Path, question.packs))), cache or Cache(question.cache), Path(vectors) if vectors else None)
 
 
-def _build_database(packs: Sequence[Pack], model: Model | None) -> sqlite3.Connection:
+def _build_database(packs: Sequence[Pack], model: VectorModel | None) -> sqlite3.Connection:
     database = sqlite3.connect(":memory:", check_same_thread=False)
     if ("ENABLE_FTS5",) not in database.execute("PRAGMA compile_options").fetchall():
         database.close()
         raise NoFullTextSearchError("this Python's SQLite has no full-text search (FTS5)", hint="install a Python build that has it")
     database.executescript(_SCHEMA)
     with database:
-        entries = list(entries_of(packs))
+        entries = list(index_rules(packs))
         # The last of a rule's texts is its names, which have a table of their own.
         rule_counts = Counter(word for _, texts in entries for word in set(words_of(" ".join(texts[:-1]))))
         common = [(word,) for word, count in rule_counts.items() if count > max(COMMON * len(entries), COMMON_MIN)]
@@ -185,11 +185,11 @@ def _build_database(packs: Sequence[Pack], model: Model | None) -> sqlite3.Conne
         for number, (entry, texts) in enumerate(entries):
             vector = model.vector([texts.says, *texts.example_questions.splitlines()]) if model else None
             database.execute("INSERT INTO rules VALUES (?, ?, ?, ?, ?)", (number, entry.rule.clause, entry.document, dumps(entry), vector))
-            columns = map(kept_from_stemming, texts[:-1])
+            columns = map(protect_from_stemming, texts[:-1])
             database.execute("INSERT INTO texts (rowid, says, asked, details, title) VALUES (?, ?, ?, ?, ?)", (number, *columns))
             database.execute("INSERT INTO names (rowid, terms) VALUES (?, ?)", (number, texts.names))
         documents = [document for pack in packs for document in pack.documents]
-        keys = {(key, document.id) for document in documents for key in keys_of(document)}
+        keys = {(key, document.id) for document in documents for key in document_keys_of(document)}
         database.executemany("INSERT INTO documents VALUES (?, ?)", sorted(keys))
         database.execute("INSERT INTO texts (texts) VALUES ('optimize')")
     database.execute("VACUUM")

@@ -32,7 +32,7 @@ _NON_WORD = re.compile(r"(?i)\bnon-\w+")
 _ADDRESS = re.compile(r"https?://\S+")
 
 
-class Query(NamedTuple):
+class SearchQuery(NamedTuple):
     """The search terms. `words`, `name_words` and `synonyms` are disjoint and contain no stop words.
 
     `name_words` are part of a name and `words` are not. `pairs` are adjacent words. `named_values` are those that the text names by
@@ -46,11 +46,11 @@ class Query(NamedTuple):
     name_words: tuple[str, ...]
     synonyms: tuple[str, ...]
     pairs: tuple[str, ...]
-    named: dict[str, list[str]]
-    names: tuple[str, ...]
+    named_values: dict[str, list[str]]
+    name_terms: tuple[str, ...]
     release_words: frozenset[str] = frozenset()
     aliases: frozenset[str] = frozenset()
-    subject: tuple[str, ...] = ()
+    subject_words: tuple[str, ...] = ()
 
     @property
     def is_long_post(self) -> bool:
@@ -59,8 +59,8 @@ class Query(NamedTuple):
 
     def is_certain(self, field: str) -> bool:
         """Return whether the text leaves no choice between values of a field."""
-        values = self.named.get(field, ())
-        return not values or sum(name_term(field, value) in self.names for value in values) == 1
+        values = self.named_values.get(field, ())
+        return not values or sum(name_term(field, value) in self.name_terms for value in values) == 1
 
 
 class _Name(NamedTuple):
@@ -79,13 +79,13 @@ def words_of(text: str) -> list[str]:
     return _WORD.findall(text.lower())
 
 
-def kept_from_stemming(text: str) -> str:
+def protect_from_stemming(text: str) -> str:
     """Give the `unstemmed` words of a text an ending that the stemmer leaves alone.
 
-    >>> kept_from_stemming("It contains Containers")
+    >>> protect_from_stemming("It contains Containers")
     'It contains Container0'
     """
-    return re.sub(rf"(?i)\b({'|'.join(word_list('unstemmed'))})s?\b", r"\g<1>0", text)
+    return re.sub(rf"(?i)\b({'|'.join(search_word_list('unstemmed'))})s?\b", r"\g<1>0", text)
 
 
 def name_term(field: str, value: str) -> str:
@@ -93,10 +93,10 @@ def name_term(field: str, value: str) -> str:
     return re.sub(r"[\W_]", "", f"{field}{value}")
 
 
-def query_of(text: str, without: Collection[str] = ()) -> Query:
+def query_of(text: str, without: Collection[str] = ()) -> SearchQuery:
     """Return the query for a text, `without` some of its words.
 
-    >>> query_of("Is a NAS ok for our DAG?").named["workload.topology"]
+    >>> query_of("Is a NAS ok for our DAG?").named_values["workload.topology"]
     ['database-availability-group']
     """
     text = text[:TEXT_MAX]
@@ -109,13 +109,13 @@ def query_of(text: str, without: Collection[str] = ()) -> Query:
     words_in_products = _words_naming(SCOPE_FIELDS, names)
 
     all_words = words_of(prose)
-    stop_words = word_list("stop").union(without)
+    stop_words = search_word_list("stop").union(without)
     content_words = [word for word in dict.fromkeys(all_words) if word not in stop_words]
     words = tuple(word for word in content_words if word not in words_in_names)
     name_words = tuple(word for word in content_words if word in words_in_names)
     adjacent = [pair for pair in pairwise(all_words) if stop_words.isdisjoint(pair)]
     pairs = [" ".join(pair) for pair in adjacent if not words_in_names.issuperset(pair)]
-    non_subject_words = words_in_products | word_list("verdict") | word_list("support") | word_list("intent")
+    non_subject_words = words_in_products | search_word_list("verdict") | search_word_list("support") | search_word_list("intent")
     subject = tuple(word for word in content_words if word not in non_subject_words)
 
     full_names = list(_words_of_full_names(parsed, named_values))
@@ -127,17 +127,17 @@ def query_of(text: str, without: Collection[str] = ()) -> Query:
     without_products = ["" if word in words_in_products else word for word in all_words]
     subject_synonyms = {word for field, word in full_names if field not in SCOPE_FIELDS}
     subject_synonyms.update(_find_synonyms(without_products))
-    return Query(
+    return SearchQuery(
         text=text,
         words=words,
         name_words=name_words,
         synonyms=tuple(new_terms),
         pairs=tuple(dict.fromkeys(pairs)),
-        named=named_values,
-        names=tuple(name_terms),
+        named_values=named_values,
+        name_terms=tuple(name_terms),
         release_words=_words_naming((WORKLOAD_RELEASE, OS_RELEASE), names),
         aliases=frozenset(synonyms) - subject_synonyms,
-        subject=subject,
+        subject_words=subject,
     )
 
 
@@ -182,21 +182,21 @@ def _words_naming(fields: Collection[str], names: Sequence[_Name]) -> frozenset[
     return frozenset(words_of(" ".join(texts)))
 
 
-def with_product(query: Query, product: str) -> Query:
+def with_product(query: SearchQuery, product: str) -> SearchQuery:
     """Return a query that is about a product, without its name among the words: rules that spell it out are no better for that.
 
     >>> asked = with_product(query_of("witness"), "Exchange SE")
-    >>> asked.words, asked.name_words, asked.named["workload.release"]
+    >>> asked.words, asked.name_words, asked.named_values["workload.release"]
     (('witness',), (), ['subscription-edition'])
     """
     product_query = query_of(product)
     words = tuple(dict.fromkeys(query.words + product_query.words))
-    names = tuple(dict.fromkeys(query.names + product_query.names))
-    return query._replace(words=words, named=query.named | product_query.named, names=names)
+    names = tuple(dict.fromkeys(query.name_terms + product_query.name_terms))
+    return query._replace(words=words, named_values=query.named_values | product_query.named_values, name_terms=names)
 
 
 @cache
-def word_list(name: str) -> frozenset[str]:
+def search_word_list(name: str) -> frozenset[str]:
     """Return a list of words from `language/search.yaml`."""
     words = []
     for group, key, line in word_list_lines(_LISTS):

@@ -18,11 +18,11 @@ from supportable.answer.status import PROCESS
 from supportable.errors import UsageError
 from supportable.pages.words import day_in_words
 from supportable.policy.question import PolicyQuery
-from supportable.search.documents import keys_in
-from supportable.search.entries import Entry
+from supportable.search.documents import document_keys_in
+from supportable.search.entries import IndexedRule
 from supportable.search.index import Index
-from supportable.search.query import TEXT_MAX, Query, query_of, with_product, words_of
-from supportable.search.scope import SCOPE_FIELDS, SUBJECTS, Fit, Values, fit_of, values_in_words
+from supportable.search.query import TEXT_MAX, SearchQuery, query_of, with_product, words_of
+from supportable.search.scope import SCOPE_FIELDS, SUBJECTS, ScopeFit, Values, compare_scope, values_in_words
 
 CANDIDATES = 40
 """This many matches beyond the requested number are weighted."""
@@ -50,15 +50,15 @@ class Hit(NamedTuple):
     """A search result, with its entry and its position in the index."""
 
     rule: Rule
-    entry: Entry
+    entry: IndexedRule
     number: int
     score: float
 
 
-class Found(NamedTuple):
+class SearchResult(NamedTuple):
     """The query, its hits, and the ids of the documents that it names."""
 
-    query: Query
+    query: SearchQuery
     hits: tuple[Hit, ...]
     documents: tuple[str, ...]
 
@@ -68,11 +68,11 @@ class Found(NamedTuple):
         return tuple(hit.rule for hit in self.hits)
 
 
-def search(index: Index, text: str, question: PolicyQuery, *, limit: int, issuers: Collection[str] = (), product: str = "") -> Found:
+def search(index: Index, text: str, question: PolicyQuery, *, limit: int, issuers: Collection[str] = (), product: str = "") -> SearchResult:
     """Return up to `limit` rules for a text, of `issuers` alone if any are given; those for a `product` rank higher."""
     if limit < 1:
         raise UsageError(f"the limit is {limit}", hint="specify a limit of at least 1")
-    document_keys = index.documents(keys_in(text[:TEXT_MAX]))
+    document_keys = index.documents(document_keys_in(text[:TEXT_MAX]))
     documents = tuple(dict.fromkeys(document for _, document in document_keys))
     # The words that name a document, such as its number, are no search terms.
     query = query_of(text, without={word for key, _ in document_keys for word in words_of(key)})
@@ -93,8 +93,8 @@ def search(index: Index, text: str, question: PolicyQuery, *, limit: int, issuer
     similarities: dict[int, float] = {}
     if hits and not documents:
         similarities = index.similarities(query.text, (hit.number for hit in hits))
-    results = (hit._replace(rule=as_shown(hit.entry, query, question)) for hit in _rank(hits, similarities)[:limit])
-    return Found(query, tuple(results), documents)
+    results = (hit._replace(rule=complete_for_query(hit.entry, query, question)) for hit in _rank(hits, similarities)[:limit])
+    return SearchResult(query, tuple(results), documents)
 
 
 def _rank(hits: Sequence[Hit], similarities: Mapping[int, float]) -> list[Hit]:
@@ -106,31 +106,31 @@ def _rank(hits: Sequence[Hit], similarities: Mapping[int, float]) -> list[Hit]:
     return list(distinct.values())
 
 
-def rules_of_documents(index: Index, documents: Collection[str], query: Query, question: PolicyQuery) -> list[Rule]:
+def rules_of_documents(index: Index, documents: Collection[str], query: SearchQuery, question: PolicyQuery) -> list[Rule]:
     """Return every rule of some documents, in their order."""
     entries = index.entries(index.numbers_in(documents))
-    return [as_shown(entry, query, question) for _, entry in sorted(entries.items()) if entry.dates.known_on(question.known)]
+    return [complete_for_query(entry, query, question) for _, entry in sorted(entries.items()) if entry.dates.known_on(question.known)]
 
 
-def as_shown(entry: Entry, query: Query, question: PolicyQuery) -> Rule:
+def complete_for_query(entry: IndexedRule, query: SearchQuery, question: PolicyQuery) -> Rule:
     """Complete a rule for a query and date: whether it applies, why it may not, and its matching rows."""
-    fit = fit_of(entry.scope, query.named)
+    fit = compare_scope(entry.scope, query.named_values)
     known_rows = (row for row in entry.rows if row.dates.known_on(question.known))
-    rows = [row.text for row in known_rows if _is_row_about(row.values, query.named)]
+    rows = [row.text for row in known_rows if _is_row_about(row.values, query.named_values)]
     last_rows = [f"and {len(rows) - ROWS_MAX} more rows"] if len(rows) > ROWS_MAX + 1 else rows[ROWS_MAX:]
     return entry.rule._replace(
         applies=fit.applies, notes=tuple(_list_notes(entry, fit, question.as_of)), rows=(*rows[:ROWS_MAX], *last_rows)
     )
 
 
-def _score_keywords(index: Index, query: Query) -> dict[int, float]:
+def _score_keywords(index: Index, query: SearchQuery) -> dict[int, float]:
     """Return the keyword score of each matching rule, by its number. Very common words count only if the text has no others."""
     words, name_words = index.without_common(query.words), index.without_common(query.name_words)
     scores = index.scores(words if words or name_words else (*query.words, *query.name_words))
     synonyms = index.without_common(query.synonyms)
     other_terms = [term for term in synonyms if term not in query.aliases]
     # Most words of a long post are not its subject.
-    has_subject = bool(query.subject) and not query.is_long_post
+    has_subject = bool(query.subject_words) and not query.is_long_post
     release_weight = NAME_WORDS * BESIDE_SUBJECT if has_subject else NAME_WORDS
     product_words = [word for word in name_words if word not in query.release_words]
     release_words = [word for word in name_words if word in query.release_words]
@@ -141,28 +141,28 @@ def _score_keywords(index: Index, query: Query) -> dict[int, float]:
         (SYNONYMS, other_terms, "texts"),
         (ALIASES, aliases, "texts"),
         (PAIRS, query.pairs, "texts"),
-        (NAMES, query.names, "names"),
+        (NAMES, query.name_terms, "names"),
     ):
         for number, score in index.scores(terms, table).items():
             scores[number] = scores.get(number, 0.0) + weight * score
     if not has_subject:
         return scores
-    subject_scores = index.scores((*query.subject, *other_terms))
+    subject_scores = index.scores((*query.subject_words, *other_terms))
     return {number: score if number in subject_scores else score * BESIDE_SUBJECT for number, score in scores.items()}
 
 
-def _weigh_rule(entry: Entry, query: Query, question: PolicyQuery) -> float:
+def _weigh_rule(entry: IndexedRule, query: SearchQuery, question: PolicyQuery) -> float:
     """Return the factor on a rule's score: 1, and less for each sign that the text is not about this rule."""
-    fit = fit_of(entry.scope, query.named)
+    fit = compare_scope(entry.scope, query.named_values)
     weight = 1.0
     if fit.other_product:
         weight = OTHER_PRODUCT
     elif fit.other_release:
         weight = OTHER_RELEASE
-    for field in fit.unnamed:
+    for field in fit.unnamed_fields:
         weight *= UNNAMED_SUBJECT if field in SUBJECTS else UNNAMED_DETAIL
     # The text names products, and the rule is for none of them. One that excludes them is already demoted for that.
-    is_unrelated = fit.unnamed and not fit.matched and not query.named.keys().isdisjoint(SCOPE_FIELDS)
+    is_unrelated = fit.unnamed_fields and not fit.matched_fields and not query.named_values.keys().isdisjoint(SCOPE_FIELDS)
     if is_unrelated and not fit.other_product:
         weight *= UNRELATED
     if entry.features:
@@ -180,7 +180,7 @@ def _weigh_rule(entry: Entry, query: Query, question: PolicyQuery) -> float:
     return weight if in_force else weight * NOT_IN_FORCE
 
 
-def _is_overruled(entry: Entry, as_of: str) -> bool:
+def _is_overruled(entry: IndexedRule, as_of: str) -> bool:
     return entry.overruled_from is not None and entry.overruled_from <= as_of
 
 
@@ -195,7 +195,7 @@ def _is_row_about(row: Values, named_values: Values) -> bool:
     return has_named_column
 
 
-def _list_notes(entry: Entry, fit: Fit, as_of: str) -> Iterator[str]:
+def _list_notes(entry: IndexedRule, fit: ScopeFit, as_of: str) -> Iterator[str]:
     """Yield the reasons why a rule may not hold for the named products or on the date."""
     if excluded := fit.other_product or fit.other_release:
         field = excluded[0][0]

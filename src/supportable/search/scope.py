@@ -29,7 +29,7 @@ Values = Mapping[str, Collection[str]]
 """Values by field: those that a rule allows, or those that a text names."""
 
 
-class Fit(NamedTuple):
+class ScopeFit(NamedTuple):
     """How a scope compares with the values that a text names.
 
     `other_product` and `other_release` are named values that the rule excludes. In the `matched_fields`, it is for something
@@ -38,15 +38,15 @@ class Fit(NamedTuple):
 
     other_product: tuple[tuple[str, str], ...]
     other_release: tuple[tuple[str, str], ...]
-    matched: tuple[str, ...]
-    unnamed: tuple[str, ...]
+    matched_fields: tuple[str, ...]
+    unnamed_fields: tuple[str, ...]
 
     @property
     def applies(self) -> bool | None:
         """Whether the rule applies to the products that were named; `None` if that cannot be determined."""
         if self.other_product or self.other_release:
             return False
-        return True if self.matched and not set(self.unnamed) & set(SUBJECTS) else None
+        return True if self.matched_fields and not set(self.unnamed_fields) & set(SUBJECTS) else None
 
 
 def scope_of(condition: Condition, matrices: Mapping[str, Matrix]) -> dict[str, list[str]]:
@@ -118,7 +118,7 @@ def is_specific(field: str, values: Collection[str]) -> bool:
     return NONE not in values and len(values) * 2 <= len(FIELDS[field].values)
 
 
-def fit_of(scope: Values, named_values: Values) -> Fit:
+def compare_scope(scope: Values, named_values: Values) -> ScopeFit:
     """Compare a scope with the values that a text names. One matching value is enough, because long posts name several."""
     other_product: list[tuple[str, str]] = []
     other_release: list[tuple[str, str]] = []
@@ -135,7 +135,7 @@ def fit_of(scope: Values, named_values: Values) -> Fit:
             other_release += [(field, value) for value in values]
         else:
             other_product += [(field, value) for value in values]
-    return Fit(tuple(other_product), tuple(other_release), tuple(matched), tuple(unnamed))
+    return ScopeFit(tuple(other_product), tuple(other_release), tuple(matched), tuple(unnamed))
 
 
 def _families_of(field: str, values: Collection[str]) -> set[int]:

@@ -23,7 +23,7 @@ TEXTS_MAX = 8
 """A rule's vector is built from this many texts: its sentence and its first example questions."""
 
 
-class Model:
+class VectorModel:
     """A loaded model; any thread may use it."""
 
     def __init__(self, folder: Path) -> None:

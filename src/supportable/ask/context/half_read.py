@@ -27,7 +27,7 @@ from supportable.facts.fields import FIELDS
 from supportable.language.tokens import STOP
 from supportable.language.words import is_part, word_list
 from supportable.pages.words import joined
-from supportable.search.query import word_list as search_words
+from supportable.search.query import search_word_list as search_words
 
 REACH = 3
 """Unread words within this many tokens of a safeguard must affirm it. Further away, only a hedge raises a doubt."""

@@ -48,8 +48,8 @@ from supportable.policy.engine.compile import CODE_TRUE, CODE_UNKNOWN, UNKNOWN_B
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.question import PolicyQuery
 from supportable.search.index import Index
-from supportable.search.query import Query, word_list, words_of
-from supportable.search.ranking import Found, Hit
+from supportable.search.query import SearchQuery, search_word_list, words_of
+from supportable.search.ranking import Hit, SearchResult
 
 CLOSEST = 5
 """This many hits of the search count as the closest rules."""
@@ -65,7 +65,7 @@ class Asked(NamedTuple):
     parsed: Parsed
     judgement: Judgement
     decision: Decision
-    found: Found
+    found: SearchResult
     compiled: Sequence[Compiled]
     rule_index: Index
     question: PolicyQuery
@@ -327,7 +327,7 @@ def unused_rule_asked(asked: Asked) -> Rule | None:
         return None
     # Score the rule again, with only the words that neither describe the system nor ask for a verdict, as "supported" does.
     system_text = " ".join(phrase.typed for phrase in parsed.deployment.parsed_phrases)
-    accounted = set(words_of(system_text)) | word_list("verdict")
+    accounted = set(words_of(system_text)) | search_word_list("verdict")
     unaccounted = set(words_of(parsed.text)) - accounted
     other_words = [word for word in search_result.query.words if word in unaccounted]
     score_of_other_words = index.scores(other_words).get(best.number, 0.0)
@@ -348,7 +348,7 @@ def _rules_used(decision: Decision) -> set[str]:
     return used
 
 
-def _best_for_the_products(found: Found) -> Hit | None:
+def _best_for_the_products(found: SearchResult) -> Hit | None:
     """Return the best match, if it definitely applies to the products named, and needs no feature that the system may lack."""
     if not found.hits:
         return None
@@ -401,7 +401,7 @@ def _list_cited_words(problem: Problem) -> list[str]:
     return [location.words for location in problem.where if location.words]
 
 
-def _is_stated_of_own_system(problem: Problem, clause: Clause, pack: Pack, parsed: Parsed, query: Query, unread: set[str]) -> bool:
+def _is_stated_of_own_system(problem: Problem, clause: Clause, pack: Pack, parsed: Parsed, query: SearchQuery, unread: set[str]) -> bool:
     """Return whether a long post states the failing facts about the writer's own system. A mentioned topic is not a fact."""
     decisive_fields = fields_required(clause, pack) or fields_in(clause.applies, pack.matrices)
     is_about_topic = bool(clause.part_of)
@@ -413,7 +413,7 @@ def _is_stated_of_own_system(problem: Problem, clause: Clause, pack: Pack, parse
         if asks(sentence) and not clause.life_cycle:
             continue
         is_fully_read = unread.isdisjoint(words_of(sentence))
-        is_about_own_system = not word_list("own").isdisjoint(words_of(sentence))
+        is_about_own_system = not search_word_list("own").isdisjoint(words_of(sentence))
         if is_fully_read or is_about_own_system:
             describing_sentences.append(sentence)
     cited_words = [words for words in _list_cited_words(problem) if words in parsed.text]
@@ -431,7 +431,7 @@ def _is_misread(problem: Problem, asked: Asked) -> bool:
         return False
     if not asked.parsed.asking_sentences or any(hit.rule.clause == problem.rule for hit in closest):
         return False
-    terms = {*query.words, *query.name_words, *query.synonyms} - word_list("verdict")
+    terms = {*query.words, *query.name_words, *query.synonyms} - search_word_list("verdict")
     rules_by_term = {term: asked.rule_index.scores((term,)).keys() for term in terms}
     finding_rules = asked.rule_index.numbers((problem.rule,))
     closest_rules = {hit.number for hit in closest}
@@ -449,7 +449,7 @@ def _find_only_cause(problem: Problem, parsed: Parsed) -> str | None:
         phrase.typed for phrase in parsed.deployment.parsed_phrases if not dict(phrase.values).keys().isdisjoint(IDENTIFYING_FIELDS)
     }
     cited = [words for words in _list_cited_words(problem) if words not in product_names]
-    causes = set(words_of(" ".join(cited))) - word_list("stop")
+    causes = set(words_of(" ".join(cited))) - search_word_list("stop")
     if len(causes) != 1:
         return None
     (cause,) = causes

@@ -41,7 +41,7 @@ from supportable.facts.single_server import UNNAMED_NODES
 from supportable.policy.engine.clauses import Clause, conditions_read, fields_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Compiled
 from supportable.policy.engine.evaluate import evaluate
-from supportable.search.query import Query
+from supportable.search.query import SearchQuery
 
 _OTHER_RULES_ARE_MET = Assumption("the other rules are met; they were not checked", (), None, ask=False, why="Only one rule was selected.")
 _IDENTICAL_NODES = Assumption("all nodes are configured alike", ("nodes",), None, ask=False, why="Nodes are not asked about one by one.")
@@ -126,7 +126,7 @@ def _find_clause(clause_id: str, compiled: Sequence[Compiled], passages: Sequenc
     raise UsageError(f"unknown rule `{clause_id}`", hint=f"did you mean `{near}`?" if near else "give its number in the reply, or its id")
 
 
-def _keep_stated_facts(parsed: Parsed, query: Query | None) -> Deployment:
+def _keep_stated_facts(parsed: Parsed, query: SearchQuery | None) -> Deployment:
     """Return the facts that the text states, and the products that follow from them.
 
     With a query, the facts for which it names several values are left out.

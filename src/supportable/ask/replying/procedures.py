@@ -21,8 +21,8 @@ from supportable.ask.text.text_form import asks_if_supported
 from supportable.evidence.names import issuer_called
 from supportable.evidence.names.table import name_table
 from supportable.pages.words import shortened
-from supportable.search.query import word_list, words_of
-from supportable.search.ranking import Found, Hit
+from supportable.search.query import search_word_list, words_of
+from supportable.search.ranking import Hit, SearchResult
 
 LEADING = 3
 """This many top matches determine what a question is about."""
@@ -43,7 +43,7 @@ def find_unknown_names(asked: Asked) -> list[str]:
         if not word[0].isalpha() or _is_known(word.replace("\u2019", "'").removesuffix("'s")):
             continue
         is_capitalised = word != word.lower() and word not in openings
-        if is_capitalised or (query.subject == (word.lower(),) and not asked.rule_index.scores(query.subject)):
+        if is_capitalised or (query.subject_words == (word.lower(),) and not asked.rule_index.scores(query.subject_words)):
             names.append(word)
     return names
 
@@ -77,7 +77,7 @@ def procedure_asked(asked: Asked, *, recognised: bool) -> str | None:
         return None
     # Whether an unknown product is supported is no question about a procedure.
     unknown = set(words_of(" ".join(find_unknown_names(asked))))
-    if unknown and unknown.issuperset(search_result.query.subject):
+    if unknown and unknown.issuperset(search_result.query.subject_words):
         return None
     is_best_a_procedure = hits[0] in procedure_hits
     if len(procedure_hits) < 2 and not (is_best_a_procedure and _is_one_hit_enough(search_result, recognised=recognised)):
@@ -88,7 +88,7 @@ def procedure_asked(asked: Asked, *, recognised: bool) -> str | None:
 
 def _mentions_support(asked: Asked, *, recognised: bool) -> bool:
     """Return whether a text has a word about dealing with a vendor's support."""
-    cues = word_list("support") if recognised else word_list("support") | word_list("parties")
+    cues = search_word_list("support") if recognised else search_word_list("support") | search_word_list("parties")
     asking = asked.parsed.asking_sentences
     if (asking or recognised) and all(map(asks_if_supported, asking)):
         # A vendor's name within that of its product says nothing about dealings with its support.
@@ -96,7 +96,7 @@ def _mentions_support(asked: Asked, *, recognised: bool) -> bool:
     return not cues.isdisjoint(words_of(asked.found.query.text))
 
 
-def _is_one_hit_enough(search_result: Found, *, recognised: bool) -> bool:
+def _is_one_hit_enough(search_result: SearchResult, *, recognised: bool) -> bool:
     """Return whether the best hit alone shows that a text is about a procedure."""
     # Where the engine has an answer, or the text is a long story, one good match is usually too little.
     if not recognised and not search_result.query.is_long_post:
@@ -105,7 +105,7 @@ def _is_one_hit_enough(search_result: Found, *, recognised: bool) -> bool:
     return has_clear_lead or point_asked(search_result.query.text) is not None
 
 
-def _choose_document(procedure_hits: Sequence[Hit], search_result: Found) -> str:
+def _choose_document(procedure_hits: Sequence[Hit], search_result: SearchResult) -> str:
     """Return the best document among the leading hits, preferring those of the vendor that is asked about."""
     vendor = vendor_asked(search_result.query.text)
     candidates = [hit for hit in procedure_hits if hit.rule.issuer == vendor] or procedure_hits
