@@ -8,7 +8,7 @@ import pytest
 
 from supportable import Advisor
 from supportable.evidence.phrases.idioms import text_of
-from supportable.language.templates import TemplateError, keys_of, parse_template
+from supportable.language.templates import TemplateError, index_stems_of, parse_template
 from supportable.search.query import TEXT_MAX
 
 DAY = "2026-12-18"
@@ -31,7 +31,7 @@ def test_any_text_is_a_template_or_is_refused():
         except TemplateError:
             continue
         accepted += 1
-        keys = keys_of(template)
+        keys = index_stems_of(template)
         assert not text.matches(template) or keys is None or keys & text.stems, written
 
     assert accepted > 300

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from supportable.facts.dates import is_date
 from supportable.facts.fields import FIELDS
 from supportable.program_dates.loading import DATA
-from supportable.program_dates.records import ENDED, UNPROMISED, WITH_SYSTEM, Cycle, LifeCycle, Origin
+from supportable.program_dates.records import ENDED_WITHOUT_DATE, ENDS_WITH_OS, UNPROMISED, Cycle, Origin, ProductCycles
 from supportable.program_dates.renewing import read_cycles, read_life_cycles, renew, write_life_cycles
 from supportable.program_dates.support import find_support
 from supportable.program_dates.table import shipped_table
@@ -139,12 +139,12 @@ def test_the_three_files_fit_each_other_and_the_packs():
     for life_cycle in TABLE.life_cycles.values():
         assert life_cycle.source.startswith("https://")
         assert is_date(life_cycle.as_of)
-        assert all(cycle.end in ("", ENDED) or is_date(cycle.end) for cycle in life_cycle.cycles)
+        assert all(cycle.end in ("", ENDED_WITHOUT_DATE) or is_date(cycle.end) for cycle in life_cycle.cycles)
     for system, distribution in TABLE.distributions.items():
         assert system in FIELDS["nodes.os.release"].values
         for product, cycles in distribution.ships.items():
             assert TABLE.products[product].packages
-            assert all(cycle.end in (WITH_SYSTEM, UNPROMISED) or is_date(cycle.end) for cycle in cycles)
+            assert all(cycle.end in (ENDS_WITH_OS, UNPROMISED) or is_date(cycle.end) for cycle in cycles)
     assert {product.id for product in TABLE.products.values() if product.has_rules} <= set(FIELDS["workload.product"].values)
 
 
@@ -211,14 +211,14 @@ def test_a_catch_all_row_and_a_variant_are_no_cycles():
         {"releaseCycle": "1.651", "eol": True, "eoes": True},
     ]
 
-    assert read_cycles(TABLE.products["jenkins"], releases) == (Cycle("2.346", "2022-09-07", "", True), Cycle("1.651", ENDED))
+    assert read_cycles(TABLE.products["jenkins"], releases) == (Cycle("2.346", "2022-09-07", "", True), Cycle("1.651", ENDED_WITHOUT_DATE))
 
 
 def test_renewing_never_removes_a_cycle():
-    old = LifeCycle((Cycle("2"), Cycle("1", "2020-01-01")), "old", "2026-01-01")
-    new = LifeCycle((Cycle("3"), Cycle("2", "2027-01-01")), "new", "2027-01-01")
+    old = ProductCycles((Cycle("2"), Cycle("1", "2020-01-01")), "old", "2026-01-01")
+    new = ProductCycles((Cycle("3"), Cycle("2", "2027-01-01")), "new", "2027-01-01")
 
-    assert renew(old, new) == LifeCycle((*new.cycles, Cycle("1", "2020-01-01")), "new", "2027-01-01")
+    assert renew(old, new) == ProductCycles((*new.cycles, Cycle("1", "2020-01-01")), "new", "2027-01-01")
 
 
 @pytest.mark.parametrize(("name", "version"), [("java-1.4.2-gcj-compat", "1.4.2.0"), ("java-1.6.0-openjdk", "1.6.0.41")])

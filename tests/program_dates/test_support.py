@@ -2,7 +2,7 @@
 
 import pytest
 
-from supportable.program_dates.records import ENDED, UNPROMISED, WITH_SYSTEM, Match, Origin
+from supportable.program_dates.records import ENDED_WITHOUT_DATE, ENDS_WITH_OS, UNPROMISED, Origin, ProgramMatch
 from supportable.program_dates.support import Standing, find_support
 from supportable.program_dates.table import shipped_table
 
@@ -33,7 +33,7 @@ def judge(name, system=WINDOWS, version="", **options):
         ("Confluence 7.11.6", ("undated", None)),
         ("GitLab 19.6.1", ("undated", None)),
         ("GitLab 19", ("which-version", None)),
-        ("Jenkins 2.100", ("ended", ENDED)),
+        ("Jenkins 2.100", ("ended", ENDED_WITHOUT_DATE)),
         ("Jenkins 2.400", ("undated", None)),
         # Java's vendors.
         ("Java 7", ("ended", "2022-07-31")),
@@ -61,7 +61,7 @@ def test_on_windows_the_vendors_date_counts(name, expected):
         ("Node.js 16 (Red Hat's package)", "rhel-9", ("ended", "2024-04-30")),
         ("Python 3.11", "rhel-9", ("whose-package", "2026-05-31")),
         ("OpenJDK 11", "rhel-8", ("ended", "2024-10-31")),
-        ("nginx 1.24.0-2ubuntu7.5", "ubuntu-24.04", ("supported", WITH_SYSTEM)),
+        ("nginx 1.24.0-2ubuntu7.5", "ubuntu-24.04", ("supported", ENDS_WITH_OS)),
         ("Redis 7.0.15-1ubuntu0.2", "ubuntu-24.04", ("undated", None)),
         ("Elasticsearch 7.17", "sles-15", ("ended", "2026-01-15")),
     ],
@@ -90,9 +90,9 @@ def test_what_a_distribution_still_maintains_is_no_alarm_unless_it_is_the_vendor
     alarms = []
     for system, distribution in TABLE.distributions.items():
         for product, cycles in distribution.ships.items():
-            for cycle in (cycle for cycle in cycles if cycle.end in (WITH_SYSTEM, UNPROMISED) or cycle.end >= DAY):
+            for cycle in (cycle for cycle in cycles if cycle.end in (ENDS_WITH_OS, UNPROMISED) or cycle.end >= DAY):
                 for origin in (Origin.UNSTATED, Origin.DISTRIBUTION):
-                    match = Match(TABLE.products[product], cycle.name, origin)
+                    match = ProgramMatch(TABLE.products[product], cycle.name, origin)
                     if find_support(TABLE, match, system, DAY).standing is Standing.ENDED:
                         alarms.append((system, match.name))
 
@@ -103,7 +103,7 @@ def test_the_target_of_every_ended_release_is_in_support():
     cured = 0
     for product, life_cycle in TABLE.life_cycles.items():
         for cycle in life_cycle.cycles:
-            support = find_support(TABLE, Match(TABLE.products[product], cycle.name), WINDOWS, DAY)
+            support = find_support(TABLE, ProgramMatch(TABLE.products[product], cycle.name), WINDOWS, DAY)
             if support.standing is Standing.ENDED and support.target:
                 assert judge(support.target)[0] == "supported", support
                 cured += 1

@@ -29,7 +29,7 @@ from supportable.errors import ErrorDetail, LifeCycleError, Place, UsageError
 from supportable.files.yaml_checks import Problems
 from supportable.pages.words import counted, day_in_words
 from supportable.policy.folders.pack_files import BASE, pack_folders
-from supportable.program_dates.records import ENDED, OwnDates
+from supportable.program_dates.records import ENDED_WITHOUT_DATE, OwnDates
 
 _WIDTH = 100
 
@@ -123,7 +123,7 @@ def _name_with_aliases(name: str, aliases: Sequence[str]) -> str:
 
 
 def _describe_end(end: str | None) -> str:
-    if end == ENDED:
+    if end == ENDED_WITHOUT_DATE:
         return "ended, without a date"
     return day_in_words(end) if end else "no end announced"
 

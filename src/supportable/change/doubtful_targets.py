@@ -18,7 +18,7 @@ from supportable.facts.fact import Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues
 from supportable.language.moves import names_move
-from supportable.language.words import forms_of, word_list
+from supportable.language.words import word_forms, word_list
 from supportable.upgrades.releases import releases_between
 
 _WORD = re.compile(r"[^\W\d_]+(?:'[a-z]+)?|->|→")
@@ -82,7 +82,7 @@ def _list_unread_words(words: Iterable[str], system: Deployment) -> set[str]:
             read_words.update(_split_words(phrase.typed))
     unread = set(words).difference(read_words, _TO)
     unread = {word for word in unread if not _is_wish(word) and not re.fullmatch(LEAD_IN, word)}
-    return {word for word in unread if word_list("requesting").isdisjoint(forms_of(word))}
+    return {word for word in unread if word_list("requesting").isdisjoint(word_forms(word))}
 
 
 def _is_wish(word: str) -> bool:

@@ -30,7 +30,7 @@ from supportable.facts.fact import Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.language.moves import find_some_nodes, is_move_finished, names_move
-from supportable.language.words import forms_of, word_list
+from supportable.language.words import word_forms, word_list
 from supportable.pages.words import printable
 from supportable.plan import make
 from supportable.plan.make import Request
@@ -280,7 +280,7 @@ def _drop_understood_words(system: Deployment, limits: Sequence[str], *, has_tar
         if any(text in limit for limit in limits) or _OPEN_REQUEST.fullmatch(text):
             return True
         words = re.findall(r"[^\W_]+", text)
-        return has_target and not any(word_list("requesting").isdisjoint(forms_of(word)) for word in words)
+        return has_target and not any(word_list("requesting").isdisjoint(word_forms(word)) for word in words)
 
     kept = [entry for entry in system.parsed_phrases if entry.values or not is_understood(entry.typed)]
     return system.with_phrases(kept).with_unread_clauses(clause for clause in system.unread_clauses if not is_understood(clause))

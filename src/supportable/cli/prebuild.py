@@ -19,7 +19,7 @@ from supportable.files.cache import PACKAGE, PREBUILT, cache_folder
 from supportable.policy.cache import Cache
 from supportable.policy.folders.pack_files import pack_folders, revision_of
 from supportable.policy.vocabularies import load_shipped_words
-from supportable.program_dates.loading import load_data
+from supportable.program_dates.loading import load_shipped_programs
 from supportable.search.index import Index
 
 
@@ -37,7 +37,7 @@ def prebuild() -> None:
     StoredPhrases()
     StoredPhrases("parts")
     index_of_names()
-    load_data()
+    load_shipped_programs()
     Index(folders, cache).numbers_in(["any"])
 
 

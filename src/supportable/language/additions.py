@@ -66,7 +66,7 @@ def _span_both(lead: re.Match[str] | None, trail: re.Match[str] | None) -> Offse
     return lead.start("joint") if lead["joint"] else lead.start(), trail.end()
 
 
-def find_joint(text: str, first: int, start: int) -> int | None:
+def find_conjunction(text: str, first: int, start: int) -> int | None:
     """Return where the "and" or the comma before a name begins, if a list of what a system has can begin at `first`."""
     joint = _ENDS_WITH_SEPARATOR.search(text, 0, start)
     return joint.start() if joint and _OPENS_LIST.search(text, 0, first) else None

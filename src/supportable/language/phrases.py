@@ -16,7 +16,7 @@ from supportable.facts.scopes import ALWAYS
 from supportable.language.templates import Template
 
 NODES_ADDED, NODES_IN_THE_END = "nodes.added", "nodes.in_the_end"
-COUNTS = (NODES, NODES_ADDED, NODES_IN_THE_END)
+NODE_COUNTS = (NODES, NODES_ADDED, NODES_IN_THE_END)
 """What a phrase may set besides fields: how many nodes there are, how many are added, and how many there will be."""
 
 AMOUNTS = ("number", "ordinal", "year", "version", "version-month", "gb", "ms", "days", "domain", "town", "other-town")
@@ -26,9 +26,21 @@ CLUSTER, DENIES_NEXT, DENIES_PREVIOUS = "cluster", "denies-next", "denies-previo
 TOWARDS, OR_LATER, OR_EARLIER = "towards", "or-later", "or-earlier"
 WHICH, END_OF_SUPPORT, MOST_NODES, SKIPS_CLAUSE = "which", "end-of-support", "most-nodes", "skips-clause"
 UNDOES_NEXT, UNDOES_PREVIOUS, CHANGE, OTHER_THING = "undoes-next", "undoes-previous", "change", "other-thing"
-DOUBTS = (UNDOES_NEXT, UNDOES_PREVIOUS, CHANGE, OTHER_THING)
+DOUBTING_CUES = (UNDOES_NEXT, UNDOES_PREVIOUS, CHANGE, OTHER_THING)
 """The cues that put a neighbouring fact in doubt. They do not make their own words recognised."""
-CUES = (CLUSTER, DENIES_NEXT, DENIES_PREVIOUS, TOWARDS, OR_LATER, OR_EARLIER, WHICH, END_OF_SUPPORT, MOST_NODES, SKIPS_CLAUSE, *DOUBTS)
+CUES = (
+    CLUSTER,
+    DENIES_NEXT,
+    DENIES_PREVIOUS,
+    TOWARDS,
+    OR_LATER,
+    OR_EARLIER,
+    WHICH,
+    END_OF_SUPPORT,
+    MOST_NODES,
+    SKIPS_CLAUSE,
+    *DOUBTING_CUES,
+)
 
 NEUTRAL, BESIDE_PARTS = "neutral", "beside-parts"
 AS_WITNESS, AFTER_WITNESS, AFTER_FENCING, AFTER_STORAGE = "as-witness", "after-witness", "after-fencing", "after-storage"
@@ -84,5 +96,5 @@ class Phrase(NamedTuple):
     key_for: str = ""
 
 
-Indexed = tuple[frozenset[str] | None, bytes]
+IndexedPhrase = tuple[frozenset[str] | None, bytes]
 """A stored phrase: the stems of which a text must contain one (`None`: any text), and the pickled phrase."""

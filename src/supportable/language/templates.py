@@ -151,10 +151,10 @@ def first_words(template: Template) -> set[str] | None:
     return None
 
 
-def keys_of(template: Template) -> frozenset[str] | None:
+def index_stems_of(template: Template) -> frozenset[str] | None:
     """Return the rarest set of stems of which a matching text must contain one; `None` if there is no such set.
 
-    >>> sorted(keys_of(parse_template("no (quorum|witness)", {})))
+    >>> sorted(index_stems_of(parse_template("no (quorum|witness)", {})))
     ['quorum', 'witness']
     """
     key_sets = filter(None, map(_keys_of_part, template))
@@ -173,12 +173,12 @@ def _keys_of_part(part: Part) -> frozenset[str] | None:
     if kind == EXACT:
         return frozenset({stem_of(content)})
     if kind == BESIDE:
-        return keys_of(content)
+        return index_stems_of(content)
     if kind != CHOICE:
         return None
     stems: list[str] = []
     for option in content:
-        keys = keys_of(option)
+        keys = index_stems_of(option)
         if keys is None:
             return None
         stems += keys

@@ -27,18 +27,18 @@ def is_filler_word(word: str) -> bool:
     """
     if word in word_list("not_plain") or word.casefold() in word_list("not_plain"):
         return False
-    forms = forms_of(word)
+    forms = word_forms(word)
     return any(not word_list(name).isdisjoint(forms) for name in ("frame", "plain", "parts"))
 
 
-def is_part(word: str) -> bool:
+def is_system_part(word: str) -> bool:
     """Return whether a filler word names a part that every system has."""
-    return not word_list("parts").isdisjoint(forms_of(word))
+    return not word_list("parts").isdisjoint(word_forms(word))
 
 
 def is_everyday(words: str) -> bool:
     """Return whether these are everyday words, which name nothing that a system has or does."""
-    return all(is_filler_word(word) or not word_list("everyday").isdisjoint(forms_of(word)) for word in re.split("[ /-]", words))
+    return all(is_filler_word(word) or not word_list("everyday").isdisjoint(word_forms(word)) for word in re.split("[ /-]", words))
 
 
 def find_expressions(words: Sequence[str], name: str) -> Iterator[tuple[int, int]]:
@@ -50,11 +50,11 @@ def find_expressions(words: Sequence[str], name: str) -> Iterator[tuple[int, int
     for first in range(len(words)):
         for last in range(first + 1, min(first + _EXPRESSION_WORDS, len(words)) + 1):
             expression = "_".join(words[first:last])
-            if expression not in word_list("not_plain") and not word_list(name).isdisjoint(forms_of(expression)):
+            if expression not in word_list("not_plain") and not word_list(name).isdisjoint(word_forms(expression)):
                 yield first, last
 
 
-def forms_of(word: str) -> tuple[str, ...]:
+def word_forms(word: str) -> tuple[str, ...]:
     """Return a word in lower case, and its possible base forms."""
     stripped = _APOSTROPHE.sub("", word.casefold())
     stem = _ENDING.sub("", stripped)

@@ -4,25 +4,25 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.files.cache import cached
-from supportable.program_dates.records import Cycle, Distribution, LifeCycle, Product
+from supportable.program_dates.records import Cycle, Distribution, ProductCycles, ProgramProduct
 
 DATA = Path(__file__).parent / "data"
 
 
-class Data(NamedTuple):
+class ShippedPrograms(NamedTuple):
     """The table of common programs as it is stored: the products, and the life cycles that date their releases."""
 
-    products: list[Product]
-    life_cycles: dict[str, LifeCycle]
+    products: list[ProgramProduct]
+    life_cycles: dict[str, ProductCycles]
     distributions: dict[str, Distribution]
 
 
-def load_data() -> Data:
+def load_shipped_programs() -> ShippedPrograms:
     """Return the shipped names and dates."""
     return cached("program-dates", ("program_dates",), None, _read_files)
 
 
-def _read_files() -> Data:
+def _read_files() -> ShippedPrograms:
     # Imported lazily for fast startup: only a run without a cached result needs YAML.
     import yaml
 
@@ -33,17 +33,17 @@ def _read_files() -> Data:
     for entry in yaml.load((DATA / "distributions.yaml").read_bytes(), LOADER):  # noqa: S506 - likewise
         distributions |= _read_distributions(entry)
     life_cycles = read_life_cycles((DATA / "cycles.yaml").read_text(encoding="utf-8"))
-    return Data([_read_product(product, entry) for product, entry in products.items()], life_cycles, distributions)
+    return ShippedPrograms([_read_product(product, entry) for product, entry in products.items()], life_cycles, distributions)
 
 
-def _read_product(product: str, entry: dict[str, Any]) -> Product:
+def _read_product(product: str, entry: dict[str, Any]) -> ProgramProduct:
     parts: dict[str, Any] = {}
     for key, value in entry.items():
-        if isinstance(Product._field_defaults.get(key), bool):
+        if isinstance(ProgramProduct._field_defaults.get(key), bool):
             parts[key] = value == "true"
         else:
             parts[key] = tuple(value) if isinstance(value, list) else value
-    return Product(product, **parts)
+    return ProgramProduct(product, **parts)
 
 
 def _read_distributions(entry: dict[str, Any]) -> dict[str, Distribution]:

@@ -6,7 +6,7 @@ An own cycle takes the place of ours for its releases. Ours stay for all others:
 from collections.abc import Sequence
 
 from supportable.facts import vocabulary
-from supportable.program_dates.records import Cycle, LifeCycle, OwnDates, Product, begins_with, is_catch_all, numbers_of
+from supportable.program_dates.records import Cycle, OwnDates, ProductCycles, ProgramProduct, begins_with, is_catch_all, numbers_of
 from supportable.program_dates.table import ProgramTable, shipped_table
 
 
@@ -54,7 +54,7 @@ def _add_own_dates(table: ProgramTable, entries: Sequence[OwnDates]) -> ProgramT
     return table.with_dates(life_cycles, products)
 
 
-def _group_by_product(entry: OwnDates, table: ProgramTable) -> dict[Product, list[Cycle]]:
+def _group_by_product(entry: OwnDates, table: ProgramTable) -> dict[ProgramProduct, list[Cycle]]:
     """Return the cycles by the product that they are about. A file of endoflife.date has its id, and a user's table only a name."""
     own_product = entry.product
     if own_product.id in table.products and not entry.cycles[0].is_from_table:
@@ -64,7 +64,7 @@ def _group_by_product(entry: OwnDates, table: ProgramTable) -> dict[Product, lis
         # An ordinary word, such as Nexus, may be the name of an in-house application. Its dates are not those of our `nexus`.
         free_id = f"own-{own_product.id}" if own_product.id in table.products else own_product.id
         return {own_product._replace(id=free_id): list(entry.cycles)}
-    groups: dict[Product, list[Cycle]] = {}
+    groups: dict[ProgramProduct, list[Cycle]] = {}
     for cycle in entry.cycles:
         # Of a user's `.NET`, 4.8 is the Framework, and 8 is not.
         match = table.match(f"{own_product.title} {cycle.name}")
@@ -72,10 +72,10 @@ def _group_by_product(entry: OwnDates, table: ProgramTable) -> dict[Product, lis
     return groups
 
 
-def _lay_over(earlier: LifeCycle | None, cycles: Sequence[Cycle], product: Product) -> LifeCycle:
+def _lay_over(earlier: ProductCycles | None, cycles: Sequence[Cycle], product: ProgramProduct) -> ProductCycles:
     """Return these cycles, and the earlier ones that they do not include."""
     if earlier is None:
-        return LifeCycle(tuple(cycles), "", "")
+        return ProductCycles(tuple(cycles), "", "")
     own_cycles = [cycle for cycle in cycles if cycle.is_from_table or not is_catch_all(cycle, cycles)]
     kept_cycles = [
         earlier_cycle for earlier_cycle in earlier.cycles if not any(_includes(cycle, earlier_cycle, product) for cycle in own_cycles)
@@ -83,7 +83,7 @@ def _lay_over(earlier: LifeCycle | None, cycles: Sequence[Cycle], product: Produ
     return earlier._replace(cycles=(*own_cycles, *kept_cycles))
 
 
-def _includes(cycle: Cycle, other: Cycle, product: Product) -> bool:
+def _includes(cycle: Cycle, other: Cycle, product: ProgramProduct) -> bool:
     if cycle.label:
         return cycle.label.casefold() == other.label.casefold()
     return begins_with(product.read_numbers(other.name), product.read_numbers(cycle.name))

@@ -8,10 +8,10 @@ from typing import NamedTuple
 Numbers = tuple[int, ...]
 """The numbers of a version: 8.5.100 is `(8, 5, 100)`."""
 
-ENDED = "0001-01-01"
+ENDED_WITHOUT_DATE = "0001-01-01"
 """The end of a cycle that is over, where the source gives no day."""
 
-WITH_SYSTEM = "system"
+ENDS_WITH_OS = "system"
 """The end of a package that is maintained for as long as its distribution."""
 
 UNPROMISED = "unknown"
@@ -56,7 +56,7 @@ class Cycle(NamedTuple):
         return self.own_file is not None and self.own_file.is_table
 
 
-class LifeCycle(NamedTuple):
+class ProductCycles(NamedTuple):
     """The cycles of one product, the address or file that gives them, and the day on which that was current."""
 
     cycles: tuple[Cycle, ...]
@@ -64,7 +64,7 @@ class LifeCycle(NamedTuple):
     as_of: str
 
 
-class Product(NamedTuple):
+class ProgramProduct(NamedTuple):
     """The names of a product. `data/products.yaml` explains each part."""
 
     id: str
@@ -100,7 +100,7 @@ class Product(NamedTuple):
 class OwnDates(NamedTuple):
     """A product with its cycles, as a user's pack has it."""
 
-    product: Product
+    product: ProgramProduct
     cycles: tuple[Cycle, ...]
 
 
@@ -123,10 +123,10 @@ class Origin(StrEnum):
     DISTRIBUTION = "distribution"
 
 
-class Match(NamedTuple):
+class ProgramMatch(NamedTuple):
     """What a name stands for. `version` has only numbers and dots, and is empty if the name has none."""
 
-    product: Product
+    product: ProgramProduct
     version: str
     origin: Origin = Origin.UNSTATED
     label: str = ""
@@ -169,10 +169,10 @@ def is_catch_all(cycle: Cycle, cycles: Iterable[Cycle]) -> bool:
     return not cycle.end and len(numbers) == 1 and any(other.end and begins_with(numbers_of(other.name), numbers) for other in cycles)
 
 
-def identify_vendor(name: str) -> str:
+def make_vendor_id(name: str) -> str:
     """Return an identifier for a vendor that has no pack.
 
-    >>> identify_vendor("the Node.js project")
+    >>> make_vendor_id("the Node.js project")
     'node-js-project'
     """
     return "-".join(re.findall(r"\w+", name.casefold().removeprefix("the ")))

@@ -1,6 +1,6 @@
 """Turns the releases of endoflife.date into cycles, and reads and writes `data/cycles.yaml`.
 
->>> product = Product("tomcat", "Apache Tomcat", "Apache")
+>>> product = ProgramProduct("tomcat", "Apache Tomcat", "Apache")
 >>> [cycle[:2] for cycle in read_cycles(product, [{"releaseCycle": "11.0", "eol": False}, {"releaseCycle": "8.5", "eol": "2024-03-31"}])]
 [('11.0', ''), ('8.5', '2024-03-31')]
 """
@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 import yaml
 
 from supportable.facts.dates import is_date
-from supportable.program_dates.records import ENDED, Cycle, LifeCycle, Product, is_catch_all
+from supportable.program_dates.records import ENDED_WITHOUT_DATE, Cycle, ProductCycles, ProgramProduct, is_catch_all
 
 LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 """It makes only text, lists and mappings, so 8.10 stays apart from 8.1."""
@@ -21,12 +21,12 @@ _HEAD = """\
 # Each cycle has its last day, or `open` or `ended` where the source gives none; then any last day of paid support, and `lts`.
 """
 _CYCLE_NAME = re.compile(r"([0-9]{1,9}(?:\.[0-9]{1,9})*)(?:-sp[0-9])?")
-_WRITTEN_ENDS = {"": "open", ENDED: "ended"}
+_WRITTEN_ENDS = {"": "open", ENDED_WITHOUT_DATE: "ended"}
 _READ_ENDS = {cycle_text: end for end, cycle_text in _WRITTEN_ENDS.items()}
 _LONG_TERM = "lts"
 
 
-def read_cycles(product: Product, releases: Iterable[Mapping[str, object]]) -> tuple[Cycle, ...]:
+def read_cycles(product: ProgramProduct, releases: Iterable[Mapping[str, object]]) -> tuple[Cycle, ...]:
     """Return the cycles in the `releases` of a product's file, without variants such as `2011-for-mac`, and without catch-all rows."""
     cycles: dict[str, Cycle] = {}
     for release in releases:
@@ -43,21 +43,21 @@ def _read_end(value: object) -> str:
     text = str(value)
     if is_date(text):
         return text
-    return ENDED if text.lower() == "true" else ""
+    return ENDED_WITHOUT_DATE if text.lower() == "true" else ""
 
 
-def renew(old: LifeCycle, new: LifeCycle) -> LifeCycle:
+def renew(old: ProductCycles, new: ProductCycles) -> ProductCycles:
     """Return the new dates, with the old cycles that they lack. A day that has passed stays where they only say "ended"."""
     old_cycles = {cycle.name: cycle for cycle in old.cycles}
     cycles = []
     for cycle in new.cycles:
         earlier = old_cycles.pop(cycle.name, cycle)
-        loses_day = cycle.end == ENDED and "" < earlier.end < new.as_of
+        loses_day = cycle.end == ENDED_WITHOUT_DATE and "" < earlier.end < new.as_of
         cycles.append(cycle._replace(end=earlier.end) if loses_day else cycle)
     return new._replace(cycles=(*cycles, *old_cycles.values()))
 
 
-def write_life_cycles(life_cycles: Mapping[str, LifeCycle]) -> str:
+def write_life_cycles(life_cycles: Mapping[str, ProductCycles]) -> str:
     """Return the text of `cycles.yaml`."""
     products = {}
     for product, life_cycle in sorted(life_cycles.items()):
@@ -77,12 +77,12 @@ class _PlainDumper(yaml.SafeDumper):
     yaml_implicit_resolvers = {}  # noqa: RUF012 - it overrides a class attribute of the library
 
 
-def read_life_cycles(text: str) -> dict[str, LifeCycle]:
+def read_life_cycles(text: str) -> dict[str, ProductCycles]:
     """Return the dates in a text that `write_life_cycles` made."""
     life_cycles = {}
     for product, entry in yaml.load(text, LOADER).items():  # noqa: S506 - it makes only text, lists and mappings
         cycles = tuple(_parse_cycle(name, cycle_text) for name, cycle_text in entry["cycles"].items())
-        life_cycles[product] = LifeCycle(cycles, entry["source"], entry["as_of"])
+        life_cycles[product] = ProductCycles(cycles, entry["source"], entry["as_of"])
     return life_cycles
 
 

@@ -19,15 +19,15 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from supportable.program_dates.records import (
-    ENDED,
+    ENDED_WITHOUT_DATE,
+    ENDS_WITH_OS,
     UNPROMISED,
-    WITH_SYSTEM,
     Cycle,
-    LifeCycle,
-    Match,
     Origin,
     OwnFile,
-    Product,
+    ProductCycles,
+    ProgramMatch,
+    ProgramProduct,
     begins_with,
     numbers_of,
     overlaps,
@@ -52,7 +52,7 @@ class Standing(StrEnum):
     UNDATED = "undated"
 
 
-class End(NamedTuple):
+class EndOfSupport(NamedTuple):
     """One maintainer's end of a release, and the source of that date."""
 
     day: str
@@ -73,14 +73,14 @@ class End(NamedTuple):
         return _comparable_day(self.day) < day
 
 
-class Support(NamedTuple):
+class ProgramSupport(NamedTuple):
     """The standing of a program. `release` is its cycle with the product's name, such as `Apache Tomcat 8.5`."""
 
     standing: Standing
     release: str
-    end: End | None = None
+    end: EndOfSupport | None = None
     """The end that counts. If it is unknown whose package the program is, this is the end that has passed."""
-    other_end: End | None = None
+    other_end: EndOfSupport | None = None
     """The end that would count if the package were the other maintainer's, where the name leaves that open."""
     target: str = ""
     """The later release of the same maintainer that lasts longest, with the product's name."""
@@ -89,19 +89,19 @@ class Support(NamedTuple):
 
 
 @lru_cache(maxsize=4096)  # Many machines of a fleet have the same release on the same system.
-def find_support(table: ProgramTable, match: Match, system: str, day: str, *, is_installed: bool = False) -> Support:
+def find_support(table: ProgramTable, match: ProgramMatch, system: str, day: str, *, is_installed: bool = False) -> ProgramSupport:
     """Return the standing of a program on an operating system, such as `rhel-9`, which is empty if it is not known."""
     product = match.product
     vendor_support = _find_vendors_support(table, match, day)
     own_file = vendor_support.end.own_file if vendor_support.end else None
-    if (own_file and own_file.is_table) or not may_be_distributions(match, system):
+    if (own_file and own_file.is_table) or not may_be_distro_package(match, system):
         return vendor_support
     if is_installed and product.is_system_tool:
-        return Support(Standing.UNDATED, vendor_support.release)
+        return ProgramSupport(Standing.UNDATED, vendor_support.release)
     if is_unshipped(table, match, system):
         return vendor_support
 
-    distro_support = find_distributions_support(table, match, system, day)
+    distro_support = find_distro_support(table, match, system, day)
     # Only a distribution calls its build of Java plainly "OpenJDK".
     is_distributions = match.origin is Origin.DISTRIBUTION or is_installed or bool(product.builds and distro_support)
     if not is_distributions:
@@ -110,15 +110,15 @@ def find_support(table: ProgramTable, match: Match, system: str, day: str, *, is
         return distro_support
     if vendor_support.standing is Standing.SUPPORTED and not is_installed:
         return vendor_support
-    return Support(Standing.UNDATED, vendor_support.release)
+    return ProgramSupport(Standing.UNDATED, vendor_support.release)
 
 
-def may_be_distributions(match: Match, system: str) -> bool:
+def may_be_distro_package(match: ProgramMatch, system: str) -> bool:
     """Return whether a program can be a distribution's package at all."""
     return bool(match.product.packages) and match.origin is not Origin.VENDOR and not system.startswith(_WITHOUT_PACKAGES)
 
 
-def is_unshipped(table: ProgramTable, match: Match, system: str) -> bool:
+def is_unshipped(table: ProgramTable, match: ProgramMatch, system: str) -> bool:
     """Return whether a distribution is known not to ship this release."""
     distribution = table.distributions.get(system)
     if distribution is None or match.product.id not in distribution.ships:
@@ -126,18 +126,18 @@ def is_unshipped(table: ProgramTable, match: Match, system: str) -> bool:
     return not any(overlaps(match.numbers, numbers_of(cycle.name)) for cycle in distribution.ships[match.product.id])
 
 
-def find_distributions_support(table: ProgramTable, match: Match, system: str, day: str) -> Support | None:
+def find_distro_support(table: ProgramTable, match: ProgramMatch, system: str, day: str) -> ProgramSupport | None:
     """Return the standing of the distribution's own package of this release, if we have a date for it."""
     distribution = table.distributions.get(system)
     if distribution is None or not match.version:
         return None
     promised_cycles = [cycle for cycle in distribution.ships.get(match.product.id, ()) if cycle.end != UNPROMISED]
-    dates = LifeCycle(tuple(promised_cycles), distribution.source, distribution.as_of)
+    dates = ProductCycles(tuple(promised_cycles), distribution.source, distribution.as_of)
     support = _judge_cycles(match, _find_cycles(match, promised_cycles, day), dates, distribution.maintainer, day)
     return support._replace(end=support.end._replace(system=system)) if support.end else None
 
 
-def _combine(vendor_support: Support, distro_support: Support | None) -> Support:
+def _combine(vendor_support: ProgramSupport, distro_support: ProgramSupport | None) -> ProgramSupport:
     """Return the standing of a program that may be either's package."""
     if vendor_support.end is None:
         return vendor_support
@@ -150,35 +150,35 @@ def _combine(vendor_support: Support, distro_support: Support | None) -> Support
     return distro_support._replace(standing=Standing.WHOSE_PACKAGE, other_end=vendor_support.end)
 
 
-def _find_vendors_support(table: ProgramTable, match: Match, day: str) -> Support:
+def _find_vendors_support(table: ProgramTable, match: ProgramMatch, day: str) -> ProgramSupport:
     life_cycle = table.life_cycles.get(match.product.id)
     if not match.version:
-        return Support(Standing.WHICH_VERSION, match.name)
+        return ProgramSupport(Standing.WHICH_VERSION, match.name)
     cycles = _find_cycles(match, life_cycle.cycles, day) if life_cycle else []
     if life_cycle is None or (match.product.builds and not cycles):
         return _compare_builds(table, match, day)
     cycles = cycles or _find_older_cycle(match, life_cycle)
     support = _judge_cycles(match, cycles, life_cycle, match.product.vendor, day)
     if support.standing is Standing.ENDED and _may_be_later(match, life_cycle):
-        return Support(Standing.WHICH_VERSION, match.name)
+        return ProgramSupport(Standing.WHICH_VERSION, match.name)
     return support
 
 
-def _compare_builds(table: ProgramTable, match: Match, day: str) -> Support:
+def _compare_builds(table: ProgramTable, match: ProgramMatch, day: str) -> ProgramSupport:
     """Return the standing on which all builds of a release agree: Java 7 has ended, whoever built it."""
     supports = [_find_vendors_support(table, match._replace(product=table.products[build]), day) for build in match.product.builds]
     ends = sorted((support.end for support in supports if support.end), key=lambda end: _comparable_day(end.day))
     if not ends:
-        return Support(Standing.UNDATED, match.name)
+        return ProgramSupport(Standing.UNDATED, match.name)
     release = f"{match.product.title} {match.numbers[0]}"
     if ends[-1].is_over(day):
-        return Support(Standing.ENDED, release, ends[-1]._replace(maintainer=match.product.vendor))
+        return ProgramSupport(Standing.ENDED, release, ends[-1]._replace(maintainer=match.product.vendor))
     if ends[0].is_over(day):
-        return Support(Standing.WHOSE_BUILD, release, ends[0], ends[-1])
-    return Support(Standing.SUPPORTED, release, ends[0])
+        return ProgramSupport(Standing.WHOSE_BUILD, release, ends[0], ends[-1])
+    return ProgramSupport(Standing.SUPPORTED, release, ends[0])
 
 
-def _find_cycles(match: Match, cycles: Sequence[Cycle], day: str) -> list[Cycle]:
+def _find_cycles(match: ProgramMatch, cycles: Sequence[Cycle], day: str) -> list[Cycle]:
     """Return the cycles that a name may stand for. A label in the name chooses among those of its version."""
     candidates = _find_by_numbers(match, cycles, day)
     labelled_cycles = [cycle for cycle in candidates if match.label in cycle.labels]
@@ -187,7 +187,7 @@ def _find_cycles(match: Match, cycles: Sequence[Cycle], day: str) -> list[Cycle]
     return labelled_cycles or exact_cycles or candidates
 
 
-def _find_by_numbers(match: Match, cycles: Sequence[Cycle], day: str) -> list[Cycle]:
+def _find_by_numbers(match: ProgramMatch, cycles: Sequence[Cycle], day: str) -> list[Cycle]:
     """Return the longest cycles that have the version, or else all that the version covers: PHP 7 covers 7.0 to 7.4."""
     numbers = {cycle: match.product.read_numbers(cycle.name) for cycle in cycles}
     covered = [cycle for cycle in cycles if begins_with(numbers[cycle], match.numbers)]
@@ -202,7 +202,7 @@ def _find_by_numbers(match: Match, cycles: Sequence[Cycle], day: str) -> list[Cy
     return fitting
 
 
-def _find_older_cycle(match: Match, life_cycle: LifeCycle) -> list[Cycle]:
+def _find_older_cycle(match: ProgramMatch, life_cycle: ProductCycles) -> list[Cycle]:
     """Return a cycle without a day for a version that is older than all listed ones, if the oldest of them is over."""
     oldest = min(life_cycle.cycles, key=lambda cycle: match.product.read_numbers(cycle.name), default=None)
     if oldest is None or _comparable_day(oldest.end) >= life_cycle.as_of:
@@ -210,31 +210,31 @@ def _find_older_cycle(match: Match, life_cycle: LifeCycle) -> list[Cycle]:
     numbers = match.product.read_numbers(oldest.name)
     if match.numbers > numbers:
         return []
-    return [Cycle(".".join(map(str, match.numbers[: len(numbers)])), ENDED)]
+    return [Cycle(".".join(map(str, match.numbers[: len(numbers)])), ENDED_WITHOUT_DATE)]
 
 
-def _may_be_later(match: Match, life_cycle: LifeCycle) -> bool:
+def _may_be_later(match: ProgramMatch, life_cycle: ProductCycles) -> bool:
     """Return whether a version covers the newest cycle, and so may be one that came out after the data: GitLab 19."""
     last = max(life_cycle.cycles, key=lambda cycle: match.product.read_numbers(cycle.name))
     newest = match.product.read_numbers(last.name)
     return len(match.numbers) < len(newest) and begins_with(newest, match.numbers) and not last.is_from_table
 
 
-def _judge_cycles(match: Match, cycles: Sequence[Cycle], dates: LifeCycle, maintainer: str, day: str) -> Support:
+def _judge_cycles(match: ProgramMatch, cycles: Sequence[Cycle], dates: ProductCycles, maintainer: str, day: str) -> ProgramSupport:
     """Return the standing on which the cycles agree, with the last of their ends if all are over, and otherwise with the first."""
     if not cycles:
-        return Support(Standing.UNDATED, match.name)
+        return ProgramSupport(Standing.UNDATED, match.name)
     first, last = min(cycles, key=_last_day_of), max(cycles, key=_last_day_of)
     has_ended = _last_day_of(last) < day
     if not has_ended and _last_day_of(first) < day:
-        return Support(Standing.WHICH_VERSION, match.name, choices=_list_choices(cycles))
+        return ProgramSupport(Standing.WHICH_VERSION, match.name, choices=_list_choices(cycles))
     cycle = last if has_ended else first
     release = f"{match.product.title} {cycle.label or cycle.name}" if len(cycles) == 1 else match.name
-    end = End(cycle.end, maintainer, dates.source, dates.as_of, match.product.id, cycle.extended if cycle.extended >= day else "")
+    end = EndOfSupport(cycle.end, maintainer, dates.source, dates.as_of, match.product.id, cycle.extended if cycle.extended >= day else "")
     if cycle.own_file:
         end = end._replace(source=cycle.own_file.name, as_of=cycle.own_file.as_of, own_file=cycle.own_file)
     target = _choose_target(match.product, cycle, dates.cycles, day)
-    return Support(Standing.ENDED if has_ended else Standing.SUPPORTED, release, end, target=target)
+    return ProgramSupport(Standing.ENDED if has_ended else Standing.SUPPORTED, release, end, target=target)
 
 
 def _list_choices(cycles: Sequence[Cycle]) -> tuple[str, ...]:
@@ -244,7 +244,7 @@ def _list_choices(cycles: Sequence[Cycle]) -> tuple[str, ...]:
     return tuple(cycle.labels[0] for cycle in cycles if cycle.labels)
 
 
-def _choose_target(product: Product, current: Cycle, cycles: Sequence[Cycle], day: str) -> str:
+def _choose_target(product: ProgramProduct, current: Cycle, cycles: Sequence[Cycle], day: str) -> str:
     """Return the later release that lasts longest, a long-term one if there is any; empty if none outlasts the day and the current one."""
     later = [cycle for cycle in cycles if product.read_numbers(cycle.name) > product.read_numbers(current.name)]
     lasting = [cycle for cycle in later if _last_day_of(cycle) > max(day, _last_day_of(current))]
@@ -260,4 +260,4 @@ def _last_day_of(cycle: Cycle) -> str:
 
 def _comparable_day(end: str) -> str:
     """Return an end as a day that can be compared."""
-    return _NEVER if end in ("", WITH_SYSTEM) else end
+    return _NEVER if end in ("", ENDS_WITH_OS) else end

@@ -15,9 +15,18 @@ from functools import cache, cached_property, lru_cache
 from typing import NamedTuple
 
 from supportable.program_dates.labels import Labels
-from supportable.program_dates.loading import load_data
+from supportable.program_dates.loading import load_shipped_programs
 from supportable.program_dates.names import Name, Package, find_origin, find_package, parse_name, parse_package, read_version
-from supportable.program_dates.records import Distribution, LifeCycle, Match, Origin, Product, begins_with, identify_vendor, overlaps
+from supportable.program_dates.records import (
+    Distribution,
+    Origin,
+    ProductCycles,
+    ProgramMatch,
+    ProgramProduct,
+    begins_with,
+    make_vendor_id,
+    overlaps,
+)
 
 _MOST_WORDS = 16
 _MOST_REMEMBERED = 2**16
@@ -28,7 +37,7 @@ Words = tuple[str, ...]
 class _ProductName(NamedTuple):
     """A product that has a listed name, and the words that may stand before and after it."""
 
-    product: Product
+    product: ProgramProduct
     before: frozenset[str]
     after: frozenset[str]
     is_ordinary: bool
@@ -39,22 +48,24 @@ class _ProductName(NamedTuple):
 class ProgramTable:
     """Products by their id, their dates by the same id, and distributions by their release, such as `rhel-9`. It never changes."""
 
-    def __init__(self, products: Iterable[Product], life_cycles: Mapping[str, LifeCycle], distributions: Mapping[str, Distribution]):
+    def __init__(
+        self, products: Iterable[ProgramProduct], life_cycles: Mapping[str, ProductCycles], distributions: Mapping[str, Distribution]
+    ):
         self.products = {product.id: product for product in products}
         self.life_cycles = life_cycles
         self.distributions = distributions
         self._packages = {name: product for product in self.products.values() for name in (*product.packages, *product.vendor_packages)}
         self._cached_match = lru_cache(_MOST_REMEMBERED)(self._match)
 
-    def match(self, name: str, version: str = "") -> Match | None:
+    def match(self, name: str, version: str = "") -> ProgramMatch | None:
         """Return what a name stands for: as people write it, as Windows lists it, or as a package. `version` is a column of its own."""
         return self._cached_match(name.strip(), version.strip())
 
-    def match_package(self, name: str, version: str) -> Match | None:
+    def match_package(self, name: str, version: str) -> ProgramMatch | None:
         """Return what a line of a package list stands for. Only packages count there: `postgresql` is a client."""
         return self._match_package(parse_package(name, version))
 
-    def find_product(self, name: str) -> Product | None:
+    def find_product(self, name: str) -> ProgramProduct | None:
         """Return the product that has this name, without a version."""
         product_names = self._find_product_names(parse_name(name).words)
         return next((product_name.product for product_name, is_ordinary in product_names if not is_ordinary), None)
@@ -63,7 +74,7 @@ class ProgramTable:
         """Return whether any product has this name, if only as an ordinary word."""
         return any(self._find_product_names(parse_name(name).words))
 
-    def map_addresses(self) -> dict[str, Product]:
+    def map_addresses(self) -> dict[str, ProgramProduct]:
         """Return the products by their names at endoflife.date, with which the addresses of their pages end."""
         return {life_cycle.source.rpartition("/")[2]: self.products[product] for product, life_cycle in self.life_cycles.items()}
 
@@ -71,9 +82,9 @@ class ProgramTable:
     def vendor_names(self) -> dict[str, str]:
         """The names of the vendors and of the distributions' maintainers, by their identifiers."""
         names = [product.vendor for product in self.products.values()] + [entry.maintainer for entry in self.distributions.values()]
-        return {identify_vendor(name): name for name in names}
+        return {make_vendor_id(name): name for name in names}
 
-    def with_dates(self, life_cycles: Mapping[str, LifeCycle], products: Iterable[Product] = ()) -> ProgramTable:
+    def with_dates(self, life_cycles: Mapping[str, ProductCycles], products: Iterable[ProgramProduct] = ()) -> ProgramTable:
         """Return a table in which these dates replace ours. A new product's names outrank ours; a known one gains the further names."""
         products_by_id = dict(self.products)
         added = {}
@@ -100,7 +111,7 @@ class ProgramTable:
     def _labels(self) -> Labels:
         return Labels({product: life_cycle.cycles for product, life_cycle in self.life_cycles.items()})
 
-    def _match(self, name: str, version: str) -> Match | None:
+    def _match(self, name: str, version: str) -> ProgramMatch | None:
         if package := find_package(name, version):
             match = self._match_package(package)
             # Windows' installers may have such a version too: `Grafana` with `10.2.3-1`. Packages are in lower case.
@@ -115,7 +126,7 @@ class ProgramTable:
         # Some scanners give a package's version without its release.
         return self.match_package(name, version) if version else None
 
-    def _list_matches(self, name: str, version: str) -> Iterator[Match]:
+    def _list_matches(self, name: str, version: str) -> Iterator[ProgramMatch]:
         parsed = parse_name(name)
         origin = parsed.origin or find_origin(version)
         for product_name, is_ordinary in self._find_product_names(parsed.words):
@@ -127,9 +138,9 @@ class ProgramTable:
                 continue
             # "Node 2" and "Vault 1" are a machine and a room.
             if not is_ordinary or ("." in chosen_version and not product_name.product.is_own):
-                yield Match(product_name.product, chosen_version, origin)
+                yield ProgramMatch(product_name.product, chosen_version, origin)
 
-    def _match_label(self, name: str, version: str) -> Match | None:
+    def _match_label(self, name: str, version: str) -> ProgramMatch | None:
         """Match a name with a code name, or a release that is more than numbers. A version beside it counts if it is a listed one."""
         for label_match in self._labels.find(f"{name} {version}"):
             for match in self._list_matches(label_match.rest, ""):
@@ -138,11 +149,11 @@ class ProgramTable:
                     return match._replace(version=numbers, label=label_match.label)
         return None
 
-    def _match_package(self, package: Package) -> Match | None:
+    def _match_package(self, package: Package) -> ProgramMatch | None:
         product = self._packages.get(package.name)
         if product is None or not package.version or not product.is_plausible(package.version):
             return None
-        match = Match(product, package.version, Origin.VENDOR if package.name in product.vendor_packages else package.origin)
+        match = ProgramMatch(product, package.version, Origin.VENDOR if package.name in product.vendor_packages else package.origin)
         return match if not product.is_own or self._has_cycle(match) else None
 
     def _find_product_names(self, words: Words) -> Iterator[tuple[_ProductName, bool]]:
@@ -155,7 +166,7 @@ class ProgramTable:
                     if product_name.before.issuperset(words[:start]) and product_name.after.issuperset(words[start + length :]):
                         yield product_name, product_name.is_ordinary and start == 0
 
-    def _has_cycle(self, match: Match) -> bool:
+    def _has_cycle(self, match: ProgramMatch) -> bool:
         life_cycle = self.life_cycles.get(match.product.id)
         cycles = life_cycle.cycles if life_cycle else ()
         return any(overlaps(match.numbers, match.product.read_numbers(cycle.name)) for cycle in cycles)
@@ -164,7 +175,7 @@ class ProgramTable:
 @cache
 def shipped_table() -> ProgramTable:
     """Return the table that comes with the program."""
-    return ProgramTable(*load_data())
+    return ProgramTable(*load_shipped_programs())
 
 
 @cache
@@ -172,7 +183,7 @@ def _split(name: str) -> Words:
     return parse_name(name).words
 
 
-def _choose_version(product: Product, name: Name, column: str) -> str | None:
+def _choose_version(product: ProgramProduct, name: Name, column: str) -> str | None:
     """Return the version; an empty one if none is given; `None` if the product cannot have it, or if the name has two releases."""
     # The 2 of "Zabbix Agent 2" is no version.
     plausible_versions = [version for version in name.versions if product.is_plausible(version)]

@@ -17,7 +17,7 @@ from supportable.policy.folders.installed_dates import PROGRAMS, DateUpdate, rea
 from supportable.policy.folders.installed_programs import read_renewed_programs
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.program_dates.loading import DATA
-from supportable.program_dates.records import ENDED, Cycle, LifeCycle
+from supportable.program_dates.records import ENDED_WITHOUT_DATE, Cycle, ProductCycles
 from supportable.program_dates.renewing import read_life_cycles, write_life_cycles
 from supportable.program_dates.table import shipped_table
 
@@ -54,7 +54,7 @@ def test_a_later_update_continues_from_the_installed_dates(install):
     install({"tomcat": [release("41.0", None)], "panos": [release("41.1", None)]})
     outcome, renewed = install({"tomcat": [release("42.0", None), release("41.0", None, isEol=True)]})
 
-    assert renewed["tomcat"]["41.0"].end == ENDED and "41.1" in renewed["pan-os"]
+    assert renewed["tomcat"]["41.0"].end == ENDED_WITHOUT_DATE and "41.1" in renewed["pan-os"]
     assert "41.0, end of support: ended, without a date (was not announced)" in outcome.report
     assert "no changes" in install({"tomcat": [release("42.0", None)]})[0].report
 
@@ -90,7 +90,7 @@ def test_an_old_or_malformed_source_changes_nothing(install, tmp_path, products,
 def test_later_shipped_dates_outrank_installed_ones():
     """That is the state after an upgrade of the program. Installed dates also bring no product."""
     cycles = (Cycle("8.5", "2061-03-31"),)
-    text = write_life_cycles({"tomcat": LifeCycle(cycles, "old", "2020-01-01"), "unknown": LifeCycle(cycles, "new", "2090-01-01")})
+    text = write_life_cycles({"tomcat": ProductCycles(cycles, "old", "2020-01-01"), "unknown": ProductCycles(cycles, "new", "2090-01-01")})
 
     assert read_renewed_programs([DateUpdate(PROGRAMS, "", {PROGRAMS: text})]) == {}
 

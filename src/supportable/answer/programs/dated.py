@@ -32,8 +32,8 @@ from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
 from supportable.policy.engine.documents import Document
-from supportable.program_dates.records import ENDED, WITH_SYSTEM, identify_vendor
-from supportable.program_dates.support import End, Standing, Support
+from supportable.program_dates.records import ENDED_WITHOUT_DATE, ENDS_WITH_OS, make_vendor_id
+from supportable.program_dates.support import EndOfSupport, ProgramSupport, Standing
 
 _ENDED_TIER = Tier("ended", "Support has ended", Level.UNSUPPORTED, "The release gets no more fixes.")
 _DATES_SITE = "endoflife.date"
@@ -75,7 +75,7 @@ class DatedProgram(JudgedProgram):
     @cached_property
     def end_dates(self) -> tuple[EndDate, ...]:
         """Its end of support, if that is announced and lies ahead."""
-        day = self._find_system_end() if self.end.day == WITH_SYSTEM else self.end.day
+        day = self._find_system_end() if self.end.day == ENDS_WITH_OS else self.end.day
         if self.has_ended or not day:
             return ()
         release = self.support.release
@@ -88,7 +88,7 @@ class DatedProgram(JudgedProgram):
         row = row._replace(where=self._where, program=self.program, dates_page=self.end.source)
         if self.has_ended:
             return row._replace(status=RowStatus.NOT_SUPPORTED, has_ended=True, ended=_find_day(self.end))
-        if self.end.day == WITH_SYSTEM and not self.end_dates:
+        if self.end.day == ENDS_WITH_OS and not self.end_dates:
             # The distribution itself has ended, and its row says what follows from that.
             return row
         until = self.end_dates[0].day if self.end_dates else None
@@ -152,14 +152,14 @@ def judge_dated_programs(
 
 
 def _group_releases(datings: Iterable[ProgramDates]) -> list[list[ProgramDates]]:
-    by_support: dict[Support, list[ProgramDates]] = {}
+    by_support: dict[ProgramSupport, list[ProgramDates]] = {}
     for dating in datings:
         by_support.setdefault(dating.support, []).append(dating)
     return sorted(by_support.values(), key=lambda records: (records[0].support.release.casefold(), repr(records[0].support)))
 
 
 @lru_cache(maxsize=4096)
-def make_end_rule(end: End, move: str = _ANY_MOVE, code: int = CODE_TRUE) -> ClauseOutcome:
+def make_end_rule(end: EndOfSupport, move: str = _ANY_MOVE, code: int = CODE_TRUE) -> ClauseOutcome:
     """Return the rule that stands for a date, in a pack of its own. Its id names the product, and any distribution."""
     rule_id = ".".join(filter(None, (PROGRAM_DATES, end.product, end.system)))
     product = table_in_use().products[end.product]
@@ -199,7 +199,7 @@ def make_end_rule(end: End, move: str = _ANY_MOVE, code: int = CODE_TRUE) -> Cla
     )
     issuer = issuer_called(end.maintainer)
     if issuer == end.maintainer:
-        issuer = identify_vendor(end.maintainer)
+        issuer = make_vendor_id(end.maintainer)
     pack = Pack(PROGRAM_DATES, issuer, product.title, end.as_of, (_ENDED_TIER,), (document,), (clause,), life_cycle=True)
     return ClauseOutcome(clause, pack, code)
 
@@ -210,18 +210,18 @@ def find_cited_pack(rule_id: str) -> Pack:
     product, _, system = rule_id.removeprefix(f"{PROGRAM_DATES}.").partition(".")
     dates = table.distributions[system] if system else table.life_cycles[product]
     maintainer = table.distributions[system].maintainer if system else table.products[product].vendor
-    return make_end_rule(End("", maintainer, dates.source, dates.as_of, product, system=system)).pack
+    return make_end_rule(EndOfSupport("", maintainer, dates.source, dates.as_of, product, system=system)).pack
 
 
-def _find_day(end: End) -> str:
-    return "" if end.day == ENDED else end.day
+def _find_day(end: EndOfSupport) -> str:
+    return "" if end.day == ENDED_WITHOUT_DATE else end.day
 
 
-def _describe_ended(end: End) -> str:
+def _describe_ended(end: EndOfSupport) -> str:
     return f"ended on {day_in_words(end.day)}" if _find_day(end) else "has ended"
 
 
-def _describe_other_dates(support: Support) -> str:
+def _describe_other_dates(support: ProgramSupport) -> str:
     """Say what an ended release gets from paid support, and when it ended for the other maintainer."""
     end, other_end = support.end, support.other_end
     if end and end.extended:
@@ -229,7 +229,7 @@ def _describe_other_dates(support: Support) -> str:
     return describe_ended_package(other_end) if other_end else ""
 
 
-def describe_ended_package(end: End) -> str:
+def describe_ended_package(end: EndOfSupport) -> str:
     """Say when a distribution's package of a release ended."""
     return f"{end.maintainer}'s package {_describe_ended(end)}."
 
@@ -248,7 +248,7 @@ def list_doubtful_programs(datings: Iterable[ProgramDates], stated: Deployment) 
         yield DoubtfulProgram(doubt, row)
 
 
-def _describe_doubt(support: Support) -> tuple[str, str]:
+def _describe_doubt(support: ProgramSupport) -> tuple[str, str]:
     """Return what follows the name of a release in the headline, and what to do."""
     end, other_end = support.end, support.other_end
     if support.choices:
@@ -270,9 +270,9 @@ def _describe_doubt(support: Support) -> tuple[str, str]:
     return f"{_describe_ended(end)}, unless it is {whose}", f"{describe_lasting(support.release, other_end)} {_HOW_TO_STATE_ORIGIN}"
 
 
-def describe_lasting(release: str, end: End) -> str:
+def describe_lasting(release: str, end: EndOfSupport) -> str:
     """Say how long a maintainer still supports a release."""
-    if end.day == WITH_SYSTEM:
+    if end.day == ENDS_WITH_OS:
         return f"{end.maintainer} maintains its {release} for as long as the operating system."
     until = f" until {day_in_words(end.day)}" if end.day else ""
     return f"{end.maintainer[:1].upper()}{end.maintainer[1:]} maintains its {release}{until}."

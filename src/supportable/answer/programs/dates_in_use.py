@@ -8,8 +8,8 @@ from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.folders.installed_dates import installed_dates
 from supportable.policy.folders.installed_programs import read_renewed_programs
 from supportable.program_dates.own_dates import known_table, with_own_dates
-from supportable.program_dates.records import LifeCycle, Product
-from supportable.program_dates.support import End
+from supportable.program_dates.records import ProductCycles, ProgramProduct
+from supportable.program_dates.support import EndOfSupport
 from supportable.program_dates.table import ProgramTable, shipped_table
 
 
@@ -20,7 +20,7 @@ def table_in_use() -> ProgramTable:
     return with_own_dates(shipped_table().with_dates(renewed)) if renewed else known_table()
 
 
-def find_program_data_age(product: Product, end: End) -> PolicyDataAge:
+def find_program_data_age(product: ProgramProduct, end: EndOfSupport) -> PolicyDataAge:
     """Return how old a program's end date is, and whether it is signed. Only the vendors' shipped dates can be renewed."""
     if end.own_file or end.system:
         return PolicyDataAge(dates_as_of=end.as_of)
@@ -30,6 +30,6 @@ def find_program_data_age(product: Product, end: End) -> PolicyDataAge:
 
 
 @cache
-def _find_renewed() -> dict[str, LifeCycle]:
+def _find_renewed() -> dict[str, ProductCycles]:
     """Return the life cycles that `policy update --dates` had installed when this process started."""
     return read_renewed_programs(installed_dates())

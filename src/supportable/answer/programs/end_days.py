@@ -10,7 +10,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.dates import is_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
-from supportable.program_dates.records import ENDED, Cycle, Match, overlaps
+from supportable.program_dates.records import ENDED_WITHOUT_DATE, Cycle, ProgramMatch, overlaps
 
 
 def list_end_days(deployment: Deployment) -> set[str]:
@@ -27,7 +27,7 @@ def list_end_days(deployment: Deployment) -> set[str]:
     return _list_days(cycles)
 
 
-def _list_cycles(match: Match, systems: Iterable[str]) -> Iterator[Cycle]:
+def _list_cycles(match: ProgramMatch, systems: Iterable[str]) -> Iterator[Cycle]:
     table, product = table_in_use(), match.product
     cycles = [cycle for build in (product.id, *product.builds) if build in table.life_cycles for cycle in table.life_cycles[build].cycles]
     for system in table.distributions.keys() & systems:
@@ -45,4 +45,4 @@ def list_all_end_days() -> set[str]:
 
 
 def _list_days(cycles: Iterable[Cycle]) -> set[str]:
-    return {day for cycle in cycles for day in (cycle.end, cycle.extended) if day != ENDED and is_date(day)}
+    return {day for cycle in cycles for day in (cycle.end, cycle.extended) if day != ENDED_WITHOUT_DATE and is_date(day)}

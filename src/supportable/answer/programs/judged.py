@@ -16,8 +16,8 @@ from supportable.facts.fact import UnclearInput
 from supportable.facts.programs import Presence, Program
 
 if TYPE_CHECKING:
-    from supportable.program_dates.records import Match
-    from supportable.program_dates.support import Support
+    from supportable.program_dates.records import ProgramMatch
+    from supportable.program_dates.support import ProgramSupport
 
 PROGRAM_DATES = "program-dates"
 """The ids of the rules that stand for the table's dates begin with this."""
@@ -27,8 +27,8 @@ class ProgramDates(NamedTuple):
     """A program, the product in the table of programs that it matches, and its support by that table."""
 
     program: Program
-    match: Match
-    support: Support
+    match: ProgramMatch
+    support: ProgramSupport
 
 
 class SortedPrograms(NamedTuple):

@@ -26,8 +26,8 @@ from supportable.facts.fields import family_of
 from supportable.facts.programs import Program
 from supportable.policy.engine.compile import CODE_FALSE
 from supportable.program_dates.own_dates import is_listed_product
-from supportable.program_dates.records import Match, Origin
-from supportable.program_dates.support import Standing, find_distributions_support, find_support
+from supportable.program_dates.records import Origin, ProgramMatch
+from supportable.program_dates.support import Standing, find_distro_support, find_support
 
 
 def with_named_programs(deployment: Deployment) -> Deployment:
@@ -120,8 +120,8 @@ def date_main_package(stated: Deployment, as_of: str) -> ProgramDates | None:
     if isinstance(is_distributions, bool):
         name_match = name_match._replace(origin=Origin.DISTRIBUTION if is_distributions else Origin.VENDOR)
     origins = {with_stated_origin(name_match, machine).origin for machine in machines}
-    match = Match(product, name_match.version, origins.pop() if len(origins) == 1 else Origin.UNSTATED)
-    support = find_distributions_support(table, match, systems.pop(), as_of)
+    match = ProgramMatch(product, name_match.version, origins.pop() if len(origins) == 1 else Origin.UNSTATED)
+    support = find_distro_support(table, match, systems.pop(), as_of)
     if support is None or match.origin is Origin.VENDOR:
         return None
     return ProgramDates(Program(name, next(iter(stated.fact(WORKLOAD_RELEASE).sources), Source(stated.name))), match, support)

@@ -18,8 +18,8 @@ from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PAC
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.program_dates.own_dates import is_listed_product
-from supportable.program_dates.records import Match, Origin
-from supportable.program_dates.support import Standing, find_distributions_support, find_support, is_unshipped
+from supportable.program_dates.records import Origin, ProgramMatch
+from supportable.program_dates.support import Standing, find_distro_support, find_support, is_unshipped
 
 
 def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -> SortedPrograms:
@@ -62,7 +62,7 @@ def _add_dating(dating: ProgramDates, classified: SortedPrograms) -> None:
         classified.doubtful.append(dating)
 
 
-def _look_up(program: Program, match: Match, stated: Deployment, as_of: str) -> Iterator[ProgramDates]:
+def _look_up(program: Program, match: ProgramMatch, stated: Deployment, as_of: str) -> Iterator[ProgramDates]:
     """Yield the dates of a program: once, or for each node if their operating systems give different ones."""
     by_node = {}
     for name, machine in _list_machines(program, stated).items():
@@ -91,10 +91,10 @@ def _is_undated_package(program: Program, stated: Deployment, as_of: str) -> boo
     if match is None:
         return False
     systems = map(name_system, _list_machines(program, stated).values())
-    return not any(is_unshipped(table, match, system) or find_distributions_support(table, match, system, as_of) for system in systems)
+    return not any(is_unshipped(table, match, system) or find_distro_support(table, match, system, as_of) for system in systems)
 
 
-def with_stated_origin(match: Match, machine: Values) -> Match:
+def with_stated_origin(match: ProgramMatch, machine: Values) -> ProgramMatch:
     """Return the match with what the user says about all packages of a machine, unless its name says whose it is."""
     are_distribution_packages = machine.get(DISTRIBUTION_PACKAGES)
     if match.origin is not Origin.UNSTATED or not isinstance(are_distribution_packages, bool):

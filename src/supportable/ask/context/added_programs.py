@@ -40,9 +40,9 @@ from supportable.language.additions import (
     Offsets,
     close_gaps,
     find_also_runs,
+    find_conjunction,
     find_end_of_item,
     find_it_runs,
-    find_joint,
     list_possible_names,
 )
 from supportable.language.moves import names_move
@@ -118,7 +118,7 @@ def _find_addition(text: str, name: _ProgramName, known_facts: Fields) -> Offset
 
 def _find_list_item(text: str, name: _ProgramName, first: _ProgramName) -> Offsets | None:
     """Return the offsets of "and NAME", if the words from the `first` application up to there only describe the system."""
-    conjunction_start = find_joint(text, first.start, name.start)
+    conjunction_start = find_conjunction(text, first.start, name.start)
     if conjunction_start is None or names_move(text):
         return None
     between = text[first.start : conjunction_start]

@@ -13,7 +13,7 @@ from itertools import pairwise
 
 from supportable.ask.statements.extracting import Statements
 from supportable.evidence.phrases.choosing import Span, Statement
-from supportable.language.phrases import COUNTS
+from supportable.language.phrases import NODE_COUNTS
 from supportable.language.tokens import COMMA, STOP
 
 CLAUSE_ENDS = frozenset({COMMA, STOP, "but", "so", "because", "although", "though", "while", "whereas", "aber", "weil"})
@@ -22,7 +22,7 @@ NEGATIONS = frozenset({"no", "not", "never", "none", "nobody", "nothing", "witho
 PRONOUNS = frozenset({"it", "they", "them", "that", "those", "which"})
 
 SUBJECT_FIELDS = frozenset(
-    {"workload.product", "workload.release", "workload.version", "workload.topology", "workload.edition", "nodes.os.release", *COUNTS}
+    {"workload.product", "workload.release", "workload.version", "workload.topology", "workload.edition", "nodes.os.release", *NODE_COUNTS}
     | {"workload.service_pack", "workload.cumulative_update", "nodes.os.service_pack", "nodes.os.minor_release", "nodes.os.edition"}
 )
 """The fields that say which system a sentence is about: its products, releases, editions and size."""

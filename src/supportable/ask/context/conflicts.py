@@ -29,7 +29,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, family_of, topics_in
 from supportable.facts.updating import DEPENDENT_FIELDS
-from supportable.language.phrases import COUNTS, OR_EARLIER, OR_LATER, TOWARDS, Phrase
+from supportable.language.phrases import NODE_COUNTS, OR_EARLIER, OR_LATER, TOWARDS, Phrase
 from supportable.language.tokens import COMMA
 
 ALTERNATIVES_MAX = 4
@@ -130,7 +130,7 @@ class Resolver:
         stated = [field for statement in system.found for field in _stated_facts(statement)]
         # Products and releases come first, because the facts that depend on them go with them.
         for field in dict.fromkeys((*_RESOLVED_FIRST, *stated)):
-            if field in COUNTS or field not in stated:
+            if field in NODE_COUNTS or field not in stated:
                 continue
             sides = _list_sides(system.found, field)
             if len(sides) > 1:

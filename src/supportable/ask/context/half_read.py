@@ -25,7 +25,7 @@ from supportable.facts.fact import NOT_UNDERSTOOD
 from supportable.facts.field_names import EDITION, OS_EDITION, OS_RELEASE, SERVICE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.language.tokens import STOP
-from supportable.language.words import is_part, word_list
+from supportable.language.words import is_system_part, word_list
 from supportable.pages.words import joined
 from supportable.search.query import search_word_list as search_words
 
@@ -241,7 +241,7 @@ class _DoubtFinder(Clauses):
         """Whether a token is a `with` that follows a statement or a part of the system."""
         if index == 0 or self.words[index] != "with":
             return False
-        return index - 1 in self._statement_at or is_part(self.words[index - 1])
+        return index - 1 in self._statement_at or is_system_part(self.words[index - 1])
 
     def _is_hedge(self, index: int) -> bool:
         if self.words[index] == "until":
@@ -272,7 +272,7 @@ class _DoubtFinder(Clauses):
         """Whether a token says nothing for or against a safeguard."""
         word = self.words[index]
         is_number = self.tokens[index].number is not None
-        if is_number or is_part(word) or index in self.reading.text.name_at:
+        if is_number or is_system_part(word) or index in self.reading.text.name_at:
             return True
         begins_sentence = index == 0 or self.words[index - 1] == STOP
         if not begins_sentence and self.reading.written(index, index + 1).istitle():

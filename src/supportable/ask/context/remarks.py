@@ -25,7 +25,7 @@ from supportable.facts.dates import MONTHS
 from supportable.facts.field_names import HYPERVISOR_VERSION, SERVICE, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.language.moves import is_move_finished
 from supportable.language.tokens import STOP
-from supportable.language.words import forms_of, word_list
+from supportable.language.words import word_forms, word_list
 
 _UNITS = frozenset({"second", "minute", "hour", "day", "week", "month", "year", "am", "pm"})
 _TIMES = frozenset(
@@ -159,7 +159,7 @@ class _SideClauses(Clauses):
 
     def is_harmless(self, index: int, clause: Span) -> bool:
         """Return whether a word of a remark certainly says nothing of the system's design. The first kind of word that fits decides."""
-        forms = set(forms_of(self.words[index]))
+        forms = set(word_forms(self.words[index]))
         clause_forms = self._word_forms(clause)
         is_about_surroundings = bool(clause_forms & word_list("surroundings"))
         if self.words[index] in NEGATIONS or self.words[index + 1 : index + 2] == ["not"]:
@@ -189,7 +189,7 @@ class _SideClauses(Clauses):
     def is_misread_repair(self, clause: Span) -> bool:
         """Return whether a part's failure was attributed to another clause's subject: `validation passed, a disk failed`."""
         explained_words = [self.words[index] for index in range(*clause) if index in self.reading.explained]
-        is_failure_taken = any(_FAILURE_WORDS.intersection(forms_of(word)) for word in explained_words)
+        is_failure_taken = any(_FAILURE_WORDS.intersection(word_forms(word)) for word in explained_words)
         if not is_failure_taken or self.in_clause(clause):
             return False
         return self.is_remark(clause) and self._is_repair(clause)
@@ -224,7 +224,7 @@ class _SideClauses(Clauses):
         return bool(is_about_today and _MOVE.search(question, start, end) and _FUTURE.search(question, start, end))
 
     def _word_forms(self, span: Span) -> set[str]:
-        return {form for word in self.words[slice(*span)] for form in forms_of(word)}
+        return {form for word in self.words[slice(*span)] for form in word_forms(word)}
 
     def _happens_to_surroundings(self, verb: int, clause: Span) -> bool:
         """Return whether the object of a verb, or its subject if it has none, belongs to the surroundings.
@@ -234,7 +234,7 @@ class _SideClauses(Clauses):
         following = self.words[verb + 1 : clause[1]]
         has_object = bool(following) and following[0] not in _AFTER_OBJECT | _TIMES
         nouns = takewhile(lambda word: word not in _AFTER_OBJECT, following) if has_object else self.words[clause[0] : verb]
-        forms = {form for noun in nouns for form in forms_of(noun)}
+        forms = {form for noun in nouns for form in word_forms(noun)}
         return bool(forms & word_list("surroundings")) and not forms & (PRONOUNS | word_list("parts") - {"system", "file"})
 
     def _is_repair(self, clause: Span) -> bool:

@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterator, Sequence
 from supportable.ask.context.relevance import changes_meaning
 from supportable.evidence.phrases.choosing import Span
 from supportable.language.tokens import stem_of
-from supportable.language.words import is_everyday, is_filler_word, is_part
+from supportable.language.words import is_everyday, is_filler_word, is_system_part
 
 _WORD = re.compile(r"\w+(?:['./:=-]\w+)*")
 _CLAUSE = re.compile(r"(?i)(?:(?!\b(?:and|but|so|because|while|although|though)\b)(?:[^.,;:?!()]|\.(?=\w)))+")
@@ -69,13 +69,13 @@ def _is_same_thing(word: str, before: str, after: str) -> bool:
 def _stands_alone(after: str) -> bool:
     """Return whether a word is not followed by a noun that it would describe."""
     following = _WORD.search(after)
-    return following is None or (is_filler_word(following[0]) and not is_part(following[0]))
+    return following is None or (is_filler_word(following[0]) and not is_system_part(following[0]))
 
 
 def _is_personal_negation(before: str, after: str) -> bool:
     """Return whether a person is the subject of a negation with an explicit, non-technical object."""
     words = _WORD.findall(f"{before} {after}")
-    is_technical = any(is_part(word) or not (is_filler_word(word) or is_everyday(word)) for word in words)
+    is_technical = any(is_system_part(word) or not (is_filler_word(word) or is_everyday(word)) for word in words)
     if is_technical:
         return False
     has_object = after.strip() and not _PRONOUN.search(after) and not _ENDS_WITHOUT_OBJECT.search(after.strip())

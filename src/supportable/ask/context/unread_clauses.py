@@ -24,7 +24,7 @@ from supportable.ask.text.posts import asks, is_host_name
 from supportable.ask.text.text_form import asks_if_supported, opens_a_question
 from supportable.evidence.phrases.choosing import Span, places_in
 from supportable.facts.programs import Program
-from supportable.language.words import find_expressions, is_everyday, is_part
+from supportable.language.words import find_expressions, is_everyday, is_system_part
 from supportable.redaction.text import SECRET
 
 _WORD = re.compile(rf"{re.escape(SECRET)}|\w+(?:['\u2019.]\w+)*%?")
@@ -219,7 +219,7 @@ def _list_unread(words: Sequence[_Word], *, is_asked: bool, gave_a_fact: bool) -
 def _is_courtesy(text: str, unread: Sequence[_Word]) -> bool:
     """Return whether a clause is only polite, as "Thanks for reading" is."""
     for word in unread:
-        if word.use is _WordUse.WITHHOLDS or is_part(word.text) or not is_everyday(word.text):
+        if word.use is _WordUse.WITHHOLDS or is_system_part(word.text) or not is_everyday(word.text):
             return False
     return _COURTESY.match(text) is not None and not may_tell_of_fault(text)
 

@@ -24,7 +24,7 @@ from supportable.ask.context.conflicts import Resolved
 from supportable.ask.statements.extracting import Statements, find_foreign_topologies
 from supportable.evidence.phrases.choosing import Span, Statement, places_in
 from supportable.language.phrases import CHANGE, OTHER_THING, TOWARDS, UNDOES_NEXT, UNDOES_PREVIOUS
-from supportable.language.words import forms_of, is_filler_word, is_part, word_list
+from supportable.language.words import is_filler_word, is_system_part, word_forms, word_list
 
 _AUXILIARIES = frozenset({"is", "are", "can", "could", "do", "does", "should", "would", "will", "may", "why"})
 _DEMANDS = ("must", "should", "have to", "has to", "need to", "us to", "me to")
@@ -239,7 +239,7 @@ class _UnstatedFactFinder(Clauses):
             else:
                 # A cloud or hypervisor with another proper name after it is usually still that platform.
                 is_proper_name = is_capitalised and not is_filler_word(word)
-                continues = is_part(word) or (is_proper_name and "cluster.service" in platform.fields)
+                continues = is_system_part(word) or (is_proper_name and "cluster.service" in platform.fields)
             if not continues:
                 break
             last += 1
@@ -251,7 +251,7 @@ class _UnstatedFactFinder(Clauses):
             return False
         if index in self.explained or index in self.reading.text.name_at:
             return False
-        return word_list("machines").isdisjoint(forms_of(self.reading.written(index, index + 1)))
+        return word_list("machines").isdisjoint(word_forms(self.reading.written(index, index + 1)))
 
     def _unread_cues(self, cue: str) -> list[Span]:
         """Return the spans of a cue whose words no phrase has read."""
@@ -294,7 +294,7 @@ class _UnstatedFactFinder(Clauses):
         if _LOCATION_WORDS.isdisjoint(between) or not JOINING.isdisjoint(between) or "with" in between:
             return False
         other_words = set(between) - _LOCATION_WORDS - word_list("small") - {"target"}
-        return all(map(is_part, other_words))
+        return all(map(is_system_part, other_words))
 
     def _gives_role(self, first: int, last: int) -> bool:
         """Return whether the words between a name and a noun are plain, and end in "as" or "for"."""

@@ -14,7 +14,7 @@ from supportable.evidence.names import issuer_called
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.table import name_table, word_list_lines
 from supportable.evidence.phrases.idioms import blank_spans
-from supportable.language.words import forms_of
+from supportable.language.words import word_forms
 from supportable.search.query import words_of
 
 
@@ -25,7 +25,7 @@ def lists_in(words: Iterable[str]) -> set[str]:
 
 def lists_with(word: str) -> frozenset[str]:
     """Return the names of the word lists that have a form of this word."""
-    return frozenset(name for form in forms_of(word) for name in _lists_by_word().get(form, ()))
+    return frozenset(name for form in word_forms(word) for name in _lists_by_word().get(form, ()))
 
 
 @cache

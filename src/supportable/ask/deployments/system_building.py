@@ -35,7 +35,7 @@ from supportable.facts.field_names import HYPERVISOR_VERSION, ORDINARY_PARTS, OS
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.programs import Program
 from supportable.facts.single_server import says_no_cluster
-from supportable.language.phrases import COUNTS, MOST_NODES
+from supportable.language.phrases import MOST_NODES, NODE_COUNTS
 from supportable.redaction.text import redact
 
 _ReadItem = Observation | NameList | ParsedPhrase | UnclearInput
@@ -129,7 +129,7 @@ def _list_stated(statements: Sequence[Statement], known_facts: Fields) -> Iterat
     explicit = set(known_facts)
     for statement in statements:
         explicit.update(statement.fields, *statement.node_variants)
-    given_fields = set(COUNTS)
+    given_fields = set(NODE_COUNTS)
     for statement in sorted(statements, key=lambda statement: statement.phrase is None):
         facts = {field: value for field, value in statement.implied.items() if field not in explicit}
         facts.update(statement.fields)

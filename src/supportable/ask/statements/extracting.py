@@ -47,7 +47,7 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.fields import topics_in
 from supportable.facts.scopes import ALWAYS
-from supportable.language.phrases import DENIES_NEXT, DENIES_PREVIOUS, DOUBTS, OR_EARLIER, OR_LATER, SKIPS_CLAUSE, Phrase
+from supportable.language.phrases import DENIES_NEXT, DENIES_PREVIOUS, DOUBTING_CUES, OR_EARLIER, OR_LATER, SKIPS_CLAUSE, Phrase
 from supportable.language.tokens import COMMA, STOP
 from supportable.language.words import is_filler_word
 
@@ -262,7 +262,7 @@ def _read_in_passes(typed: str, known_facts: Fields) -> Statements:
     loose_denials = places_in(cues.get(DENIES_NEXT, ())) - _positions_taken(phrase_matches)
     explained = _positions_explained(statements, phrase_matches, context)
     # A cue that neither denies nor doubts counts as recognised by itself.
-    harmless_cues = cues.keys() - {DENIES_NEXT, DENIES_PREVIOUS, *DOUBTS}
+    harmless_cues = cues.keys() - {DENIES_NEXT, DENIES_PREVIOUS, *DOUBTING_CUES}
     harmless = places_in(span for cue in harmless_cues for span in cues[cue])
     return Statements(
         words=words,

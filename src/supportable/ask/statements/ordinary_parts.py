@@ -12,7 +12,7 @@ from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.phrases.choosing import Statement
 from supportable.evidence.phrases.features import read_parts
 from supportable.evidence.phrases.matching import Fields, TokenText
-from supportable.language.phrases import COUNTS
+from supportable.language.phrases import NODE_COUNTS
 from supportable.language.tokens import COMMA, STOP
 
 _DESCRIBING = ("with", "using")
@@ -28,7 +28,7 @@ def find_parts(
     system = dict(known_facts)
     for statement in statements:
         system = {**statement.implied, **system, **statement.fields}
-    system = {field: value for field, value in system.items() if field not in COUNTS}
+    system = {field: value for field, value in system.items() if field not in NODE_COUNTS}
     for item in _list_items(tokenised):
         for first in _list_starts(item, tokenised, statements):
             if unread.isdisjoint(range(first, item.stop)):
@@ -48,7 +48,7 @@ def _describes_another_thing(first: int, tokenised: TokenText, statements: Seque
 
 
 def _names_the_system(statement: Statement) -> bool:
-    return any(field in COUNTS or field in PRODUCT_FIELDS for field in statement.fields)
+    return any(field in NODE_COUNTS or field in PRODUCT_FIELDS for field in statement.fields)
 
 
 def _list_items(tokenised: TokenText) -> Iterator[range]:

@@ -28,7 +28,7 @@ from supportable.facts.component_tables import NameKind, product_by_trace
 from supportable.facts.installed_names import InstalledName, find_misspelt_product, installed_name, unknown_component
 from supportable.facts.named_components import of_product
 from supportable.language.phrases import Phrase
-from supportable.language.words import is_filler_word, is_part, word_list
+from supportable.language.words import is_filler_word, is_system_part, word_list
 
 _NEXT_WORD = re.compile(r" (\w+(?:[-./]\w+)*)")
 _VERSION = re.compile(r"v?\d+(?:\.\d+)*")
@@ -235,7 +235,7 @@ class _Finder:
         if _VERSION.fullmatch(word[1]):
             # The number is a version in "Veeam 12", and a count in "Veeam 2 nodes".
             following = _NEXT_WORD.match(self.typed, word.end())
-            is_count = following is not None and (is_part(following[1]) or not is_filler_word(following[1]))
+            is_count = following is not None and (is_system_part(following[1]) or not is_filler_word(following[1]))
             return not is_count and self._is_free(*word.span(1))
         # In a question, a capitalised word may be the feature that is asked about.
         rest = _PROPER_NAME.match(self.typed, word.start(1))

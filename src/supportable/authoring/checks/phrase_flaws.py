@@ -14,7 +14,7 @@ from supportable.evidence.phrases.context import PhraseContext
 from supportable.evidence.phrases.idioms import named_in, text_of
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.vocabulary import per_catalogue
-from supportable.language.phrases import COUNTS, Phrase
+from supportable.language.phrases import NODE_COUNTS, Phrase
 
 
 def phrase_flaws(folder: str) -> Iterator[Flaw]:
@@ -42,7 +42,7 @@ def _every_phrase() -> list[Phrase]:
 def _is_triggered(phrase: Phrase, question: str) -> bool:
     """Whether parsing a question sets one of the phrase's fields; for a phrase that sets none, whether it matches the words."""
     settings = phrase.sets or ()
-    fields = {field for field, _ in (*settings, *phrase.differ) if field not in COUNTS}
+    fields = {field for field, _ in (*settings, *phrase.differ) if field not in NODE_COUNTS}
     fields.update(phrase.other.values())
     if not fields:
         text = text_of(question)

@@ -50,7 +50,7 @@ from supportable.policy.folders.installed_programs import read_renewed_programs
 from supportable.policy.folders.pack_files import VOCABULARY_PARTS, pack_folders, pack_folders_in, read_files
 from supportable.policy.tables.release_dates import next_number
 from supportable.program_dates.loading import DATA
-from supportable.program_dates.records import LifeCycle
+from supportable.program_dates.records import ProductCycles
 from supportable.program_dates.renewing import read_life_cycles, renew, write_life_cycles
 from supportable.program_dates.table import shipped_table
 
@@ -74,7 +74,7 @@ class Update(NamedTuple):
     new_builds: list[SourceBuild]
     doubts: list[Difference]
     """What the user must confirm. Until then, the product keeps all its dates."""
-    programs: dict[str, LifeCycle]
+    programs: dict[str, ProductCycles]
     """The life cycles of the common programs that have changed, if only in their date."""
 
 
@@ -157,7 +157,7 @@ def merged(
     data: SourceData,
     folders: Sequence[Path],
     installed: Sequence[DateUpdate],
-    programs: Mapping[str, LifeCycle] = {},
+    programs: Mapping[str, ProductCycles] = {},
     *,
     today: str,
     confirmed: bool,
@@ -214,7 +214,7 @@ def _merge_dates(
     return {name: file.text} | dict(_new_rules(pack, product.rules, differences))
 
 
-def _merge_program(name: str, old: LifeCycle, data: SourceData, update: Update, *, today: str, confirmed: bool) -> None:
+def _merge_program(name: str, old: ProductCycles, data: SourceData, update: Update, *, today: str, confirmed: bool) -> None:
     """Add to `update` what becomes of the cycles of a common program."""
     product, source_cycles, day = shipped_table().products[name], data.programs.get(name), data.as_of[:10]
     if source_cycles is None:
@@ -225,7 +225,7 @@ def _merge_program(name: str, old: LifeCycle, data: SourceData, update: Update, 
     if day < old.as_of:
         update.newer_here.append(product.title)
         return
-    new = renew(old, LifeCycle(source_cycles, old.source, day))
+    new = renew(old, ProductCycles(source_cycles, old.source, day))
     differences = [*list_differences(product, old, new, today), *list_missing(product, old, source_cycles, today)]
     if _accept_differences(product.title, differences, update, confirmed=confirmed) and new != old:
         update.programs[name] = new

@@ -54,7 +54,7 @@ class Difference(NamedTuple):
     """A difference between our entries and the source. `date` is the name of an end, or `out`."""
 
     kind: Kind
-    product: Product | records.Product
+    product: Product | records.ProgramProduct
     release: str
     date: str = ""
     ours: str | None = None

@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.authoring.dates.merging import EXTENDED, Difference, Kind, classify_change
-from supportable.program_dates.records import Cycle, LifeCycle, Product
+from supportable.program_dates.records import Cycle, ProductCycles, ProgramProduct
 
 _SUPPORT = "support"
 
 
-def list_differences(product: Product, old: LifeCycle, new: LifeCycle, today: str) -> Iterator[Difference]:
+def list_differences(product: ProgramProduct, old: ProductCycles, new: ProductCycles, today: str) -> Iterator[Difference]:
     """Yield how the renewed cycles of a product differ from the earlier ones."""
     old_cycles = {cycle.name: cycle for cycle in old.cycles}
     for cycle in new.cycles:
@@ -23,7 +23,7 @@ def list_differences(product: Product, old: LifeCycle, new: LifeCycle, today: st
             yield Difference(Kind.NEW, product, cycle.name, _SUPPORT, theirs=cycle.end)
 
 
-def _compare_ends(product: Product, ours: Cycle, theirs: Cycle, today: str) -> Iterator[Difference]:
+def _compare_ends(product: ProgramProduct, ours: Cycle, theirs: Cycle, today: str) -> Iterator[Difference]:
     if ours.end != theirs.end:
         kind = classify_change(ours.end or None, theirs.end or None, today)
         yield Difference(kind, product, ours.name, _SUPPORT, ours.end, theirs.end)
@@ -32,7 +32,7 @@ def _compare_ends(product: Product, ours: Cycle, theirs: Cycle, today: str) -> I
         yield Difference(Kind.MOVED, product, ours.name, EXTENDED, ours.extended, theirs.extended)
 
 
-def list_missing(product: Product, old: LifeCycle, source_cycles: tuple[Cycle, ...], today: str) -> Iterator[Difference]:
+def list_missing(product: ProgramProduct, old: ProductCycles, source_cycles: tuple[Cycle, ...], today: str) -> Iterator[Difference]:
     """Yield the cycles that are in support, and that the source no longer lists."""
     names = {cycle.name for cycle in source_cycles}
     for cycle in old.cycles:

@@ -15,7 +15,7 @@ from supportable.authoring.dates.merging import Difference, Kind
 from supportable.facts.builds import dotted
 from supportable.pages.words import day_in_words
 from supportable.policy.tables.release_dates import OUT
-from supportable.program_dates.records import ENDED
+from supportable.program_dates.records import ENDED_WITHOUT_DATE
 
 _HEADINGS = {
     Kind.NEW: "New releases",
@@ -67,6 +67,6 @@ def described(difference: Difference) -> str:
 
 
 def _describe_day(day: str | None) -> str:
-    if day == ENDED:
+    if day == ENDED_WITHOUT_DATE:
         return "ended, without a date"
     return day_in_words(day) if day else "not announced"

@@ -236,7 +236,7 @@ def _check_releases(title: str, releases: list[dict[str, Any]], columns: Mapping
             raise _UnusableError(f"`{error.key}` of {title} {name} is not a date: {release[error.key]!r}") from None
 
 
-def _parse_program(program: records.Product, releases: list[dict[str, Any]]) -> tuple[records.Cycle, ...]:
+def _parse_program(program: records.ProgramProduct, releases: list[dict[str, Any]]) -> tuple[records.Cycle, ...]:
     _check_releases(program.title, releases, {"support": "eol", "extended": "eoes"})
     rows = []
     for release in releases:

@@ -25,7 +25,7 @@ from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.parsing.parse_values import text_or_empty
 from supportable.program_dates.labels import make_cycle
 from supportable.program_dates.names import parse_name
-from supportable.program_dates.records import ENDED, OWN_VENDOR, Cycle, OwnDates, OwnFile, Product
+from supportable.program_dates.records import ENDED_WITHOUT_DATE, OWN_VENDOR, Cycle, OwnDates, OwnFile, ProgramProduct
 from supportable.program_dates.table import shipped_table
 
 _OS_CATEGORY = "os"
@@ -64,7 +64,7 @@ def read_product(product_file: ProductFile, file: str, problems: Problems) -> tu
 
 
 def _read_cycle(name: str, file_cycle: WrittenCycle) -> Cycle:
-    end = ENDED if file_cycle.has_ended_without_day else file_cycle.ends["support"]
+    end = ENDED_WITHOUT_DATE if file_cycle.has_ended_without_day else file_cycle.ends["support"]
     if end == NO_DATE:
         end = None
     # A label with `__RELEASE_CYCLE__` in it is a template.
@@ -82,17 +82,17 @@ def _name_product(product_file: ProductFile) -> str:
     return on_one_line(product_file.title or product_file.name[:1].upper() + product_file.name[1:])
 
 
-def _describe_product(product_file: ProductFile, title: str) -> Product:
+def _describe_product(product_file: ProductFile, title: str) -> ProgramProduct:
     """Return the names of a product. One that we know keeps its id, title and packages, and gains only the names that it lacks."""
     names = _list_names(product_file, title)
     ordinary_names = tuple(name for name in names if name.casefold() in _list_ordinary_names())
     unambiguous_names = tuple(name for name in names if name not in ordinary_names and name != title)
     if shipped_product := shipped_table().map_addresses().get(product_file.name) or shipped_table().find_product(title):
-        return Product(shipped_product.id, shipped_product.title, OWN_VENDOR, unambiguous_names)
+        return ProgramProduct(shipped_product.id, shipped_product.title, OWN_VENDOR, unambiguous_names)
     identifiers = list(_list_identifiers(product_file))
     vendors = [match[1] for match in map(_VENDOR.fullmatch, identifiers) if match]
     packages = [_NUMBER.sub("#", match[1]) for match in map(_PACKAGE.fullmatch, identifiers) if match]
-    return Product(
+    return ProgramProduct(
         identifier_of(product_file.name),
         title,
         OWN_VENDOR,

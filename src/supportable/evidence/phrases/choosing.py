@@ -30,7 +30,7 @@ from supportable.facts.field_names import TOPOLOGY
 from supportable.facts.installed_names import InstalledName
 from supportable.facts.scopes import ALWAYS
 from supportable.facts.vocabulary import own_vocabularies
-from supportable.language.phrases import CLUSTER, COUNTS, DENIES_NEXT, DENIES_PREVIOUS, OR_EARLIER, OTHER_THING, Phrase
+from supportable.language.phrases import CLUSTER, DENIES_NEXT, DENIES_PREVIOUS, NODE_COUNTS, OR_EARLIER, OTHER_THING, Phrase
 
 RELEASES = ("workload.release", "nodes.os.release")
 ROUNDS_MAX = 3
@@ -84,7 +84,7 @@ def is_clustered(statements: Sequence[Statement], cues: Cues, known_facts: Field
 
 
 def _is_of_a_cluster(field: str, value: Value | Absence) -> bool:
-    if field in COUNTS and value != 1:
+    if field in NODE_COUNTS and value != 1:
         return True
     return field.startswith(("cluster.", TOPOLOGY)) and value is not ABSENT
 

@@ -19,7 +19,7 @@ from supportable.facts.fact import ABSENT, Absence, Fact, Known, Value, fact_for
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
 from supportable.facts.vocabulary import per_catalogue
-from supportable.language.phrases import COUNTS, Formula, Phrase, Setting, Settings
+from supportable.language.phrases import NODE_COUNTS, Formula, Phrase, Setting, Settings
 
 VARIANTS_MAX = 8
 
@@ -43,7 +43,7 @@ class PhraseContext:
     def __init__(self, text: TokenText, named_facts: Iterable[Fields], *, clustered: bool) -> None:
         self.text, self.clustered = text, clustered
         all_pairs = (pair for fields in named_facts for pair in fields.items())
-        pairs = list(dict.fromkeys(pair for pair in all_pairs if pair[0] not in COUNTS))
+        pairs = list(dict.fromkeys(pair for pair in all_pairs if pair[0] not in NODE_COUNTS))
         # The first variant has the first value of each field. Each other variant differs from it in one value.
         first = dict(reversed(pairs))
         others = [{**first, field: value} for field, value in pairs if first[field] != value]

@@ -25,9 +25,9 @@ from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import ORDINARY_PARTS, SERVICE
 from supportable.facts.scopes import ALWAYS
-from supportable.language.phrases import CLUSTER, COUNTS, OTHER_THING, Phrase
+from supportable.language.phrases import CLUSTER, NODE_COUNTS, OTHER_THING, Phrase
 from supportable.language.tokens import COMMA, STOP
-from supportable.language.words import is_part, word_list
+from supportable.language.words import is_system_part, word_list
 
 WORDS_MAX = 300
 """Of a longer text, only this many characters are read."""
@@ -105,7 +105,7 @@ def read_words(words: str, system: Fields, *, with_parts: bool = False) -> Words
     read = frozenset(text.tokens[position].text for position in read_positions if position < end)
     return WordsMeaning(
         stated=stated,
-        implied={field: value for field, value in implied.items() if field not in COUNTS},
+        implied={field: value for field, value in implied.items() if field not in NODE_COUNTS},
         node_variants=differ,
         read=read,
         unread=frozenset(unread),
@@ -208,7 +208,7 @@ def _names_own_product(system: Fields, name: TokenName) -> bool:
 def _is_filler(word: str) -> bool:
     if word in _NOT_YET:
         return False
-    return word in _JOINING or word in word_list("small") or is_part(word)
+    return word in _JOINING or word in word_list("small") or is_system_part(word)
 
 
 def _has_meaning(phrase: Phrase, match: Match) -> bool:
@@ -217,7 +217,7 @@ def _has_meaning(phrase: Phrase, match: Match) -> bool:
         return False
     if phrase.sets:
         facts = facts_of(phrase.sets, match)
-        return bool(facts) and facts.keys().isdisjoint(COUNTS)
+        return bool(facts) and facts.keys().isdisjoint(NODE_COUNTS)
     return bool(phrase.differ or phrase.near) or phrase.when != ALWAYS
 
 

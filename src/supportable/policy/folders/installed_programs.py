@@ -7,11 +7,11 @@ from collections.abc import Iterable
 
 from supportable.files.cache import cached, fingerprint
 from supportable.policy.folders.installed_dates import PROGRAMS, DateUpdate
-from supportable.program_dates.records import LifeCycle
+from supportable.program_dates.records import ProductCycles
 from supportable.program_dates.table import shipped_table
 
 
-def read_renewed_programs(installed: Iterable[DateUpdate]) -> dict[str, LifeCycle]:
+def read_renewed_programs(installed: Iterable[DateUpdate]) -> dict[str, ProductCycles]:
     """Return the life cycles, by product, that take the place of the shipped ones."""
     text = next((replacement.texts[PROGRAMS] for replacement in installed if replacement.file == PROGRAMS), "")
     if not text:
@@ -19,7 +19,7 @@ def read_renewed_programs(installed: Iterable[DateUpdate]) -> dict[str, LifeCycl
     return cached("renewed-programs", ("program_dates",), fingerprint(text), lambda: _renew_shipped(text))
 
 
-def _renew_shipped(text: str) -> dict[str, LifeCycle]:
+def _renew_shipped(text: str) -> dict[str, ProductCycles]:
     # Imported lazily for fast startup: it needs YAML.
     from supportable.program_dates.renewing import read_life_cycles, renew
 

@@ -18,18 +18,18 @@ from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_l
 from supportable.language.phrases import (
     AMOUNTS,
     CLUSTER,
-    COUNTS,
     CUES,
     KEEPS,
     KEY_KINDS,
+    NODE_COUNTS,
     PART_CUES,
     Formula,
-    Indexed,
+    IndexedPhrase,
     Phrase,
     Setting,
     Settings,
 )
-from supportable.language.templates import Template, TemplateError, keys_of, parse_template, slots_of
+from supportable.language.templates import Template, TemplateError, index_stems_of, parse_template, slots_of
 from supportable.policy.folders.pack_files import BASE
 from supportable.policy.parsing.parse_conditions import parse_scope, parse_topics
 from supportable.policy.parsing.parse_moves import CHANGE
@@ -70,7 +70,7 @@ PART: Keys = {
 _KEYS_BY_TABLE = {"topics": TOPIC, "parts": PART, "phrases": PHRASE, "implied": IMPLIED, "pairs": PAIR}
 
 
-def parse_phrases(file: YamlMapping, problems: Problems) -> list[Indexed]:
+def parse_phrases(file: YamlMapping, problems: Problems) -> list[IndexedPhrase]:
     """Return the phrases that name a file's topics, and its `phrases`, each with the words under which it is indexed."""
     reader = _PhraseReader(file, problems)
     phrases = []
@@ -99,7 +99,7 @@ def _make_topic_phrase(topic: str, phrase: Phrase, entry: YamlMapping) -> Phrase
     return phrase._replace(sets=(*_mark_as_used([topic], sets), *sets))
 
 
-def parse_parts(file: YamlMapping, problems: Problems) -> list[Indexed]:
+def parse_parts(file: YamlMapping, problems: Problems) -> list[IndexedPhrase]:
     """Parse `parts`: the names of ordinary parts of a data centre, and keys whose values are only descriptions."""
     parts = []
     for part in _read_entries(file, "parts", problems):
@@ -120,7 +120,7 @@ def parse_synonyms(file: YamlMapping, problems: Problems) -> list[tuple[str, ...
     return groups
 
 
-def parse_by_near(key: str, file: YamlMapping, problems: Problems) -> list[Indexed]:
+def parse_by_near(key: str, file: YamlMapping, problems: Problems) -> list[IndexedPhrase]:
     """Parse `implied`, the facts that a question implies without stating them, or `pairs`, which interpret two values of one field."""
     return [(_index_keys(phrase.near[:1]), dumps(phrase)) for phrase in _read_entries(file, key, problems)]
 
@@ -141,7 +141,7 @@ def _index_keys(templates: Sequence[Template]) -> frozenset[str] | None:
         return None
     all_keys: set[str] = set()
     for template in templates:
-        keys = keys_of(template)
+        keys = index_stems_of(template)
         if keys is None:
             return None
         all_keys |= keys
@@ -237,7 +237,7 @@ class _PhraseReader:
 
     def _parse_field_pairs(self, entry: YamlMapping, key: str) -> Iterator[tuple[str, YamlNode]]:
         for name, node in mapping_or_empty(entry, key, self.problems).pairs:
-            if (name.text in COUNTS and key in ("sets", "implies")) or self._parse_field(name) in FIELDS:
+            if (name.text in NODE_COUNTS and key in ("sets", "implies")) or self._parse_field(name) in FIELDS:
                 yield name.text, node
 
     def _parse_settings(self, entry: YamlMapping, key: str) -> Settings | None:
@@ -251,7 +251,7 @@ class _PhraseReader:
 
     def _parse_value(self, field: str, node: YamlNode) -> Setting:
         text = _text(node)
-        if "$" in text or field in COUNTS:
+        if "$" in text or field in NODE_COUNTS:
             return self._parse_formula(text, node)
         try:
             return FIELDS[field].parse(text)

@@ -19,11 +19,11 @@ from supportable.policy.parsing.parse_entries import table_entries
 from supportable.policy.parsing.parse_values import check_day, flag_of, mapping_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import DAY, FLAG, TEXT, TEXTS, Keys, by_name, either, mapping, required
 from supportable.program_dates.labels import make_cycle
-from supportable.program_dates.records import ENDED, OWN_VENDOR, Cycle, OwnDates, OwnFile, Product
+from supportable.program_dates.records import ENDED_WITHOUT_DATE, OWN_VENDOR, Cycle, OwnDates, OwnFile, ProgramProduct
 
 _CYCLE: Keys = {"end": required(TEXT), "extended": DAY, "lts": FLAG, "code_names": TEXTS}
 _NAME_LISTS = ("names", "ordinary_names", "vendor_words", "packages")
-_ENDS = {"open": "", "ended": ENDED}
+_ENDS = {"open": "", "ended": ENDED_WITHOUT_DATE}
 _ENDOFLIFE_SUFFIXES = (".md", ".json")
 
 PROGRAM: Keys = {
@@ -45,7 +45,9 @@ def parse_programs(file: YamlMapping, problems: Problems) -> list[OwnDates]:
 
 def _parse_program(entry: YamlMapping, problems: Problems) -> OwnDates:
     names, ordinary_names, vendor_words, packages = (tuple(texts_of(entry, key, problems)) for key in _NAME_LISTS)
-    product = Product(text_of(entry, "id", problems), text_of(entry, "title", problems), OWN_VENDOR, names, ordinary_names, vendor_words)
+    product = ProgramProduct(
+        text_of(entry, "id", problems), text_of(entry, "title", problems), OWN_VENDOR, names, ordinary_names, vendor_words
+    )
     product = product._replace(packages=packages, is_appliance=flag_of(entry, "appliance", problems))
     source = OwnFile(text_of(entry, "file", problems), _parse_day(entry, "as_of", problems))
     cycles_entry = mapping_of(entry, "cycles", problems)
@@ -93,7 +95,7 @@ def _read_listed_families(file: YamlMapping) -> Iterator[OwnDates]:
         # Earlier versions also wrote the files of endoflife.date in this way.
         source = OwnFile(listed_in, is_table=not listed_in.lower().endswith(_ENDOFLIFE_SUFFIXES))
         cycles = [_read_listed_release(release, title) for release in _list_mappings(family, "releases")]
-        product = Product(identifier, title, OWN_VENDOR, tuple(aliases))
+        product = ProgramProduct(identifier, title, OWN_VENDOR, tuple(aliases))
         yield OwnDates(product, tuple(cycle._replace(own_file=source) for cycle in cycles if cycle))
 
 
@@ -103,7 +105,7 @@ def _read_listed_release(release: YamlMapping, title: str) -> Cycle | None:
     if not name or release.get("with") is not None:
         return None
     if ends is None:
-        return make_cycle(name, ENDED)
+        return make_cycle(name, ENDED_WITHOUT_DATE)
     end = ends.get("support") if isinstance(ends, YamlMapping) else None
     if not isinstance(end, YamlScalar):
         return None
