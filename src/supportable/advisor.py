@@ -51,10 +51,10 @@ from supportable.policy.load import compiled_packs, load_all_packs
 from supportable.policy.question import PolicyQuery
 from supportable.policy.vocabularies import open_scope
 from supportable.reference.coverage import Coverage, coverage_of
-from supportable.reference.fields import FoundField, fields_for
-from supportable.reference.rule_catalogue import Product, RuleCatalogue, catalogue_of, product_called
+from supportable.reference.fields import FoundField, find_fields
+from supportable.reference.rule_catalogue import NamedProduct, RuleCatalogue, build_catalogue, find_named_product
 from supportable.reference.rules import RuleDetails, rule_details
-from supportable.reference.versions import Versions, versions_of
+from supportable.reference.versions import Versions, look_up_versions
 from supportable.report.rendering import render
 from supportable.search.index import index_for
 from supportable.search.ranking import search
@@ -271,7 +271,7 @@ class Advisor:
         limit = as_integer("limit", limit)
         with self.scope():
             closest = self.search(words, product=product, limit=3)
-            return tuple(fields_for(words, self._catalogue(), closest, self._product(product), limit=limit))
+            return tuple(find_fields(words, self._catalogue(), closest, self._product(product), limit=limit))
 
     def facts_schema(self) -> dict[str, Any]:
         """Return the JSON Schema of the plain values that `check` takes. It lists identifiers; names are understood in their place."""
@@ -295,7 +295,7 @@ class Advisor:
         with self.scope():
             question, catalogue = self.question(as_of, known), self._catalogue()
             texts = (f"{product} {release}".strip(), *([together_with] if together_with else []))
-            return versions_of([product_called(text, catalogue) for text in texts], catalogue, self.packs(question), question)
+            return look_up_versions([find_named_product(text, catalogue) for text in texts], catalogue, self.packs(question), question)
 
     def coverage(self, product: str = "", *, about: str = "") -> Coverage:
         """Return which subjects and years are covered for a product or vendor, or for all, and the documents known to be missing.
@@ -324,12 +324,12 @@ class Advisor:
     def _catalogue(self) -> RuleCatalogue:
         with self._lock:
             if self._rule_catalogue is None:
-                self._rule_catalogue = catalogue_of(load_all_packs(self._question.packs, (), self._question.cache), self._index)
+                self._rule_catalogue = build_catalogue(load_all_packs(self._question.packs, (), self._question.cache), self._index)
             return self._rule_catalogue
 
-    def _product(self, text: str) -> Product | None:
+    def _product(self, text: str) -> NamedProduct | None:
         text = as_optional_text("product", text)
-        return product_called(text, self._catalogue()) if text.strip() else None
+        return find_named_product(text, self._catalogue()) if text.strip() else None
 
     def __repr__(self) -> str:
         return f"<Advisor packs={list(map(str, self._question.packs))}>"

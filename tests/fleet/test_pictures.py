@@ -14,8 +14,8 @@ from hypothesis import strategies as st
 from fleet_answers import counts, days_ahead, forecasts, levels, some_levels
 from supportable.fleet.reports.pictures import APART, curve
 from supportable.fleet.results import ChangeDate, IssuerForecast, LevelChange
-from supportable.pages.levels import Group, by_level, largest
-from supportable.pages.numbers import number, tenths
+from supportable.pages.levels import LevelCounts, by_level, keep_largest
+from supportable.pages.numbers import format_tenths, number
 from supportable.pages.pictures import AXIS_MOST, bar, percent
 
 FIRST = date(2026, 11, 25)
@@ -125,18 +125,18 @@ def test_rounded_parts_add_up(parts):
     """Parts shown with one decimal add up to the total, and each is within 0.1 of its exact value."""
     whole = math.ceil(sum(parts))
     parts = [*parts, whole - sum(parts, Fraction(0))]
-    shown = [Fraction(text.replace(" ", "")) for text in tenths(parts)]
+    shown = [Fraction(text.replace(" ", "")) for text in format_tenths(parts)]
 
     assert sum(shown) == whole
     assert all(abs(value - part) < Fraction(1, 10) for value, part in zip(shown, parts, strict=True))
-    assert all(text == number(int(part)) for text, part in zip(tenths(parts), parts, strict=True) if part.denominator == 1)
+    assert all(text == number(int(part)) for text, part in zip(format_tenths(parts), parts, strict=True) if part.denominator == 1)
 
 
 @pytest.mark.sampled(one_in=5)
-@given(st.lists(st.builds(Group, st.none(), some_levels), max_size=30), st.integers(1, 25))
+@given(st.lists(st.builds(LevelCounts, st.none(), some_levels), max_size=30), st.integers(1, 25))
 def test_no_group_is_lost(groups, at_most):
     """For each level, the displayed groups and the remainder add up to all deployments."""
-    cut = largest(groups, at_most)
+    cut = keep_largest(groups, at_most)
 
     assert len(cut.shown) + cut.others == len(groups) and len(cut.shown) <= at_most
     for level in levels(0, 0, 0, 0, 0):

@@ -29,7 +29,7 @@ from supportable.fleet.reports import text as fleet_text
 from supportable.fleet.reports.text import GROUPS_SHOWN, SHOWN
 from supportable.fleet.reports.words import causes_of, total_causes
 from supportable.fleet.results import FleetCheck, FleetDiff, FleetForecast
-from supportable.pages.levels import largest
+from supportable.pages.levels import keep_largest
 from supportable.pages.numbers import number
 from supportable.pages.words import day_in_words, printable
 
@@ -190,7 +190,7 @@ def numbers_of_check(found: FleetCheck, listed: int, groups_shown: int) -> set[s
         for groups in issuer.groups.values():
             if [group.value for group in groups] == [None]:
                 continue
-            cut = largest(groups, groups_shown)
+            cut = keep_largest(groups, groups_shown)
             counts += [count for group in cut.shown for count in (group.deployments, *group.levels.values())]
             counts += [cut.rest_deployments, *cut.rest.values()] if cut.others else []
     return {number(count) for count in counts if count}

@@ -24,7 +24,7 @@ from supportable.fleet.results import (
     Shares,
     Side,
 )
-from supportable.pages.levels import LEVELS, Group
+from supportable.pages.levels import LEVELS, LevelCounts
 
 SAYS = {
     "kb810986.hardware-listed-as-cluster": "the whole cluster, not only its parts, passed testing as a cluster system",
@@ -94,11 +94,11 @@ def check() -> FleetCheck:
     """A fleet of a million deployments, by three issuers."""
     clauses = list(SAYS)
     products = tuple(
-        Group(name, _split(count, at))
+        LevelCounts(name, _split(count, at))
         for at, (name, count) in enumerate((("exchange-server", 700_000), ("sql-server", 210_400), (None, 100_112), ("sap-hana", 38_064)))
     )
-    releases = tuple(Group(f"20{year:02}", _split(90_000 - 3_000 * year, year)) for year in range(3, 20))
-    customers = tuple(Group(name, _split(80_000 - 2_500 * at, at)) for at, name in enumerate(CUSTOMERS))
+    releases = tuple(LevelCounts(f"20{year:02}", _split(90_000 - 3_000 * year, year)) for year in range(3, 20))
+    customers = tuple(LevelCounts(name, _split(80_000 - 2_500 * at, at)) for at, name in enumerate(CUSTOMERS))
     groups = {"workload.product": products, "workload.release": releases, "customer": customers}
     return FleetCheck(
         "cmdb/*.csv",
@@ -262,7 +262,7 @@ def hostile(text: str) -> tuple[FleetCheck, FleetForecast, FleetDiff]:
     moves = (LevelChange("falls", "full", "limited", 1, text), LevelChange("is new", "not there", "full", 1, text))
     turn = ChangeDate("2027-01-01", moves, reasons, reasons)
     third = Shares(Fraction(1, 3), Fraction(1, 3), Fraction(1, 3))
-    groups = {text: (Group(text, some), Group(None, some))}
+    groups = {text: (LevelCounts(text, some), LevelCounts(None, some))}
     summary = IssuerSummary(text, some, ((text, 1),), ((text, 1),), ((text, 1),), 1, groups)
     side = Side(text, text, "2026-11-25", "2026-11-25")
     return (
@@ -299,7 +299,7 @@ days_ahead = st.lists(st.integers(1, 12_000), max_size=12, unique=True).map(sort
 def checks(draw) -> FleetCheck:
     """Generated answers of `fleet check`."""
     ranked = st.lists(st.tuples(names, positive), max_size=30, unique_by=lambda entry: entry[0]).map(tuple)
-    groups = st.lists(st.builds(Group, st.one_of(st.none(), names), some_levels), max_size=26).map(
+    groups = st.lists(st.builds(LevelCounts, st.one_of(st.none(), names), some_levels), max_size=26).map(
         lambda found: tuple(sorted(found, key=lambda group: -group.deployments))
     )
     issuers = st.builds(IssuerSummary, names, some_levels, ranked, ranked, ranked, positive, st.dictionaries(names, groups, max_size=3))

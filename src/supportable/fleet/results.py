@@ -18,7 +18,7 @@ from supportable.answer.gate import GateResult
 from supportable.answer.status import OPEN
 from supportable.fleet.answered import Actions, AnswerChange, EndOfSupport, FleetAnswers, ProblemCount
 from supportable.fleet.answers_compared import SystemChange, find_failing
-from supportable.pages.levels import LEVELS, Group
+from supportable.pages.levels import LEVELS, LevelCounts
 
 NOT_THERE = "not there"
 """In a comparison of two inventories, the state of a deployment that is only in the other one."""
@@ -51,7 +51,7 @@ class IssuerSummary(NamedTuple):
     """Facts with the number of undecided deployments that each would decide by itself, largest first."""
     searched: int
     """The number of undecided deployments for which `deciding` was computed."""
-    groups: Mapping[str, tuple[Group, ...]]
+    groups: Mapping[str, tuple[LevelCounts, ...]]
     """Counts by level for each value of each grouping column (fields and labels), largest group first."""
 
 

@@ -15,7 +15,7 @@ from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output
 from supportable.fleet.results import IssuerSummary
 from supportable.fleet.rows import LABEL_SUFFIX
-from supportable.pages.levels import LEVELS, Group
+from supportable.pages.levels import LEVELS, LevelCounts
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import compiled_with_topics
@@ -135,8 +135,8 @@ def _count_by_level(states: Mapping[int, int]) -> dict[str, int]:
     return levels
 
 
-def _rank_groups(values: Mapping[str | None, Mapping[int, int]]) -> tuple[Group, ...]:
-    groups = (Group(value, _count_by_level(states)) for value, states in values.items())
+def _rank_groups(values: Mapping[str | None, Mapping[int, int]]) -> tuple[LevelCounts, ...]:
+    groups = (LevelCounts(value, _count_by_level(states)) for value, states in values.items())
     return tuple(sorted(groups, key=lambda group: (-group.deployments, group.value is None, group.value or "")))
 
 

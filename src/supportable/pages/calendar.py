@@ -25,7 +25,7 @@ class Reminder(NamedTuple):
     text: str
 
 
-class Entry(NamedTuple):
+class CalendarEntry(NamedTuple):
     """An all-day entry. `identity` is any text that stays the same when the entry is written again, and differs between entries."""
 
     identity: str
@@ -45,7 +45,7 @@ class Calendar(NamedTuple):
     stamp: str
 
 
-def write_calendar(calendar: Calendar, events: Sequence[Entry], *, if_empty: Entry) -> str:
+def write_calendar(calendar: Calendar, events: Sequence[CalendarEntry], *, if_empty: CalendarEntry) -> str:
     """Return the text of the file. A calendar must not be empty, so without events it has `if_empty` as a journal entry."""
     try:
         import icalendar
@@ -74,7 +74,7 @@ def write_calendar(calendar: Calendar, events: Sequence[Entry], *, if_empty: Ent
     return content.decode()
 
 
-def _fill(component: Component, entry: Entry, calendar: Calendar) -> None:
+def _fill(component: Component, entry: CalendarEntry, calendar: Calendar) -> None:
     digest = sha256(entry.identity.encode("utf-8", "surrogatepass")).hexdigest()
     component.add("uid", f"{digest[:32]}@{calendar.domain}")
     component.add("dtstamp", datetime.fromisoformat(calendar.stamp).replace(tzinfo=UTC))

@@ -13,13 +13,13 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from supportable.pages.words import counted, day_in_words, pieces, printable
+from supportable.pages.words import counted, day_in_words, printable, split_code
 
 if TYPE_CHECKING:
     from jinja2 import BytecodeCache
 
 
-def page(template: str, filters: Mapping[str, Callable[..., Any]] | None = None, /, **values: object) -> str:
+def render_html_page(template: str, filters: Mapping[str, Callable[..., Any]] | None = None, /, **values: object) -> str:
     """Render a template, given by its path below `supportable`. `filters` adds filters that only this template needs."""
     from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
@@ -30,10 +30,10 @@ def page(template: str, filters: Mapping[str, Callable[..., Any]] | None = None,
         trim_blocks=True,
         lstrip_blocks=True,
         keep_trailing_newline=True,
-        finalize=shown_safely,
+        finalize=escape_controls,
         bytecode_cache=_template_cache(),
     )
-    environment.filters |= {"pieces": pieces, "csp_hash": csp_hash, "sentence": sentence, "counted": counted, **(filters or {})}
+    environment.filters |= {"pieces": split_code, "csp_hash": csp_hash, "sentence": sentence, "counted": counted, **(filters or {})}
     environment.globals |= {"program_version": program_version, "day_in_words": day_in_words}
     return environment.get_template(template).render(**values)
 
@@ -68,7 +68,7 @@ def _template_cache() -> BytecodeCache:
     return Compiled()
 
 
-def shown_safely(value: object) -> object:
+def escape_controls(value: object) -> object:
     """Escape control characters in any value shown as text, including file locations, but not in a template's own markup."""
     if hasattr(value, "__html__") or value is None or isinstance(value, int | float):
         return value

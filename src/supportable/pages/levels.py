@@ -11,7 +11,7 @@ LEVELS = ("full", "limited", "unsupported", "undecided", "silent")
 """The categories in which a deployment is counted; `silent` means that no policy covers it."""
 
 
-class Group(NamedTuple):
+class LevelCounts(NamedTuple):
     """Counts by level for the deployments that share a value (`None` if unknown)."""
 
     value: str | None
@@ -74,7 +74,7 @@ def sum_levels(all_counts: Iterable[Mapping[str, int]]) -> dict[str, int]:
 class LargestGroups(NamedTuple):
     """The largest groups, the number of other groups, and the others' combined counts."""
 
-    shown: tuple[Group, ...]
+    shown: tuple[LevelCounts, ...]
     others: int
     rest: Mapping[str, int]
 
@@ -84,7 +84,7 @@ class LargestGroups(NamedTuple):
         return sum(self.rest.values())
 
 
-def largest(groups: Sequence[Group], at_most: int = GROUPS_SHOWN) -> LargestGroups:
+def keep_largest(groups: Sequence[LevelCounts], at_most: int = GROUPS_SHOWN) -> LargestGroups:
     """Keep the first `at_most` groups, which must be sorted largest first, and sum the rest."""
     others = groups[at_most:]
     return LargestGroups(tuple(groups[:at_most]), len(others), sum_levels(group.levels for group in others))

@@ -23,10 +23,10 @@ COLOURS = {
 }
 
 
-def label(lines: Iterable[str]) -> str:
+def mermaid_label(lines: Iterable[str]) -> str:
     """Join lines into one label, truncating very long lines with an ellipsis.
 
-    >>> label(['a "b"', "100%"])
+    >>> mermaid_label(['a "b"', "100%"])
     '"a #34;b#34;<br/>#8203;100#37;"'
     """
     return '"' + "<br/>".join(_escape_line(line) for line in lines) + '"'

@@ -33,12 +33,12 @@ def many(count: int, noun: str = "system") -> str:
     return f"{number(count)} {noun}" if count == 1 else f"{number(count)} {noun}s"
 
 
-def tenths(parts: Sequence[Fraction]) -> tuple[str, ...]:
+def format_tenths(parts: Sequence[Fraction]) -> tuple[str, ...]:
     """Format fractions with one decimal, and whole numbers without, so that the results add up to the rounded sum.
 
-    >>> tenths((Fraction(1, 3), Fraction(1, 3), Fraction(1, 3)))
+    >>> format_tenths((Fraction(1, 3), Fraction(1, 3), Fraction(1, 3)))
     ('0.4', '0.3', '0.3')
-    >>> tenths((Fraction(1200), Fraction(1, 2), Fraction(-1, 2)))
+    >>> format_tenths((Fraction(1200), Fraction(1, 2), Fraction(-1, 2)))
     ('1 200', '0.5', '-0.5')
     """
     # Round every part down, and give the tenths that are then lacking to the parts that lost most.

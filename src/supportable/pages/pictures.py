@@ -11,7 +11,7 @@ from fractions import Fraction
 from math import ceil
 from typing import NamedTuple
 
-WHOLE = 100_000
+FULL_SIZE = 100_000
 """The full width or height of a chart."""
 
 AXIS_MOST = 9
@@ -20,7 +20,7 @@ _DAY_STEPS = (1, 2, 7, 14)
 _MONTH_STEPS = (1, 2, 3, 6, 12, 24, 60, 120, 240, 600, 1200, 2400, 6000, 12000, 24000)
 
 
-class Part(NamedTuple):
+class BarSegment(NamedTuple):
     """One segment of a bar: its name, start and width."""
 
     name: str
@@ -34,32 +34,32 @@ def percent(part: Fraction | int, whole: Fraction | int) -> int:
     >>> percent(1, 3), percent(5, 0)
     (33333, 0)
     """
-    return min(WHOLE, max(0, round(Fraction(WHOLE) * part / whole))) if whole else 0
+    return min(FULL_SIZE, max(0, round(Fraction(FULL_SIZE) * part / whole))) if whole else 0
 
 
-def written(thousandths: int) -> str:
+def format_percent(thousandths: int) -> str:
     """Format thousandths of a per cent as an SVG attribute value.
 
-    >>> written(33333), written(100000)
+    >>> format_percent(33333), format_percent(100000)
     ('33.333%', '100.000%')
     """
     return f"{thousandths // 1000}.{thousandths % 1000:03}%"
 
 
-def bar(parts: Iterable[tuple[str, Fraction | int]], whole: Fraction | int) -> tuple[Part, ...]:
+def bar(parts: Iterable[tuple[str, Fraction | int]], whole: Fraction | int) -> tuple[BarSegment, ...]:
     """Return the segments of a stacked bar, omitting those that are zero or negative."""
-    segments: list[Part] = []
+    segments: list[BarSegment] = []
     total_so_far, edge = Fraction(0), 0
     for name, count in parts:
         if count > 0:
             total_so_far += count
             end = percent(total_so_far, whole)
-            segments.append(Part(name, written(edge), written(end - edge)))
+            segments.append(BarSegment(name, format_percent(edge), format_percent(end - edge)))
             edge = end
     return tuple(segments)
 
 
-class Label(NamedTuple):
+class ChartLabel(NamedTuple):
     """A chart label, `at` from the top and `across` from the left. `rare` says when it shows: 0 always, 1 only on wide screens, 2 never."""
 
     text: str
@@ -68,7 +68,7 @@ class Label(NamedTuple):
     rare: int = 0
 
 
-def axis(first: str, until: str) -> tuple[Label, ...]:
+def axis(first: str, until: str) -> tuple[ChartLabel, ...]:
     """Return the labels of the time axis between two dates: days, months or years, in the smallest step that fits `AXIS_MOST`.
 
     >>> [label.text for label in axis("2026-12-18", "2031-12-18")]
@@ -91,23 +91,23 @@ def axis(first: str, until: str) -> tuple[Label, ...]:
     return _place_labels({day: day.isoformat()[:7] for day in days}, start, span, narrow_gap=27_000, wide_gap=7_000)
 
 
-def _place_labels(texts: Mapping[date, str], start: date, span: int, *, narrow_gap: int, wide_gap: int) -> tuple[Label, ...]:
+def _place_labels(texts: Mapping[date, str], start: date, span: int, *, narrow_gap: int, wide_gap: int) -> tuple[ChartLabel, ...]:
     positions = [percent((day - start).days, span) for day in texts]
     rarities = thin_out(positions, narrow_gap=narrow_gap, wide_gap=wide_gap)
     return tuple(
-        Label(text=text, at="0%", across=written(position), rare=rare)
+        ChartLabel(text=text, at="0%", across=format_percent(position), rare=rare)
         for text, position, rare in zip(texts.values(), positions, rarities, strict=True)
     )
 
 
 def thin_out(positions: Iterable[int], *, narrow_gap: int, wide_gap: int) -> list[int]:
-    """Return `Label.rare` for each position, so that the visible labels keep the given gaps on narrow and on wide screens.
+    """Return `ChartLabel.rare` for each position, so that the visible labels keep the given gaps on narrow and on wide screens.
 
     >>> thin_out([0, 1_000, 5_000, 20_000], narrow_gap=13_000, wide_gap=3_000)
     [0, 2, 1, 0]
     """
     rarities = []
-    last_on_wide = last_on_narrow = -WHOLE
+    last_on_wide = last_on_narrow = -FULL_SIZE
     for position in positions:
         if position - last_on_wide < wide_gap:
             rarities.append(2)

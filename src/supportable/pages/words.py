@@ -34,10 +34,10 @@ class Piece(NamedTuple):
     code: bool
 
 
-def pieces(text: str) -> tuple[Piece, ...]:
+def split_code(text: str) -> tuple[Piece, ...]:
     """Split a text at its backticks; a text with an odd number of them is all prose.
 
-    >>> pieces("run `crm_mon` once")
+    >>> split_code("run `crm_mon` once")
     (Piece(text='run ', code=False), Piece(text='crm_mon', code=True), Piece(text=' once', code=False))
     """
     parts = text.split("`")
@@ -154,10 +154,10 @@ def capitalised(text: str) -> str:
     return text[:1].upper() + text[1:]
 
 
-def unbroken_code(text: str, room: int) -> str:
+def protect_code(text: str, room: int) -> str:
     """Mark the commands in a text so that `wrap_lines` keeps each on one line, if it takes at most two thirds of the room.
 
-    >>> wrap_lines(unbroken_code("Now please run `crm status` once", 24), 24)
+    >>> wrap_lines(protect_code("Now please run `crm status` once", 24), 24)
     ['Now please run', '`crm status` once']
     """
     return re.sub(r"`[^`]*`", lambda code: code[0].replace(" ", "\0") if 3 * len(code[0]) <= 2 * room else code[0], text)
@@ -169,7 +169,7 @@ def wrap_lines(text: str, width: int, first: int = 0, rest: int = 0) -> list[str
     >>> wrap_lines("To see why, run `supportable facts 'my file'` again", 20)
     ['To see why, run', "`supportable facts 'my file'`", 'again']
     """
-    # A NUL stands for a space at which no line may break, here and in `unbroken_code`.
+    # A NUL stands for a space at which no line may break, here and in `protect_code`.
     protected = _COMMAND.sub(lambda command: command[0].replace(" ", "\0"), _DIGIT_GROUP_SPACE.sub("\0", text))
     lines = wrap(protected, width, initial_indent=" " * first, subsequent_indent=" " * rest, break_long_words=False, break_on_hyphens=False)
     return [line.replace("\0", " ") for line in lines]

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.redaction.settings import PASSWORD, SMALL_WORD, UNITS, WORD_END
 
 
-class Form(NamedTuple):
+class SecretForm(NamedTuple):
     """In a line with one of the `words`, a secret follows each `label`.
 
     The text after the label must start with `only_if`, and not with `unless`. The secret is what
@@ -29,10 +29,10 @@ class Form(NamedTuple):
     is_prose: bool = False
 
 
-def _option(commands: str, label: str) -> Form:
+def _option(commands: str, label: str) -> SecretForm:
     """Return the form of an option that takes a password only in some commands."""
     another_option = rf"-|(assword|asswd|ath|erm|ort|rint)[\s=:]|{SMALL_WORD} "
-    return Form(tuple(commands.split()), rf"[\s]{label}", unless=another_option, is_option=True)
+    return SecretForm(tuple(commands.split()), rf"[\s]{label}", unless=another_option, is_option=True)
 
 
 _PASSWORDS = ("pass", "kennwort", "pw")
@@ -64,26 +64,26 @@ _IN_ADDRESS = r"""[^/\s"<>]+"""
 
 FORMS = (
     # Addresses. A password may contain `@` or `/`. Taken for a path, an address loses a slash.
-    Form((":/",), r"""://?[^/\s:"'<>]*:""", only_if=f"{_IN_ADDRESS}@", value=f"{_IN_ADDRESS}@"),
-    Form(("://",), r"://[\w.-]+:", only_if=r"[^\s@:]+@", unless="[0-9]+[/,]", value="[^@]+@"),
-    Form(("sig=",), "[?&;]sig="),
-    Form(("hooks.slack.com",), "hooks.slack.com/services/"),
+    SecretForm((":/",), r"""://?[^/\s:"'<>]*:""", only_if=f"{_IN_ADDRESS}@", value=f"{_IN_ADDRESS}@"),
+    SecretForm(("://",), r"://[\w.-]+:", only_if=r"[^\s@:]+@", unless="[0-9]+[/,]", value="[^@]+@"),
+    SecretForm(("sig=",), "[?&;]sig="),
+    SecretForm(("hooks.slack.com",), "hooks.slack.com/services/"),
     # Oracle's `scott/tiger@orders`, but no unit, image, action or Kerberos principal.
-    Form(
+    SecretForm(
         ("@",),
         r"""([\s="'`(]|:thin:|:oci:)[\w#]+/""",
         only_if=r"""([^/\s@"'<>]+|"[^"\s]+")@([a-z/(]|[0-9]+[.][0-9]+[.][0-9]+[.])""",
         unless=rf"[^@]+@(v[0-9.]+{WORD_END}|sha256:|[\w.-]*[.]({UNITS}))",
         value=r'("[^"\s]+"|[^@]+)@',
     ),
-    Form(
+    SecretForm(
         ("sqlplus", "rman", "dgmgrl", "expdp", "impdp", "sqlldr", "conn"),
         r"(sqlplus|dgmgrl|expdp|impdp|sqlldr| target| auxiliary|(\n|> *)conn(ect)?)"
         r"""( +-[a-z]+)* +(userid=)?["']?[\w#]+/""",
     ),
     # A line of .pgpass.
-    Form((":543", ":643", ":*:"), r"\n[\w.*-]+:([56]43[0-9]|[*]):[\w*-]+:[\w*-]+:"),
-    Form(("authorization",), r"""authorization["']? *[:=] *["']?(basic|bearer|negotiate|ntlm|token) +"""),
+    SecretForm((":543", ":643", ":*:"), r"\n[\w.*-]+:([56]43[0-9]|[*]):[\w*-]+:[\w*-]+:"),
+    SecretForm(("authorization",), r"""authorization["']? *[:=] *["']?(basic|bearer|negotiate|ntlm|token) +"""),
     # Commands.
     _option("pcs fence_ hdbsql hdblcm sshpass", "-p *"),
     _option("mysql mariadb mariabackup xtrabackup", "-p"),
@@ -100,48 +100,48 @@ FORMS = (
     _option("ldapsearch ldapmodify ldapadd", "-w +"),
     _option("curl etcdctl", r"""(-u *|--user[ =])["']?[\w.@-]+:"""),
     _option("smbclient", r"-U *[^\s%]+%"),
-    Form(("ipmitool",), "user set password [0-9]+ +"),
+    SecretForm(("ipmitool",), "user set password [0-9]+ +"),
     # `hdbuserstore set KEY host:30013 SYSTEM SECRET`
-    Form(("hdbuserstore",), f"hdbuserstore +set +{_ARGUMENT * 3}"),
+    SecretForm(("hdbuserstore",), f"hdbuserstore +set +{_ARGUMENT * 3}"),
     # `net user ann SECRET`
-    Form(("net use",), rf"(net user +|[\s]/user:){_ARGUMENT}", unless="/"),
+    SecretForm(("net use",), rf"(net user +|[\s]/user:){_ARGUMENT}", unless="/"),
     # Db2: `connect to orders user ann using SECRET`
-    Form(("connect to",), f" user +{_ARGUMENT}using +"),
-    Form(("crm", "cibsecret", "hares"), rf" (set|-modify) +({_ARGUMENT})?{PASSWORD} +", unless=_REMARK_ON_PASSWORD),
-    Form(("pass",), rf"""{PASSWORD}(_in)?["']? +(-v|--?value|--parameter-value)[ =]+"""),
+    SecretForm(("connect to",), f" user +{_ARGUMENT}using +"),
+    SecretForm(("crm", "cibsecret", "hares"), rf" (set|-modify) +({_ARGUMENT})?{PASSWORD} +", unless=_REMARK_ON_PASSWORD),
+    SecretForm(("pass",), rf"""{PASSWORD}(_in)?["']? +(-v|--?value|--parameter-value)[ =]+"""),
     # `echo ann:SECRET | chpasswd`
-    Form(("chpasswd",), r"""echo +["']?[\w.-]+:"""),
-    Form(("passwd", "sudo -s"), "echo +(-[en] +)?", only_if="[^|]+[|] *((sudo +)?passwd|sudo -s)"),
+    SecretForm(("chpasswd",), r"""echo +["']?[\w.-]+:"""),
+    SecretForm(("passwd", "sudo -s"), "echo +(-[en] +)?", only_if="[^|]+[|] *((sudo +)?passwd|sudo -s)"),
     # PowerShell: `ConvertTo-SecureString "SECRET"`
-    Form(("securestring",), "convertto-securestring( +-(string|asplaintext|force))* +", unless="[-$(]"),
-    Form(("securestring",), r"[\s(=]", only_if="""("[^"]+"|'[^']+') *[|] *convertto-securestring"""),
-    Form(("networkcredential",), "networkcredential[(][^,()]+, *", only_if=_QUOTE),
-    Form(("-pass",), f"-{PASSWORD} +", only_if="-[a-z]+[0-9]"),
-    Form(("cookie:",), r"\ncookie: +", only_if=r"[\w-]+=", value=r"[^\r\n]+"),
+    SecretForm(("securestring",), "convertto-securestring( +-(string|asplaintext|force))* +", unless="[-$(]"),
+    SecretForm(("securestring",), r"[\s(=]", only_if="""("[^"]+"|'[^']+') *[|] *convertto-securestring"""),
+    SecretForm(("networkcredential",), "networkcredential[(][^,()]+, *", only_if=_QUOTE),
+    SecretForm(("-pass",), f"-{PASSWORD} +", only_if="-[a-z]+[0-9]"),
+    SecretForm(("cookie:",), r"\ncookie: +", only_if=r"[\w-]+=", value=r"[^\r\n]+"),
     # Pieces of XML that are cut or escaped, and the changes of a CIB in Pacemaker's log.
-    Form(("value=",), rf"""name=(\\?["']|&quot;)?[\w]*{PASSWORD}(\\?["']|&quot;)? +value="""),
-    Form(("@value=",), f"{PASSWORD}']: +@value="),
-    Form(("cdata",), rf"{PASSWORD}><!\[cdata\[", unless=r"\[secret", value=r"[^>\n]*[^]>\n]"),
+    SecretForm(("value=",), rf"""name=(\\?["']|&quot;)?[\w]*{PASSWORD}(\\?["']|&quot;)? +value="""),
+    SecretForm(("@value=",), f"{PASSWORD}']: +@value="),
+    SecretForm(("cdata",), rf"{PASSWORD}><!\[cdata\[", unless=r"\[secret", value=r"[^>\n]*[^]>\n]"),
     # Tables, Markdown, and YAML's anchors and tags.
-    Form(_PASSWORDS, rf"{PASSWORD}(:?</t[dh]> *<td>|:[*][*] +|[*][*]: +|( ?[.])+ *: +)", unless=_REMARK_ON_PASSWORD),
-    Form(_PASSWORDS, rf"{PASSWORD}: +", only_if=r"(&[\w-]+|!!str) [^\s]", value=r"[^\r\n]+"),
+    SecretForm(_PASSWORDS, rf"{PASSWORD}(:?</t[dh]> *<td>|:[*][*] +|[*][*]: +|( ?[.])+ *: +)", unless=_REMARK_ON_PASSWORD),
+    SecretForm(_PASSWORDS, rf"{PASSWORD}: +", only_if=r"(&[\w-]+|!!str) [^\s]", value=r"[^\r\n]+"),
     # Configuration files without a separator.
-    Form(
+    SecretForm(
         ("pass", "pw", "masterauth", "community"),
         r"(requirepass|masterauth|auth_pass|rootpw|bindpw|r[ow]community)[ \t]+",
         unless=f"[=:]|{SMALL_WORD} ",
     ),
     # iSCSI: `IncomingUser ann SECRET`
-    Form(("inguser",), rf"(incoming|outgoing)user +{_ARGUMENT}"),
-    Form(("auth",), r"""(stats auth|[\s]auth:) +["']?[\w.-]+:"""),
+    SecretForm(("inguser",), rf"(incoming|outgoing)user +{_ARGUMENT}"),
+    SecretForm(("auth",), r"""(stats auth|[\s]auth:) +["']?[\w.-]+:"""),
     # SQL.
-    Form(("identified",), r"identified( with [\w]+)? (by|as)( password| values)? +", only_if=_QUOTE),
-    Form(("create user", "alter user", "grant "), "identified by +", unless="(password|values) "),
-    Form(("identified by",), " replace +"),
-    Form(("sp_password",), "(sp_password +|, *)", only_if="n?'[^']+' *,"),
-    Form(("set password",), f"set password for {_ARGUMENT}= *", only_if=_QUOTE),
+    SecretForm(("identified",), r"identified( with [\w]+)? (by|as)( password| values)? +", only_if=_QUOTE),
+    SecretForm(("create user", "alter user", "grant "), "identified by +", unless="(password|values) "),
+    SecretForm(("identified by",), " replace +"),
+    SecretForm(("sp_password",), "(sp_password +|, *)", only_if="n?'[^']+' *,"),
+    SecretForm(("set password",), f"set password for {_ARGUMENT}= *", only_if=_QUOTE),
     # An unquoted value of several words, alone on its line.
-    Form(
+    SecretForm(
         _PASSWORDS,
         rf"\n[ \t]*[\w]*{PASSWORD}(:| =) +",
         only_if=rf"[a-z]+{_MORE_PARTS}\r?\n",
@@ -149,7 +149,7 @@ FORMS = (
         value=r"[^\r\n]+",
         is_prose=True,
     ),
-    Form(
+    SecretForm(
         _PASSWORDS,
         rf"\n +[\w]*{PASSWORD}: +",
         only_if=rf"[\w]{_PART}{_MORE_PARTS}\r?\n",
@@ -158,29 +158,29 @@ FORMS = (
         is_prose=True,
     ),
     # Only as a whole word: "senha" is also in "Eisenhart".
-    Form(_FOREIGN_WORDS, rf"""[\s"'(_.-]{_FOREIGN_LABEL}["']? ?[:=] *""", unless=_REMARK_ON_PASSWORD, is_prose=True),
+    SecretForm(_FOREIGN_WORDS, rf"""[\s"'(_.-]{_FOREIGN_LABEL}["']? ?[:=] *""", unless=_REMARK_ON_PASSWORD, is_prose=True),
     # Sentences.
-    Form(_PASSWORDS, f"{PASSWORD}{_WHOSE} (is|was|ist|lautet)( now| still)?:? +", unless=_REMARK_ON_PASSWORD, is_prose=True),
-    Form(
+    SecretForm(_PASSWORDS, f"{PASSWORD}{_WHOSE} (is|was|ist|lautet)( now| still)?:? +", unless=_REMARK_ON_PASSWORD, is_prose=True),
+    SecretForm(
         _PASSWORDS,
         rf"({PASSWORD}|[\s]pw)({_WHOSE}(:| [|]| ->?|( is| was)?( set| reset| changed)? to))?[ \t]+",
         only_if=_UNUSUAL,
         unless=_TECHNICAL,
         is_prose=True,
     ),
-    Form(("password(", "secret"), "(password[(]|secret +)", only_if=_QUOTE),
-    Form(
+    SecretForm(("password(", "secret"), "(password[(]|secret +)", only_if=_QUOTE),
+    SecretForm(
         ("secret", "token", "key", "community", "credential"),
         "((secret|token|(api|access|private|shared) key|community( string)?|credentials?) (is|was|are)|chap ?secret|api (key|token)) +",
         only_if=_UNUSUAL,
         unless=_TECHNICAL,
         is_prose=True,
     ),
-    Form(("community",), "(snmp community|community string)(:| is) +", unless=_REMARK_ON_PASSWORD, is_prose=True),
+    SecretForm(("community",), "(snmp community|community string)(:| is) +", unless=_REMARK_ON_PASSWORD, is_prose=True),
 )
 
 ACCOUNT_FORMS = (
-    Form(("://",), "://", only_if=f"{_IN_ADDRESS}@", value=r"[^:@]+"),
-    Form(("/[secret]@",), r"""[\s="']""", only_if=r"[\w]+/.secret.@", value="[^/]+"),
+    SecretForm(("://",), "://", only_if=f"{_IN_ADDRESS}@", value=r"[^:@]+"),
+    SecretForm(("/[secret]@",), r"""[\s="']""", only_if=r"[\w]+/.secret.@", value="[^/]+"),
 )
 """The user names in addresses."""

@@ -21,7 +21,7 @@ from functools import cache
 from typing import Any
 
 from supportable.redaction import settings
-from supportable.redaction.forms import ACCOUNT_FORMS, FORMS, Form
+from supportable.redaction.forms import ACCOUNT_FORMS, FORMS, SecretForm
 
 SECRET = "[secret]"  # noqa: S105 - a placeholder, not a secret
 ADDRESS = "[mail address]"
@@ -210,7 +210,7 @@ class Redactor:
             return f"<{name}{attributes}>{self._hide(content)}{end_tag}"
         return match[0]
 
-    def _redact_line(self, line: str, forms: Iterable[Form]) -> str:
+    def _redact_line(self, line: str, forms: Iterable[SecretForm]) -> str:
         """Apply the forms to one line, in their order. The name and version in a line of dpkg's list are kept."""
         line = f"\n{line}\n"
         package = _pattern(settings.PACKAGE_LINE).match(line)
@@ -223,7 +223,7 @@ class Redactor:
                 lower = _to_lower(line)
         return (kept + line)[1:-1]
 
-    def _find_form(self, form: Form, line: str, lower: str) -> Iterator[_Span]:
+    def _find_form(self, form: SecretForm, line: str, lower: str) -> Iterator[_Span]:
         """Yield the start and end of each secret of one form. `lower` is the line in lower case."""
         searched, position = lower, 0
         # The case of an option matters (`-p`, `-P`), and it counts only after the name of its command.

@@ -16,7 +16,7 @@ from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD
 from supportable.facts.fields import FIELDS
 from supportable.policy.engine.documents import MissingDocument
 from supportable.reference.fields import stems_in
-from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue, may_be_for
+from supportable.reference.rule_catalogue import CatalogueEntry, NamedProduct, RuleCatalogue, singles_out
 from supportable.search.query import query_of
 from supportable.search.scope import is_specific
 
@@ -44,7 +44,7 @@ class Coverage(NamedTuple):
         return f"<Coverage subjects={len(self.subjects)} gaps={len(self.gaps)}>"
 
 
-def coverage_of(catalogue: RuleCatalogue, product: Product | None = None, about: str = "") -> Coverage:
+def coverage_of(catalogue: RuleCatalogue, product: NamedProduct | None = None, about: str = "") -> Coverage:
     """Return the coverage of a product or vendor, or of all of them; with `about`, only the gaps that have one of these words."""
     by_pack: dict[str, list[CatalogueEntry]] = {}
     for entry in catalogue.values():
@@ -60,7 +60,7 @@ def coverage_of(catalogue: RuleCatalogue, product: Product | None = None, about:
     return Coverage(subjects, releases, tuple(dict.fromkeys(gap.text for gap in gaps)))
 
 
-def _gaps_for(product: Product | None, rules: Sequence[CatalogueEntry], catalogue: RuleCatalogue) -> list[MissingDocument]:
+def _gaps_for(product: NamedProduct | None, rules: Sequence[CatalogueEntry], catalogue: RuleCatalogue) -> list[MissingDocument]:
     """Return the gaps of all packs that concern a product, beginning with the packs that hold its `rules`."""
     packs = {entry.pack.id: entry.pack for entry in (*rules, *catalogue.values())}
     rule_ids = {entry.clause.id for entry in rules}
@@ -96,12 +96,12 @@ def _summarise_pack(rules: Sequence[CatalogueEntry]) -> Subject:
     return Subject(pack.issuer, pack.subject, len(rules), len(documents), span, undated, retrieved)
 
 
-def _describe_releases(rules: Sequence[CatalogueEntry], product: Product) -> str:
+def _describe_releases(rules: Sequence[CatalogueEntry], product: NamedProduct) -> str:
     """Return the first and last release that the rules name, for each series of releases of an application or operating system."""
     field = WORKLOAD_RELEASE if WORKLOAD_PRODUCT in product.values else OS_RELEASE
     named_releases: set[str] = set()
     for rule in rules:
-        releases = rule.entry.scope.get(field, ())
+        releases = rule.indexed.scope.get(field, ())
         if releases and is_specific(field, releases):
             named_releases.update(releases)
     if field == OS_RELEASE or field in product.values:
@@ -114,7 +114,7 @@ def _describe_releases(rules: Sequence[CatalogueEntry], product: Product) -> str
     return "; ".join(ranges)
 
 
-def _is_about(gap: MissingDocument, product: Product, rule_ids: set[str]) -> bool:
+def _is_about(gap: MissingDocument, product: NamedProduct, rule_ids: set[str]) -> bool:
     """Return whether a missing document names the product or would complete one of its rules, and is not for another product."""
     conditions = [condition for _, condition in gap.about]
     for condition in conditions:
@@ -122,6 +122,6 @@ def _is_about(gap: MissingDocument, product: Product, rule_ids: set[str]) -> boo
             return False
     for condition in conditions:
         tests = [part for part in walk(condition) if isinstance(part, Is | Order | Present)]
-        if any(may_be_for(test, product) for test in tests):
+        if any(singles_out(test, product) for test in tests):
             return True
     return not rule_ids.isdisjoint(gap.clauses)

@@ -21,7 +21,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS, Field
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.tokens import stem_of
-from supportable.reference.rule_catalogue import Product, RuleCatalogue
+from supportable.reference.rule_catalogue import NamedProduct, RuleCatalogue
 from supportable.search.query import search_word_list, words_of
 from supportable.search.scope import SCOPE_FIELDS
 
@@ -52,7 +52,9 @@ class FoundField(NamedTuple):
         return f"<FoundField {self.name}: {self.kind}>"
 
 
-def fields_for(words: str, catalogue: RuleCatalogue, closest: Sequence[Rule], product: Product | None, *, limit: int) -> list[FoundField]:
+def find_fields(
+    words: str, catalogue: RuleCatalogue, closest: Sequence[Rule], product: NamedProduct | None, *, limit: int
+) -> list[FoundField]:
     """Return the fields and topics for some words; `closest` are the rules that search finds for them."""
     stems = stems_in(words)
     scores = _keyword_scores(stems)

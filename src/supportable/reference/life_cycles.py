@@ -34,7 +34,7 @@ SOON = timedelta(days=365)
 _ALWAYS_SHOWN = 5
 
 
-class Period(NamedTuple):
+class LaterPeriod(NamedTuple):
     """A period after regular support: its name, its last date (`None` if not announced), and whether it must be bought."""
 
     name: str
@@ -42,7 +42,7 @@ class Period(NamedTuple):
     bought: bool
 
 
-class Release(NamedTuple):
+class ReleaseDates(NamedTuple):
     """One row of a life cycle. `until` is the last day of regular support, or `None` if that is not known; `periods` follow it.
 
     `facts` describe one installation of the release, unless it is known only by its `version`, such as 9.1.
@@ -52,7 +52,7 @@ class Release(NamedTuple):
     facts: Mapping[str, Value]
     released_on: str | None
     until: str | None
-    periods: tuple[Period, ...]
+    periods: tuple[LaterPeriod, ...]
     version: str = ""
 
     def state(self, day: str) -> tuple[str, str]:
@@ -69,7 +69,7 @@ class Release(NamedTuple):
         return ENDED, ""
 
 
-class LifeCycle(NamedTuple):
+class ProductLifeCycle(NamedTuple):
     """The releases of one product, the newest first; `offers` are the clauses about what can be bought."""
 
     product: str
@@ -77,7 +77,7 @@ class LifeCycle(NamedTuple):
     issuer: str
     documents: tuple[str, ...]
     offers: tuple[str, ...]
-    releases: tuple[Release, ...]
+    releases: tuple[ReleaseDates, ...]
 
     @property
     def has_release_dates(self) -> bool:
@@ -90,7 +90,7 @@ class LifeCycle(NamedTuple):
             names += [period.name for period in release.periods if period.bought == bought]
         return list(dict.fromkeys(names))
 
-    def split(self, day: str) -> tuple[list[Release], list[Release]]:
+    def split(self, day: str) -> tuple[list[ReleaseDates], list[ReleaseDates]]:
         """Split the releases into the relevant ones on a date (the newest few and all with a future end) and the older ones."""
         count = _ALWAYS_SHOWN
         for number, release in enumerate(self.releases, 1):
@@ -121,9 +121,9 @@ class _OfferRow(NamedTuple):
     row: Row
 
 
-def life_cycles_in(packs: Sequence[Pack]) -> list[LifeCycle]:
+def life_cycles_in(packs: Sequence[Pack]) -> list[ProductLifeCycle]:
     """Return the life cycles in the order of the products' names."""
-    cycles: list[LifeCycle] = []
+    cycles: list[ProductLifeCycle] = []
     for pack in packs:
         if pack.life_cycle:
             cycles += _life_cycles_of_pack(pack)
@@ -135,10 +135,10 @@ def life_cycles_in(packs: Sequence[Pack]) -> list[LifeCycle]:
     return sorted(cycles, key=lambda cycle: cycle.product.casefold())
 
 
-def _life_cycles_of_pack(pack: Pack) -> Iterator[LifeCycle]:
+def _life_cycles_of_pack(pack: Pack) -> Iterator[ProductLifeCycle]:
     if not any(clause.life_cycle for clause in pack.clauses):
         return
-    tables = {matrix.id: [row for row in matrix.rows if row.listed and is_current(row)] for matrix in pack.matrices}
+    tables = {matrix.id: [row for row in matrix.rows if row.listed and is_current_row(row)] for matrix in pack.matrices}
     unreleased_rows: list[Row] = []
     offer_rows: list[_OfferRow] = []
     for table, (role, offer) in table_roles(pack).items():
@@ -154,7 +154,7 @@ def _life_cycles_of_pack(pack: Pack) -> Iterator[LifeCycle]:
             documents += [end.clause.citation.document for end in release_ends]
         releases.sort(key=_release_order, reverse=True)
         offers = _offer_clauses(pack, releases, offer_rows)
-        yield LifeCycle(product, pack.id, pack.issuer, tuple(dict.fromkeys(documents)), offers, tuple(releases))
+        yield ProductLifeCycle(product, pack.id, pack.issuer, tuple(dict.fromkeys(documents)), offers, tuple(releases))
 
 
 def _group_prevailing(ends: Sequence[_EndRow]) -> dict[str, dict[str, list[_EndRow]]]:
@@ -168,7 +168,7 @@ def _group_prevailing(ends: Sequence[_EndRow]) -> dict[str, dict[str, list[_EndR
     return products
 
 
-def _offer_clauses(pack: Pack, releases: Sequence[Release], offer_rows: Sequence[_OfferRow]) -> tuple[str, ...]:
+def _offer_clauses(pack: Pack, releases: Sequence[ReleaseDates], offer_rows: Sequence[_OfferRow]) -> tuple[str, ...]:
     """Return the clauses that offer an extension for any of these releases."""
     tables = set()
     for _, table, row in offer_rows:
@@ -178,7 +178,7 @@ def _offer_clauses(pack: Pack, releases: Sequence[Release], offer_rows: Sequence
     return tuple(clause.id for clause in offers if tables.intersection(matrices_read(clause)))
 
 
-def is_current(row: Row) -> bool:
+def is_current_row(row: Row) -> bool:
     """Return whether a row still counts; a withdrawn row is kept only for checks of past dates."""
     return not row.dates.withdrawn
 
@@ -246,7 +246,7 @@ def _release_key(end: _EndRow) -> tuple[str, Value]:
     return end.product, end.facts.get(OS_RELEASE) or end.facts.get(WORKLOAD_RELEASE) or end.name
 
 
-def _fits(row: Row, release: _EndRow | Release) -> bool:
+def _fits(row: Row, release: _EndRow | ReleaseDates) -> bool:
     """Return whether a row of another table, such as that of a paid extension, is for a release."""
     cells = [cell for cell in row.cells if cell is not None]
     facts = release.facts
@@ -255,7 +255,7 @@ def _fits(row: Row, release: _EndRow | Release) -> bool:
     return all(cell.field in facts and holds(cell, facts[cell.field]) is TRUE for cell in cells)
 
 
-def _release_from_ends(ends: Sequence[_EndRow], unreleased_rows: Sequence[Row], offer_rows: Sequence[_OfferRow]) -> Release:
+def _release_from_ends(ends: Sequence[_EndRow], unreleased_rows: Sequence[Row], offer_rows: Sequence[_OfferRow]) -> ReleaseDates:
     """Combine the ends of one release. The earliest ends regular support; a later one ends the reduced support that follows."""
     earliest_first = sorted(ends, key=lambda end: end.until or NO_DATE)
     first = earliest_first[0]
@@ -264,17 +264,17 @@ def _release_from_ends(ends: Sequence[_EndRow], unreleased_rows: Sequence[Row], 
         # Some support remains after the first end, unless the final one is on the same day.
         final = next((end.until for end in earliest_first if end.tier.level is Level.UNSUPPORTED), None)
         if final is None or final != first.until:
-            periods.append(Period(first.tier.label, final, bought=False))
-    return Release(first.name, first.facts, _released_on(first, unreleased_rows), first.until, tuple(periods), first.version)
+            periods.append(LaterPeriod(first.tier.label, final, bought=False))
+    return ReleaseDates(first.name, first.facts, _released_on(first, unreleased_rows), first.until, tuple(periods), first.version)
 
 
-def _paid_periods(end: _EndRow, offer_rows: Sequence[_OfferRow]) -> Iterator[Period]:
+def _paid_periods(end: _EndRow, offer_rows: Sequence[_OfferRow]) -> Iterator[LaterPeriod]:
     last_days: dict[str, str] = {}
     for offer, _, row in offer_rows:
         if _fits(row, end):
             last_days[offer] = max(last_days.get(offer, ""), row.dates.until or NO_DATE)
     for offer, until in sorted(last_days.items(), key=lambda pair: pair[1]):
-        yield Period(offer, None if until == NO_DATE else until, bought=True)
+        yield LaterPeriod(offer, None if until == NO_DATE else until, bought=True)
 
 
 def _released_on(end: _EndRow, unreleased_rows: Sequence[Row]) -> str | None:
@@ -290,7 +290,7 @@ def _released_on(end: _EndRow, unreleased_rows: Sequence[Row]) -> str | None:
     return next_date(max(last_days)) if last_days else None
 
 
-def _release_order(release: Release) -> tuple[object, ...]:
+def _release_order(release: ReleaseDates) -> tuple[object, ...]:
     """Return a key that sorts the releases of one product from old to new."""
     facts = release.facts
     field = release_field(facts)

@@ -20,15 +20,15 @@ from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.engine.topics import topic_clauses
-from supportable.reference.rule_catalogue import Product
+from supportable.reference.rule_catalogue import NamedProduct
 
 
 class ReleasePair(NamedTuple):
     """Two releases of one product, and the field that both are values of."""
 
     field: str
-    older: Product
-    newer: Product
+    older: NamedProduct
+    newer: NamedProduct
 
     @property
     def older_release(self) -> Value:
@@ -39,11 +39,11 @@ class PairRule(NamedTuple):
     """A rule on a pair. `subject` says in words what it is about; `met` is `None` if that depends on more than the releases."""
 
     rule_id: str
-    point: str
+    subject: str
     met: bool | None
 
 
-def are_one_product(products: Sequence[Product]) -> bool:
+def are_one_product(products: Sequence[NamedProduct]) -> bool:
     """Return whether two names mean the same product, in two releases or in two updates of one release."""
     if len(products) != 2:
         return False
@@ -52,7 +52,7 @@ def are_one_product(products: Sequence[Product]) -> bool:
     return is_same_release or pair_of(products) is not None
 
 
-def pair_of(products: Sequence[Product]) -> ReleasePair | None:
+def pair_of(products: Sequence[NamedProduct]) -> ReleasePair | None:
     """Return the two products as a pair, if they name two releases of one series."""
     for field in (WORKLOAD_RELEASE, OS_RELEASE):
         releases = [product.values[field][0] for product in products if len(product.values.get(field, ())) == 1]

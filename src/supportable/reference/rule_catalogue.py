@@ -30,7 +30,7 @@ class CatalogueEntry(NamedTuple):
 
     clause: Clause
     pack: Pack
-    entry: IndexedRule
+    indexed: IndexedRule
     topic_rules: tuple[TopicRule, ...]
     fields: tuple[str, ...]
 
@@ -38,7 +38,7 @@ class CatalogueEntry(NamedTuple):
 RuleCatalogue = Mapping[str, CatalogueEntry]
 
 
-def catalogue_of(packs: Sequence[Pack], index: Index) -> RuleCatalogue:
+def build_catalogue(packs: Sequence[Pack], index: Index) -> RuleCatalogue:
     """Return the clauses of whole packs by id."""
     numbers = index.numbers(clause.id for pack in packs for clause in pack.clauses)
     entries = {entry.rule.clause: entry for entry in index.entries(numbers).values()}
@@ -54,7 +54,7 @@ def catalogue_of(packs: Sequence[Pack], index: Index) -> RuleCatalogue:
     return catalogue
 
 
-class Product(NamedTuple):
+class NamedProduct(NamedTuple):
     """A vendor, or the `values` by field that a product name may mean; a name without a release stands for every release."""
 
     values: Mapping[str, tuple[Value, ...]]
@@ -75,11 +75,11 @@ class Product(NamedTuple):
         """Return whether a rule is written for this product, or by this vendor."""
         if self.issuer:
             return entry.pack.issuer == self.issuer
-        fit = compare_scope(entry.entry.scope, self.names)
+        fit = compare_scope(entry.indexed.scope, self.names)
         return bool(fit.matched_fields) and fit.applies is not False
 
 
-def product_called(text: str, catalogue: RuleCatalogue) -> Product:
+def find_named_product(text: str, catalogue: RuleCatalogue) -> NamedProduct:
     """Return the product, with its release if any, or the vendor that words name; raise `UsageError` with the nearest names."""
     issuers = {entry.pack.issuer for entry in catalogue.values()}
     parsed = parse_names(text)
@@ -94,10 +94,10 @@ def product_called(text: str, catalogue: RuleCatalogue) -> Product:
     has_unknown_words = bool(parsed.unread_spans)
     is_product_name = bool(parsed.mentions) and not has_unknown_words
     if issuer in issuers and not is_product_name:
-        return Product({}, issuer)
+        return NamedProduct({}, issuer)
     if not values or has_unknown_words:
         raise _unknown_product_error(text, values, issuers)
-    return Product(values)
+    return NamedProduct(values)
 
 
 def _values_by_field(meanings: Sequence[Mapping[str, Value | Absence]]) -> dict[str, tuple[Value, ...]]:
@@ -124,7 +124,7 @@ def _unknown_product_error(text: str, recognised_values: Mapping[str, Collection
     return UsageError(f"`{text}` is not a product or vendor with its own rules", hint=f"{hint}{_SEARCH_HINT}")
 
 
-def may_be_for(test: Is | Order | Present, product: Product) -> bool:
+def singles_out(test: Is | Order | Present, product: NamedProduct) -> bool:
     """Return whether a test singles out the product. One that more than half of a field's named values pass does not."""
     field = FIELDS[test.field]
     if not product.meets(test):

@@ -19,8 +19,8 @@ from supportable.pages.words import source_age_in_words
 from supportable.policy.engine.clauses import TopicRule, matrices_read
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.question import PolicyQuery
-from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue
-from supportable.reference.versions import rows_of
+from supportable.reference.rule_catalogue import CatalogueEntry, NamedProduct, RuleCatalogue
+from supportable.reference.versions import describe_rows
 from supportable.search.query import SearchQuery
 from supportable.search.ranking import complete_for_query
 from supportable.verdict.words import CONFIDENCE_WORDS
@@ -50,16 +50,16 @@ class RuleDetails(NamedTuple):
         return f"<RuleDetails {self.rule.clause}>"
 
 
-def rule_details(rule_id: str, catalogue: RuleCatalogue, question: PolicyQuery, product: Product | None = None) -> RuleDetails:
+def rule_details(rule_id: str, catalogue: RuleCatalogue, question: PolicyQuery, product: NamedProduct | None = None) -> RuleDetails:
     """Return a rule, with the rows about a product alone if one is given; raise `UsageError` with the nearest id."""
     entry = catalogue.get(rule_id) or _by_topic_rule(rule_id, catalogue)
     clause, pack = entry.clause, entry.pack
     document = pack.document(clause.citation.document)
     product_names = product.names if product else {}
     query_without_words = SearchQuery(text="", words=(), name_words=(), synonyms=(), pairs=(), named_values=product_names, name_terms=())
-    rule = complete_for_query(entry.entry, query_without_words, question)
+    rule = complete_for_query(entry.indexed, query_without_words, question)
     tables = [matrix for matrix in pack.matrices if matrix.id in matrices_read(clause)]
-    rows = rows_of(tables, [product] if product else [], question)
+    rows = describe_rows(tables, [product] if product else [], question)
     notes = rule.notes
     if document.replaced:
         notes += (f"the vendor replaced this text on {document.replaced}; the new one could not be read",)

@@ -25,7 +25,7 @@ from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.question import PolicyQuery
 from supportable.reference.release_pairs import ReleasePair, are_one_product, pair_of, rules_on_pair
-from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue, may_be_for
+from supportable.reference.rule_catalogue import CatalogueEntry, NamedProduct, RuleCatalogue, singles_out
 from supportable.search.entries import table_row
 from supportable.search.scope import compare_scope
 
@@ -56,7 +56,9 @@ class Versions(NamedTuple):
         return f"<Versions life_cycle={len(self.life_cycle)} compatibility={len(self.compatibility)}>"
 
 
-def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Sequence[Compiled], question: PolicyQuery) -> Versions:
+def look_up_versions(
+    products: Sequence[NamedProduct], catalogue: RuleCatalogue, packs: Sequence[Compiled], question: PolicyQuery
+) -> Versions:
     """Return the rules on the releases of one product, or on two together. `packs` hold the rules that are in effect on the date."""
     if not all(product.values for product in products):
         raise UsageError("versions are looked up for a product, not for a vendor", hint="`supportable policy show` lists its subjects")
@@ -67,7 +69,7 @@ def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Se
     life_cycle_rules, compatibility_rules = [], []
     for clause, pack, matrices in _clauses_on_releases(packs, catalogue):
         entry = catalogue[clause.id]
-        fit = compare_scope(entry.entry.scope, names)
+        fit = compare_scope(entry.indexed.scope, names)
         if fit.applies is False:
             continue
         subject_products = [product for product in products if _is_about(entry, product)]
@@ -89,7 +91,7 @@ def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Se
         is_decisive = version_rule.unlisted or (met is not None and _requires_a_release(clause, subject_products))
         if has_rows or (is_decisive and not fit.unnamed_fields):
             # Rules for a feature or a product that nobody named come last, and so do those about more than releases.
-            unnamed_count = len(entry.entry.features) + len(fit.unnamed_fields)
+            unnamed_count = len(entry.indexed.features) + len(fit.unnamed_fields)
             further_fields = set(fields_in(clause.requires, pack.matrices)) - names.keys() - {"nodes"}
             other_field_count = sum(not _is_release(field) for field in further_fields)
             compatibility_rules.append(_Ranked((unnamed_count, not has_rows, other_field_count), version_rule))
@@ -119,11 +121,13 @@ def _clauses_on_releases(packs: Sequence[Compiled], catalogue: RuleCatalogue) ->
                 yield clause, pack, matrices
 
 
-def _versions_of_pair(products: Sequence[Product], catalogue: RuleCatalogue, packs: Sequence[Compiled], question: PolicyQuery) -> Versions:
+def _versions_of_pair(
+    products: Sequence[NamedProduct], catalogue: RuleCatalogue, packs: Sequence[Compiled], question: PolicyQuery
+) -> Versions:
     """Return the life cycles of two releases of one product, and the rules on both together."""
     life_cycles: list[VersionRule] = []
     for product in products:
-        life_cycles += versions_of([product], catalogue, packs, question).life_cycle
+        life_cycles += look_up_versions([product], catalogue, packs, question).life_cycle
     pair = pair_of(products)
     together = tuple(_pair_rules(pair, catalogue, packs)) if pair else ()
     return Versions(tuple(dict.fromkeys(life_cycles)), together)
@@ -132,13 +136,13 @@ def _versions_of_pair(products: Sequence[Product], catalogue: RuleCatalogue, pac
 def _pair_rules(pair: ReleasePair, catalogue: RuleCatalogue, packs: Sequence[Compiled]) -> Iterator[VersionRule]:
     """Yield the rules on two releases of one product that are written for it, and for no application that nobody named."""
     for pair_rule in rules_on_pair(pair, _deployment([pair.newer]), [compiled.pack for compiled in packs]):
-        entry = catalogue[pair_rule.rule_id].entry
+        entry = catalogue[pair_rule.rule_id].indexed
         if compare_scope(entry.scope, pair.newer.names).applies:
-            yield VersionRule(entry.rule, pair_rule.met, point=pair_rule.point)
+            yield VersionRule(entry.rule, pair_rule.met, point=pair_rule.subject)
 
 
-def rows_of(
-    matrices: Sequence[Matrix], products: Sequence[Product], question: PolicyQuery, *, naming: Sequence[Product] | None = None
+def describe_rows(
+    matrices: Sequence[Matrix], products: Sequence[NamedProduct], question: PolicyQuery, *, naming: Sequence[NamedProduct] | None = None
 ) -> tuple[str, ...]:
     """Return in words the rows of some tables that none of the products contradicts: current ones first, then the most recently ended.
 
@@ -156,7 +160,7 @@ def rows_of(
     return tuple(dict.fromkeys(text for _, text in dated_rows if text))
 
 
-def _is_row_for(row: Row, products: Sequence[Product], naming: Sequence[Product] | None) -> bool:
+def _is_row_for(row: Row, products: Sequence[NamedProduct], naming: Sequence[NamedProduct] | None) -> bool:
     cells = [cell for cell in row.cells if cell is not None]
     # `True` if a cell names a product, `False` if it excludes one, and `None` if it is about something else.
     meets = {product.meets(cell) for cell in cells for product in products}
@@ -176,7 +180,7 @@ def _sort_by_rank(ranked_rules: Sequence[_Ranked]) -> tuple[VersionRule, ...]:
     return tuple(entry.shown for entry in ordered)
 
 
-def _version_rule(entry: CatalogueEntry, products: Sequence[Product], question: PolicyQuery, *, met: bool | None) -> VersionRule:
+def _version_rule(entry: CatalogueEntry, products: Sequence[NamedProduct], question: PolicyQuery, *, met: bool | None) -> VersionRule:
     """Return a rule with its rows for the products. If it requires a row and none has their combination, return the nearest rows."""
     clause = entry.clause
     # A table in `applies` only says whom a requirement is for.
@@ -185,20 +189,20 @@ def _version_rule(entry: CatalogueEntry, products: Sequence[Product], question: 
     tables = [matrix for matrix in entry.pack.matrices if matrix.id in matrix_ids]
     if clause.life_cycle:
         tables = [matrix for matrix in tables if _is_life_cycle_table_for(matrix, named_fields)]
-        rows = rows_of(tables, products, question)
+        rows = describe_rows(tables, products, question)
     else:
         tables = [matrix for matrix in tables if not named_fields.isdisjoint(matrix.columns) and any(map(_is_release, matrix.columns))]
         # A row need not name the product that the whole rule is written for.
         beyond_scope = [product for product in products if not product.is_subject_of(entry)]
-        rows = rows_of(tables, products, question, naming=beyond_scope)
+        rows = describe_rows(tables, products, question, naming=beyond_scope)
     must_be_listed = tables and clause.kind == "requirement" and tables[0].unlisted is not TRUE
-    if not must_be_listed or rows_of(tables, products, question):
-        return VersionRule(entry.entry.rule._replace(rows=rows), met)
+    if not must_be_listed or describe_rows(tables, products, question):
+        return VersionRule(entry.indexed.rule._replace(rows=rows), met)
     # Of two products, the one with fewer rows of its own has the nearer ones.
-    rows_by_product = [rows_of(tables, [product], question, naming=[product]) for product in products]
+    rows_by_product = [describe_rows(tables, [product], question, naming=[product]) for product in products]
     rows_by_product.sort(key=len)
     nearest = tuple(dict.fromkeys(chain(*rows_by_product))) if all(rows_by_product) else ()
-    return VersionRule(entry.entry.rule._replace(rows=nearest), met, _UNLISTED[tables[0].unlisted])
+    return VersionRule(entry.indexed.rule._replace(rows=nearest), met, _UNLISTED[tables[0].unlisted])
 
 
 def _is_life_cycle_table_for(matrix: Matrix, named_fields: set[str]) -> bool:
@@ -207,7 +211,7 @@ def _is_life_cycle_table_for(matrix: Matrix, named_fields: set[str]) -> bool:
     return not groups or any(field.rpartition(".")[0] in groups for field in named_fields)
 
 
-def _has_release(product: Product) -> bool:
+def _has_release(product: NamedProduct) -> bool:
     return any(_is_release(field) and len(values) == 1 for field, values in product.values.items())
 
 
@@ -215,19 +219,19 @@ def _is_release(field: str) -> bool:
     return field in FIELDS and (FIELDS[field].kind == "version" or field.endswith(("release", "service_pack", "cumulative_update")))
 
 
-def _requires_a_release(clause: Clause, products: Sequence[Product]) -> bool:
+def _requires_a_release(clause: Clause, products: Sequence[NamedProduct]) -> bool:
     condition = clause.requires or clause.applies
     fields = {test.field for test in walk(condition) if isinstance(test, Is | Order)}
     releases = set(filter(_is_release, fields))
     return any(not releases.isdisjoint(product.values) for product in products)
 
 
-def _is_about(entry: CatalogueEntry, product: Product) -> bool:
+def _is_about(entry: CatalogueEntry, product: NamedProduct) -> bool:
     """Whether a rule is written for the product, or asks which release of its kind there is."""
     if product.is_subject_of(entry):
         return True
     if entry.clause.life_cycle:
-        return any(may_be_for(test, product) for test in _table_cells(entry) if FIELDS[test.field].kind == "name")
+        return any(singles_out(test, product) for test in _table_cells(entry) if FIELDS[test.field].kind == "name")
     required = fields_in(entry.clause.requires, entry.pack.matrices)
     return any(field in required and FIELDS[field].kind == "name" for field in product.values)
 
@@ -240,7 +244,7 @@ def _table_cells(entry: CatalogueEntry) -> Iterator[Is | Order]:
                 yield from (cell for cell in row.cells if isinstance(cell, Is | Order))
 
 
-def _deployment(products: Sequence[Product]) -> Deployment:
+def _deployment(products: Sequence[NamedProduct]) -> Deployment:
     """Return a deployment with the facts that are certain for these products, for evaluating conditions."""
     facts: dict[str, Fact] = {}
     for product in products:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.html_parts import ANSWER_NAMES
 from supportable.answer.output.servers import servers_of
-from supportable.pages.html import page
+from supportable.pages.html import render_html_page
 from supportable.policy.engine.clauses import Level
 from supportable.report.content import STRICT_TITLE, build_report
 from supportable.report.record import build_appendix
@@ -28,7 +28,7 @@ def render(judgement: Judgement, full: bool = False) -> str:
     answer = judgement.answer
     content = build_report(judgement, by_vendor=full or answer is None)
     servers = servers_of(judgement.deployment) if answer is not None else None
-    return page(
+    return render_html_page(
         "report/page.html.jinja",
         page=content,
         record=build_appendix(judgement, answer, content) if answer is not None else None,

@@ -27,7 +27,7 @@ from supportable.answer.output.rule_text import STANCES, scope_of, source_of
 from supportable.answer.output.stack_words import RowText, describe_stack, is_unchecked_component
 from supportable.answer.status import VERDICT
 from supportable.evidence.names import issuer_name
-from supportable.pages.words import Piece, capitalised, counted, day_in_words, pieces, printable
+from supportable.pages.words import Piece, capitalised, counted, day_in_words, printable, split_code
 from supportable.report.content import build_report
 from supportable.report.content_parts import ClauseReason, DetailedReport, FactLine, IssuerReport, MissingFact
 from supportable.report.system_rows import SystemRow, describe_urgency
@@ -99,7 +99,7 @@ def prose(text: str) -> str:
 
 def _split_code(text: str) -> Iterator[Piece]:
     """Split a text into prose and code. Code is what stands between backticks, and what GitHub would link."""
-    for piece in pieces(text):
+    for piece in split_code(text):
         if piece.code:
             yield piece
             continue

@@ -21,7 +21,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.policy.engine.clauses import Pack, matrices_read
 from supportable.policy.engine.topics import with_all_topics
-from supportable.reference.life_cycles import LifeCycle, Release, is_current, life_cycles_in, table_roles
+from supportable.reference.life_cycles import ProductLifeCycle, ReleaseDates, is_current_row, life_cycles_in, table_roles
 
 _PRODUCT_AND_OS_FIELDS = ("workload.", "nodes.os.")
 FILLERS = frozenset(
@@ -38,7 +38,7 @@ class Policies(NamedTuple):
     packs: dict[str, dict[str, Any]]
     tables: list[dict[str, Any]]
     pack_of: dict[str, str]
-    life_cycles: list[LifeCycle]
+    life_cycles: list[ProductLifeCycle]
 
     def clause(self, name: str) -> dict[str, Any]:
         """Return a clause or topic clause; its id must be in `pack_of`."""
@@ -68,7 +68,7 @@ def _searchable_table(pack: Pack, matrix: Matrix, table: dict[str, Any]) -> dict
     texts_of_all_rows = [re.sub(r"\d+", "", text) for text in headings]
     rows = []
     for row, plain_row in zip(matrix.rows, table["rows"], strict=True):
-        if is_current(row):
+        if is_current_row(row):
             texts = (*texts_of_all_rows, *_texts_of_row(row, plain_row, pack.subject))
             rows.append({**plain_row, "phrases": _as_phrases(texts)})
     clauses_using_it = [clause for clause in pack.clauses if matrix.id in matrices_read(clause)]
@@ -151,7 +151,7 @@ def rows_found(policies: Policies, words: str) -> list[dict[str, Any]]:
     return matching
 
 
-def phrases_of(cycle: LifeCycle) -> dict[str, list[str]]:
+def phrases_of(cycle: ProductLifeCycle) -> dict[str, list[str]]:
     """Return the phrases that find each release of a life cycle, by its name."""
     phrases = {}
     for release in cycle.releases:
@@ -161,7 +161,7 @@ def phrases_of(cycle: LifeCycle) -> dict[str, list[str]]:
     return phrases
 
 
-def releases_found(policies: Policies, words: str) -> list[tuple[LifeCycle, list[Release]]]:
+def releases_found(policies: Policies, words: str) -> list[tuple[ProductLifeCycle, list[ReleaseDates]]]:
     """Return the life cycles, each with the releases that match a search. An empty search matches all."""
     terms, matching = _search_terms(words), []
     for cycle in policies.life_cycles:

@@ -10,7 +10,7 @@ from typing import Any
 
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import summarise_files_read
-from supportable.pages.html import page
+from supportable.pages.html import render_html_page
 from supportable.pages.parts import FILTERS
 from supportable.pages.words import day_in_words
 from supportable.timeline.answers import AnswerTimeline
@@ -45,7 +45,7 @@ def render(over_time: AnswerTimeline, *, full: bool = False, past: bool = False)
     # The chart has one lane for each level. Its label is in the middle.
     lane_labels = [(word, f"{(100 * number + 50) / len(LANES):.3f}%") for number, word in enumerate(LANES)]
     lane_edges = [f"{100 * number / len(LANES):.3f}%" for number in range(1, len(LANES))]
-    return page(
+    return render_html_page(
         "timeline/page.html.jinja",
         {**FILTERS, **_TIMELINE_FILTERS},
         found=timeline,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.evidence.names import issuer_name
-from supportable.pages.calendar import Calendar, Entry, write_calendar
+from supportable.pages.calendar import Calendar, CalendarEntry, write_calendar
 from supportable.pages.words import printable
 from supportable.timeline.answers import AnswerTimeline
 from supportable.timeline.period_text import describe_periods
@@ -18,8 +18,8 @@ def render(over_time: AnswerTimeline, *, full: bool = False) -> str:
     """Return the calendar. Without changes it has one journal entry that says so."""
     name, scope = over_time.reading.deployment.name, over_time.scope
 
-    def entry(day: str, title: str, lines: list[str]) -> Entry:
-        return Entry(f"{name}\0{day}", day, f"{printable(name)} - {title}", "\n".join(lines))
+    def entry(day: str, title: str, lines: list[str]) -> CalendarEntry:
+        return CalendarEntry(f"{name}\0{day}", day, f"{printable(name)} - {title}", "\n".join(lines))
 
     changes = _list_level_changes(over_time.strict) if full or not over_time.periods else _list_answer_changes(over_time)
     note = entry(scope.as_of, "no known changes", [f"The support status does not change in the requested period; {MAY_CHANGE}."])

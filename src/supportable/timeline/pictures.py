@@ -11,7 +11,7 @@ from datetime import date
 from typing import NamedTuple
 
 from supportable.facts.dates import add_days, next_date
-from supportable.pages.pictures import Label, axis, percent, written
+from supportable.pages.pictures import ChartLabel, axis, format_percent, percent
 from supportable.timeline.words import name_state
 from supportable.verdict.judge import Verdict
 from supportable.verdict.spans import IssuerTimeline, Timeline
@@ -45,7 +45,7 @@ class TimelineChart(NamedTuple):
 
     bands: tuple[Band, ...]
     marks: tuple[Mark, ...]
-    days: tuple[Label, ...]
+    days: tuple[ChartLabel, ...]
     now: str
     last: str
 
@@ -94,13 +94,13 @@ def draw_chart(stretches: Sequence[Stretch], timeline: Timeline, last_known: str
                 right = position_of(min(next_date(end), next_date(last)))
                 bands.append(_band(stretch, left, right, is_after_last_known))
     marks = _place_marks([position_of(stretch.first or first) for stretch in stretches[1:]])
-    now = written(position_of(timeline.scope.as_of)) if first <= timeline.scope.as_of <= last else ""
+    now = format_percent(position_of(timeline.scope.as_of)) if first <= timeline.scope.as_of <= last else ""
     return TimelineChart(
         bands=tuple(bands),
         marks=tuple(marks),
         days=axis(first, last),
         now=now,
-        last=written(position_of(last_known_day)) if last_known_day else "",
+        last=format_percent(position_of(last_known_day)) if last_known_day else "",
     )
 
 
@@ -117,7 +117,7 @@ def _place_marks(positions: Sequence[int]) -> list[Mark]:
             last_shown = position
         else:
             rare = 2
-        marks.append(Mark(number, written(position), rare))
+        marks.append(Mark(number, format_percent(position), rare))
     return marks
 
 
@@ -143,9 +143,9 @@ def _band(span: Stretch, left: int, right: int, is_after_last_known: bool) -> Ba
     width = max(_NARROWEST, right - left)
     return Band(
         state=span.state,
-        x=written(left),
-        y=written(edges[0]),
-        width=written(width),
-        height=written(edges[1] - edges[0]),
+        x=format_percent(left),
+        y=format_percent(edges[0]),
+        width=format_percent(width),
+        height=format_percent(edges[1] - edges[0]),
         beyond=is_after_last_known,
     )

@@ -19,7 +19,7 @@ from html_page import Page
 from schema_checks import validator
 from shipped import CACHE
 from supportable.cli import main
-from supportable.pages.mermaid import label
+from supportable.pages.mermaid import mermaid_label
 from supportable.plan import make
 from supportable.plan.output.details import build_details
 from supportable.plan.output.path_pictures import OUT, Row, lay_out_rollout
@@ -263,7 +263,7 @@ def test_every_line_of_the_diagram_is_valid_mermaid(name, full):
 @given(st.text(max_size=30))
 def test_a_label_shows_its_text_and_nothing_else(text):
     """Any text gives a valid label that decodes to the same text, with control characters escaped."""
-    made = label([text])
+    made = mermaid_label([text])
     assert re.fullmatch(_LABEL, made)
     shown = html.unescape(re.sub(r"#(\d+);", r"&#\1;", made[1:-1])).removeprefix("\u200b")
     assert shown == "".join(char if char.isprintable() else char.encode("unicode_escape").decode() for char in text)

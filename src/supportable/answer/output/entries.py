@@ -34,7 +34,7 @@ from supportable.answer.status import LIMITED, OPEN, SUPPORTED
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import NODES, ROLLING_UPGRADE, SERVICE
-from supportable.pages.words import counted, day_in_words, joined, pieces, printable, shortened
+from supportable.pages.words import counted, day_in_words, joined, printable, shortened, split_code
 
 ADVICE_MAX = 2
 GAPS_MAX = 3
@@ -267,7 +267,7 @@ def list_risky_assumptions(answer: Answer) -> list[Assumption]:
 
 def confirm_entry(answer: Answer) -> LabelledEntry:
     """Return what support requires and was assumed, with a command to check it."""
-    commands = {question.fields: question.how for question in answer.questions if any(piece.code for piece in pieces(question.how))}
+    commands = {question.fields: question.how for question in answer.questions if any(piece.code for piece in split_code(question.how))}
     requirements: dict[str, str] = {}
     for assumption in list_risky_assumptions(answer):
         if assumption.condition:

@@ -27,7 +27,7 @@ from supportable.answer.output.servers import ServerTable
 from supportable.answer.output.stack_text import stack_lines
 from supportable.answer.problem import Problem
 from supportable.answer.status import PROCESS, VERDICT
-from supportable.pages.words import printable, unbroken_code, wrap_lines
+from supportable.pages.words import printable, protect_code, wrap_lines
 
 
 def full_lines(
@@ -68,7 +68,7 @@ def lay_out_list(section: ListSection, width: int) -> Iterator[str]:
 def lay_out_item(item: ListItem, width: int, marker: str = "-") -> Iterator[str]:
     """Yield an item after its marker, and its detail below it."""
     indent = len(f"  {marker} ")
-    text, detail = (unbroken_code(printable(part), width - indent) for part in item)
+    text, detail = (protect_code(printable(part), width - indent) for part in item)
     for number, line in enumerate(wrap_lines(text, width, indent, indent)):
         yield line if number else f"  {marker} {line[indent:]}"
     yield from wrap_lines(detail, width, indent, indent)

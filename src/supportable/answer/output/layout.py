@@ -10,7 +10,7 @@ from supportable.answer.output.problem_words import list_problems, problem_entri
 from supportable.answer.output.rule_text import Paint
 from supportable.answer.output.stack_text import COLOURS
 from supportable.answer.status import ONE_SYSTEM, VERDICT
-from supportable.pages.words import Piece, day_in_words, pieces, printable, unbroken_code, wrap_lines
+from supportable.pages.words import Piece, day_in_words, printable, protect_code, split_code, wrap_lines
 
 PROBLEMS_MAX = 4
 _INDENT = 13
@@ -47,7 +47,7 @@ def _break_into_lines(text: str, form: WrapMode, width: int) -> list[str]:
         return _break_instructions(text, width)
     # Prose gives code two thirds of its room.
     room = width - _INDENT if form is WrapMode.PROSE else (width - _INDENT - 1) * 3 // 2
-    return wrap_lines(unbroken_code(text, room), width, _INDENT, _INDENT)
+    return wrap_lines(protect_code(text, room), width, _INDENT, _INDENT)
 
 
 def _break_instructions(text: str, width: int) -> list[str]:
@@ -56,7 +56,7 @@ def _break_instructions(text: str, width: int) -> list[str]:
         if piece.code:
             lines.append(f"{' ' * _INDENT}  {piece.text}")
         else:
-            lines += wrap_lines(unbroken_code(piece.text, 2 * len(text)), width, _INDENT, _INDENT)
+            lines += wrap_lines(protect_code(piece.text, 2 * len(text)), width, _INDENT, _INDENT)
     return lines
 
 
@@ -75,7 +75,7 @@ def problem_lines(answer: Answer, width: int, paint: Paint, *, said: str = "") -
 
 def indent_paragraphs(paragraphs: Iterable[str], width: int) -> list[str]:
     """Return paragraphs without a label."""
-    return [line for text in paragraphs for line in wrap_lines(unbroken_code(printable(text), width), width, 2, 4)]
+    return [line for text in paragraphs for line in wrap_lines(protect_code(printable(text), width), width, 2, 4)]
 
 
 def join_sections(sections: Sequence[Iterable[str]]) -> list[str]:
@@ -93,7 +93,7 @@ def _set_commands_apart(text: str, *, longest: int) -> list[Piece]:
     >>> [piece.text for piece in _set_commands_apart("On `a`, run `acme stop --all`, or `acme go`. Wait.", longest=10)]
     ['On `a`, run', 'acme stop --all', 'or', 'acme go', 'Wait.']
     """
-    parts = pieces(text)
+    parts = split_code(text)
     command_indexes = _choose_commands(parts, longest)
     split: list[Piece] = []
     prose = ""

@@ -18,7 +18,7 @@ from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Matrix
 from supportable.facts.fields import TOPIC_PREFIX
 from supportable.files.arguments import require_type
-from supportable.pages.html import page
+from supportable.pages.html import render_html_page
 from supportable.pages.parts import FILTERS
 from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack, Tier, TopicRule
@@ -40,7 +40,7 @@ def render_html(packs: Iterable[Pack]) -> str:
     packs = list(packs)
     values = [pack_values(pack) for pack in packs]
     title = values[0]["subject"] if len(values) == 1 else "Support policies"
-    return page(
+    return render_html_page(
         "authoring/showing/packs_page.html.jinja",
         {**FILTERS, "issuer": issuer_name, "label": label, "tier": _describe_tier, "day": day_in_words},
         packs=values,

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.authoring.sources.changes import Item
 from supportable.authoring.sources.review import Result, Review, State
-from supportable.pages.html import page, sentence
+from supportable.pages.html import render_html_page, sentence
 from supportable.pages.parts import FILTERS
 from supportable.pages.words import counted, printable, wrap_lines
 
@@ -94,7 +94,7 @@ def item_lines(item: Item, width: int) -> Iterator[str]:
 
 def render_page(review: Review) -> str:
     """Return the review page."""
-    return page(
+    return render_html_page(
         "authoring/sources/review.html.jinja",
         FILTERS,
         reports=(),

@@ -54,7 +54,7 @@ from supportable.case.words import (
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.pages import status
-from supportable.pages.html import page
+from supportable.pages.html import render_html_page
 from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.report.content import tone_of
@@ -152,7 +152,7 @@ class Report:
             "stage": label_stage,
             "end_tone": dict(zip(ends_in_order(component), TONES, strict=True)).__getitem__,
         }
-        return page(template, filters, scale=_scale, **values)
+        return render_html_page(template, filters, scale=_scale, **values)
 
     def _case_page(self, template: str, eyebrow: str, case: CaseFile, **values: Any) -> str:
         """Fill a template about one case. The `eyebrow` is the small line above the heading."""

@@ -66,11 +66,11 @@ from supportable.fleet.statement import (
     list_statement,
     write_headline_of,
 )
-from supportable.pages.html import page
+from supportable.pages.html import render_html_page
 from supportable.pages.levels import by_level, sum_levels
 from supportable.pages.numbers import many
 from supportable.pages.parts import FILTERS
-from supportable.pages.pictures import Part, bar
+from supportable.pages.pictures import BarSegment, bar
 from supportable.pages.words import days_in_words
 from supportable.report.system_rows import ROWS_MAX, can_name_all_urgent, list_names
 
@@ -218,15 +218,15 @@ def render_diff(result: FleetDiff) -> str:
 def _render_page(template: str, result: Any, **values: Any) -> str:
     filters = {**_FILTERS, "many": many}
     values |= {"time_left": time_left, "list_names": list_names}
-    return page(template, filters, found=result, bar=_bar_of_levels, folded_after=FOLDED_AFTER, listed=LISTED_AT_MOST, **values)
+    return render_html_page(template, filters, found=result, bar=_bar_of_levels, folded_after=FOLDED_AFTER, listed=LISTED_AT_MOST, **values)
 
 
-def _bar_of_levels(levels: Mapping[str, int], whole: int | None = None) -> tuple[Part, ...]:
+def _bar_of_levels(levels: Mapping[str, int], whole: int | None = None) -> tuple[BarSegment, ...]:
     level_counts = by_level(levels)
     return bar(level_counts, sum(count for _, count in level_counts) if whole is None else whole)
 
 
-def _support_period_bar(result: FleetForecast, day: str) -> tuple[Part, ...]:
+def _support_period_bar(result: FleetForecast, day: str) -> tuple[BarSegment, ...]:
     """Return the forecast period as a bar that is in support up to `day` and out of support afterwards."""
     first, last, until = (date.fromisoformat(text).toordinal() for text in (result.first, day, result.until))
     return bar((("full", last - first + 1), ("unsupported", until - last)), until - first + 1)
@@ -260,7 +260,7 @@ def _larger_total(issuer_diff: IssuerDiff) -> int:
     return max(sum(issuer_diff.before.values()), sum(issuer_diff.after.values()))
 
 
-def _bar_of_causes(shares: Shares) -> tuple[Part, ...]:
+def _bar_of_causes(shares: Shares) -> tuple[BarSegment, ...]:
     """Return the bar of causes. Negative shares are omitted, and the others fill the bar."""
     parts = [max(Fraction(0), part) for part in shares]
     return bar(zip(CAUSES, parts, strict=True), sum(parts, Fraction(0)))

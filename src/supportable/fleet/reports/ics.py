@@ -13,7 +13,7 @@ from supportable.fleet.reports.headline import describe_affected
 from supportable.fleet.reports.text import clause_words
 from supportable.fleet.reports.words import change_in_words, kind_of, turn_words
 from supportable.fleet.results import ChangeDate, FleetForecast, Reason
-from supportable.pages.calendar import Calendar, Entry, write_calendar
+from supportable.pages.calendar import Calendar, CalendarEntry, write_calendar
 from supportable.pages.numbers import many, number
 from supportable.pages.words import day_in_words, printable
 
@@ -28,7 +28,7 @@ def render_forecast(forecast: FleetForecast) -> str:
     turn_days = {turn.day for issuer in forecast.issuers for turn in issuer.turns}
     change_days = {day for day in turn_days if add_days(day, -1) not in ends}
     events = [_make_event(forecast, day, with_turns=day in change_days) for day in sorted(ends | change_days)]
-    note = Entry(
+    note = CalendarEntry(
         identity=_make_event_id(forecast, forecast.first),
         day=forecast.first,
         summary=f"No support changes up to {day_in_words(forecast.until)}",
@@ -42,7 +42,7 @@ def _make_event_id(forecast: FleetForecast, day: str) -> str:
     return f"{forecast.where}\0{day}"
 
 
-def _make_event(forecast: FleetForecast, day: str, *, with_turns: bool) -> Entry:
+def _make_event(forecast: FleetForecast, day: str, *, with_turns: bool) -> CalendarEntry:
     titles, lines = [], []
     for loss in forecast.losses:
         if loss.day == day:
@@ -56,7 +56,7 @@ def _make_event(forecast: FleetForecast, day: str, *, with_turns: bool) -> Entry
             turns += [(issuer.issuer, turn) for turn in issuer.turns if turn.day == day]
         titles = titles or [_write_title(turns)]
         lines.append(_write_description(turns, forecast.says))
-    return Entry(_make_event_id(forecast, day), day, printable("; ".join(titles)), "\n".join(lines))
+    return CalendarEntry(_make_event_id(forecast, day), day, printable("; ".join(titles)), "\n".join(lines))
 
 
 def _write_title(turns: Sequence[tuple[str, ChangeDate]]) -> str:

@@ -1,7 +1,7 @@
 """Lays out the chart of a forecast: time runs to the right, and the systems are stacked in one band for each level of support.
 
 Positions are percentages, so a chart scales with the page while its labels keep their size. They are computed as integers, in
-thousandths of a per cent (`WHOLE` is the full width or height), and `written` formats them. Widths are differences of rounded edges,
+thousandths of a per cent (`FULL_SIZE` is the full width or height), and `written` formats them. Widths are differences of rounded edges,
 because rounding each width separately leaves gaps.
 """
 
@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.fleet.results import IssuerForecast
 from supportable.pages.levels import LEVELS, by_level
 from supportable.pages.numbers import number
-from supportable.pages.pictures import WHOLE, Label, axis, percent, thin_out, written
+from supportable.pages.pictures import FULL_SIZE, ChartLabel, axis, format_percent, percent, thin_out
 
 APART = 7
 """The minimum distance between two labels beside the chart, in per cent of its height."""
@@ -46,7 +46,7 @@ class Mark(NamedTuple):
     at: str
     falls: bool
     rare: int
-    """When it is hidden for lack of room, as in `Label`."""
+    """When it is hidden for lack of room, as in `ChartLabel`."""
 
 
 class Curve(NamedTuple):
@@ -54,10 +54,10 @@ class Curve(NamedTuple):
 
     blocks: tuple[Block, ...]
     marks: tuple[Mark, ...]
-    days: tuple[Label, ...]
-    counts: tuple[Label, ...]
-    beside: tuple[Label, ...]
-    within: tuple[Label, ...]
+    days: tuple[ChartLabel, ...]
+    counts: tuple[ChartLabel, ...]
+    beside: tuple[ChartLabel, ...]
+    within: tuple[ChartLabel, ...]
 
     @property
     def digits(self) -> int:
@@ -75,7 +75,7 @@ def curve(issuer_forecast: IssuerForecast, first: str, until: str) -> Curve:
 
     steps = [(x_position(day), levels) for day, levels in issuer_forecast.steps]
     total = max((sum(levels.values()) for _, levels in steps), default=0)
-    edges = [*(at for at, _ in steps[1:]), WHOLE]
+    edges = [*(at for at, _ in steps[1:]), FULL_SIZE]
     blocks = tuple(
         block for (at, levels), until_at in zip(steps, edges, strict=False) for block in _list_blocks(levels, total, at, until_at)
     )
@@ -105,18 +105,26 @@ def _list_blocks(levels: Mapping[str, int], total: int, at: int, until: int) -> 
     if until > at:
         for level, bottom, top in _list_bands(levels, total):
             if top > bottom:
-                yield Block(level=level, x=written(at), y=written(WHOLE - top), width=written(until - at), height=written(top - bottom))
+                yield Block(
+                    level=level,
+                    x=format_percent(at),
+                    y=format_percent(FULL_SIZE - top),
+                    width=format_percent(until - at),
+                    height=format_percent(top - bottom),
+                )
 
 
 def _make_marks(turns: Sequence[tuple[int, bool]]) -> tuple[Mark, ...]:
     """Return the marks for the dates of change, each given by its position and whether a level drops."""
     rarities = thin_out([at for at, _ in turns], narrow_gap=13_000, wide_gap=3_000)
-    return tuple(Mark(number=index + 1, at=written(at), falls=falls, rare=rarities[index]) for index, (at, falls) in enumerate(turns))
+    return tuple(
+        Mark(number=index + 1, at=format_percent(at), falls=falls, rare=rarities[index]) for index, (at, falls) in enumerate(turns)
+    )
 
 
-def _labels_beside(levels: Mapping[str, int], total: int) -> tuple[Label, ...]:
+def _labels_beside(levels: Mapping[str, int], total: int) -> tuple[ChartLabel, ...]:
     """Return a label for each band at the end of a curve, moved apart where bands are thin."""
-    bands = [(level, WHOLE - (bottom + top) // 2) for level, bottom, top in _list_bands(levels, total)][::-1]
+    bands = [(level, FULL_SIZE - (bottom + top) // 2) for level, bottom, top in _list_bands(levels, total)][::-1]
     # From the top, push each label below the previous one. Then, from the bottom, push back what has left the chart.
     positions: list[int] = []
     for _, wanted in bands:
@@ -125,10 +133,10 @@ def _labels_beside(levels: Mapping[str, int], total: int) -> tuple[Label, ...]:
     for at in range(len(positions) - 1, -1, -1):
         positions[at] = min(positions[at], floor)
         floor = positions[at] - 1000 * APART
-    return tuple(Label(level, written(place)) for (level, _), place in zip(bands, positions, strict=True))
+    return tuple(ChartLabel(level, format_percent(place)) for (level, _), place in zip(bands, positions, strict=True))
 
 
-def _labels_within(steps: Sequence[_Step], edges: Sequence[int], total: int, final_levels: Mapping[str, int]) -> Iterable[Label]:
+def _labels_within(steps: Sequence[_Step], edges: Sequence[int], total: int, final_levels: Mapping[str, int]) -> Iterable[ChartLabel]:
     """Yield a label for each level that no longer occurs at the end, if there is room."""
     bands = [{level: (bottom, top) for level, bottom, top in _list_bands(levels, total)} for _, levels in steps]
     for level in LEVELS:
@@ -139,11 +147,11 @@ def _labels_within(steps: Sequence[_Step], edges: Sequence[int], total: int, fin
             yield label
 
 
-def _label_in_band(level: str, band: Sequence[tuple[int, int]], steps: Sequence[_Step], edges: Sequence[int]) -> Label | None:
+def _label_in_band(level: str, band: Sequence[tuple[int, int]], steps: Sequence[_Step], edges: Sequence[int]) -> ChartLabel | None:
     """Centre a label in the largest rectangle inside a band. For each step, `band` has its foot and top, and `edges` its right edge."""
     largest_area, label = 0, None
     for first, (left, _) in enumerate(steps):
-        bottom, top = 0, WHOLE
+        bottom, top = 0, FULL_SIZE
         for (step_bottom, step_top), right in zip(band[first:], edges[first:], strict=False):
             bottom, top = max(bottom, step_bottom), min(top, step_top)
             width, height = right - left, top - bottom
@@ -151,19 +159,19 @@ def _label_in_band(level: str, band: Sequence[tuple[int, int]], steps: Sequence[
                 break
             if width >= _LABEL_WIDTH and width * height > largest_area:
                 largest_area = width * height
-                label = Label(
+                label = ChartLabel(
                     text=level,
-                    at=written(WHOLE - (bottom + top) // 2),
-                    across=written((left + right) // 2),
+                    at=format_percent(FULL_SIZE - (bottom + top) // 2),
+                    across=format_percent((left + right) // 2),
                     rare=int(width < _LABEL_WIDTH_ON_NARROW_SCREENS),
                 )
     return label
 
 
-def _count_axis(total: int) -> tuple[Label, ...]:
+def _count_axis(total: int) -> tuple[ChartLabel, ...]:
     """Return round numbers up to `total`, at most six of them."""
     if not total:
-        return (Label("0", "100%"),)
+        return (ChartLabel("0", "100%"),)
     round_steps = (base * 10**power for power in range(40) for base in (1, 2, 5))
     step = next(step for step in round_steps if step * 5 >= total)
-    return tuple(Label(number(count), written(WHOLE - percent(count, total))) for count in range(0, total + 1, step))
+    return tuple(ChartLabel(number(count), format_percent(FULL_SIZE - percent(count, total))) for count in range(0, total + 1, step))

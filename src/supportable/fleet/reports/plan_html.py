@@ -19,7 +19,7 @@ from supportable.fleet.reports.plan_words import (
     open_plan,
     relate_to_hosts,
 )
-from supportable.pages.html import page
+from supportable.pages.html import render_html_page
 from supportable.pages.parts import FILTERS
 from supportable.pages.pictures import bar
 from supportable.pages.words import printable
@@ -36,7 +36,7 @@ def render(plan_result: FleetPlan) -> str:
     jobs = [job._replace(keys=job.all_keys or job.keys) for job in plan_result.work]
     steps = [step for plan in plan_result.plans for task in plan.tasks for step in task.steps]
     procedures = {source for step in steps for source in step.cited}
-    return page(
+    return render_html_page(
         "fleet/reports/plan.html.jinja",
         {
             **FILTERS,

@@ -22,7 +22,7 @@ from supportable.fleet.reports.headline import (
     without_release,
 )
 from supportable.pages.numbers import many, number
-from supportable.pages.pictures import Part, bar
+from supportable.pages.pictures import BarSegment, bar
 from supportable.pages.words import day_in_words, joined
 from supportable.report.system_rows import list_names
 
@@ -51,7 +51,7 @@ class Row(NamedTuple):
         return "; ".join(f"{group.label}: {number(count)}" for group, count in self.counts.items())
 
     @property
-    def bar(self) -> tuple[Part, ...]:
+    def bar(self) -> tuple[BarSegment, ...]:
         return bar(((group.tone, count) for group, count in self.counts.items()), self.whole)
 
 

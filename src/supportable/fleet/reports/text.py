@@ -33,7 +33,7 @@ from supportable.fleet.reports.headline import (
     open_points,
 )
 from supportable.fleet.results import FleetCheck, IssuerSummary, Reason
-from supportable.pages.levels import Group, largest, level_words, levels_in_words
+from supportable.pages.levels import LevelCounts, keep_largest, level_words, levels_in_words
 from supportable.pages.numbers import many, number, share
 from supportable.pages.words import day_in_words, days_in_words, printable, wrap_lines
 from supportable.report.system_rows import ROWS_MAX, render_table
@@ -194,11 +194,11 @@ def _list_deciding_facts(issuer_summary: IssuerSummary, undecided: int, width: i
         yield from wrap_lines(text, width, 2, 4)
 
 
-def _list_groups(name: str, groups: Sequence[Group], width: int) -> Iterator[str]:
+def _list_groups(name: str, groups: Sequence[LevelCounts], width: int) -> Iterator[str]:
     """Yield the largest groups. A single group without a value is omitted, because it only repeats the totals."""
     if not groups or [group.value for group in groups] == [None]:
         return
-    split = largest(groups, GROUPS_SHOWN)
+    split = keep_largest(groups, GROUPS_SHOWN)
     yield from wrap_lines(f"By {printable(name)}", width, 0, 2)
     for group in split.shown:
         value = "unknown" if group.value is None else printable(group.value)

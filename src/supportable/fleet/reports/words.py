@@ -13,7 +13,7 @@ from fractions import Fraction
 from supportable.facts.fields import FIELDS, LISTINGS, collect_hint
 from supportable.fleet.results import AttributedChange, ChangeDate, IssuerForecast, LevelChange, Shares
 from supportable.pages.levels import level_words
-from supportable.pages.numbers import number, tenths
+from supportable.pages.numbers import format_tenths, number
 
 _CHANGE_VERBS = {
     "falls": ("drops to a lower level", "drop to a lower level"),
@@ -60,7 +60,7 @@ CAUSE_LABELS = {"evidence": "inventory", "policy": "policy", "calendar": "date"}
 
 def causes_of(shares: Shares) -> tuple[tuple[str, str], ...]:
     """Return each cause with its share in deployments, rounded so that the shares add up."""
-    return tuple(zip(CAUSES, tenths(shares), strict=True))
+    return tuple(zip(CAUSES, format_tenths(shares), strict=True))
 
 
 def total_causes(changes: Iterable[AttributedChange]) -> Shares:

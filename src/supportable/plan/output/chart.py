@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from textwrap import wrap
 
 from supportable.pages.html import sentence
-from supportable.pages.mermaid import COLOURS, label
+from supportable.pages.mermaid import COLOURS, mermaid_label
 from supportable.pages.status import FILLS, shown_status
 from supportable.plan.output.summary import summary_of
 from supportable.plan.schedule.planned import Planned
@@ -51,4 +51,4 @@ def _lines(planned: Planned) -> Iterator[str]:
 
 
 def _label(texts: Iterable[str]) -> str:
-    return label([line for text in texts for line in wrap(text, WIDTH)])
+    return mermaid_label([line for text in texts for line in wrap(text, WIDTH)])

@@ -13,7 +13,7 @@ from supportable.answer.output.stack_words import describe_stack
 from supportable.answer.output.support_bars import support_bar
 from supportable.answer.sources import documents_of, rules_behind
 from supportable.evidence.output.formatting import summarise_files_read
-from supportable.pages.html import page
+from supportable.pages.html import render_html_page
 from supportable.pages.parts import FILTERS
 from supportable.pages.pictures import bar
 from supportable.pages.words import day_in_words
@@ -49,7 +49,7 @@ def render(planned: Planned) -> str:
     solutions = planned.plan.solutions
     initial_answer = planned.advice.before
     packs = [compiled.pack for verdict in planned.plan.current_verdicts for compiled in verdict.packs]
-    return page(
+    return render_html_page(
         "plan/output/page.html.jinja",
         {**FILTERS, **_PLAN_FILTERS},
         page=content,

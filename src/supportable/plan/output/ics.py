@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal
 
-from supportable.pages.calendar import Calendar, Entry, write_calendar
+from supportable.pages.calendar import Calendar, CalendarEntry, write_calendar
 from supportable.pages.html import sentence
 from supportable.pages.words import printable
 from supportable.plan.output.details import requirement_lines_of
@@ -25,7 +25,7 @@ def render(planned: Planned) -> str:
     # A phase replaces the rollout steps that are due on the same date.
     events = {entry.identity: entry for entry in (*_rollout_events(planned, summary), *_advice_events(planned, summary))}
     reasons = [summary.headline, summary.answer, *(blocker.text for blocker in summary.obstacles)]
-    note = Entry(
+    note = CalendarEntry(
         _identity(planned, planned.as_of, "deadline"), planned.as_of, f"{summary.name} - no step has a deadline", "\n".join(reasons)
     )
     calendar = Calendar(name=f"Plan for {summary.name}", product="plan", domain="plan.supportable", stamp=planned.known)
@@ -36,12 +36,12 @@ def _identity(planned: Planned, day: str, kind: _Kind) -> str:
     return f"{planned.plan.deployment.name}\0{day}\0{kind}"
 
 
-def _event(planned: Planned, day: str, kind: _Kind, title: str, lines: Iterable[str]) -> Entry:
+def _event(planned: Planned, day: str, kind: _Kind, title: str, lines: Iterable[str]) -> CalendarEntry:
     name = printable(planned.plan.deployment.name)
-    return Entry(_identity(planned, day, kind), day, f"{name} - {title}", "\n".join(filter(None, lines)))
+    return CalendarEntry(_identity(planned, day, kind), day, f"{name} - {title}", "\n".join(filter(None, lines)))
 
 
-def _advice_events(planned: Planned, summary: PlanSummary) -> Iterator[Entry]:
+def _advice_events(planned: Planned, summary: PlanSummary) -> Iterator[CalendarEntry]:
     """Yield the work due now, each later deadline, and the date on which the result expires."""
     advice = planned.advice
     phases = list(zip(advice.phases, summary.phases, strict=True))
@@ -69,7 +69,7 @@ def _describe_step(step: StepSummary) -> str:
     return "\n".join(["", f"{step.number}. {step.introduction}", *step.label_lines()])
 
 
-def _rollout_events(planned: Planned, summary: PlanSummary) -> Iterator[Entry]:
+def _rollout_events(planned: Planned, summary: PlanSummary) -> Iterator[CalendarEntry]:
     """Yield the deadlines of single rollout steps."""
     if planned.path is None:
         return

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.pages.mermaid import COLOURS, label
+from supportable.pages.mermaid import COLOURS, mermaid_label
 from supportable.pages.words import day_in_words
 from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, StepLines, build_details, worst_of
 from supportable.plan.output.path_words import RolloutLines, StageLines, describe_rollout
@@ -28,16 +28,16 @@ def render(planned: Planned) -> str:
 
 def _lines(details: PlanDetails, path: RolloutLines | None, later_phases: Sequence[PhaseSummary]) -> Iterator[str]:
     now = [f"{levels.issuer}: {levels.now}" for levels in details.levels_by_issuer] or ["no document applies"]
-    yield f"now[{label([details.name, details.target, *now])}]:::{worst_of(levels.now_state for levels in details.levels_by_issuer)}"
+    yield f"now[{mermaid_label([details.name, details.target, *now])}]:::{worst_of(levels.now_state for levels in details.levels_by_issuer)}"
     if details.has_plan:
         yield from _chain(details, path, later_phases)
     else:
         previous_id = "now"
         for step in details.steps:
-            yield f"step{step.number}{{{{{label(_step(step))}}}}}"
+            yield f"step{step.number}{{{{{mermaid_label(_step(step))}}}}}"
             yield f"{previous_id} --> step{step.number}"
             previous_id = f"step{step.number}"
-        yield f"answer([{label([details.answer])}])"
+        yield f"answer([{mermaid_label([details.answer])}])"
         yield f"{previous_id} --> answer"
     yield from _conflict(details)
 
@@ -50,17 +50,17 @@ def _chain(details: PlanDetails, path: RolloutLines | None, later_phases: Sequen
     for step, next_id in zip(steps, box_ids[1:], strict=True):
         name, is_check = f"step{step.number}", step.kind is StepKind.CHECK
         opening, closing = ("{{", "}}") if is_check else ("[", "]")
-        yield f"{name}{opening}{label(_step(step))}{closing}"
+        yield f"{name}{opening}{mermaid_label(_step(step))}{closing}"
         yield f"{previous_id} {arrow} {name}"
         previous_id, arrow = name, "-->"
         if is_check:
-            arrow = f"-->|{label(['as expected'])}|"
+            arrow = f"-->|{mermaid_label(['as expected'])}|"
             other = f"fix{step.number}" if step.fixable else "again"
-            yield f"{name} -->|{label(['otherwise'])}| {other}"
+            yield f"{name} -->|{mermaid_label(['otherwise'])}| {other}"
             if step.fixable:
-                yield f"{other}[{label([step.otherwise])}] --> {next_id}"
+                yield f"{other}[{mermaid_label([step.otherwise])}] --> {next_id}"
     if path is not None:
-        yield f"begin[{label(_describe_start(path))}]:::{path.start.state}"
+        yield f"begin[{mermaid_label(_describe_start(path))}]:::{path.start.state}"
         yield f"{previous_id} {arrow} begin"
         rollout, previous_id = _rollout(path, later_phases)
         yield from rollout
@@ -69,16 +69,16 @@ def _chain(details: PlanDetails, path: RolloutLines | None, later_phases: Sequen
     after = after or ["no document applies"]
     end_notes = [path.until] if path is not None and path.until and not later_phases else []
     state = worst_of(levels.after_state for levels in details.levels_by_issuer)
-    yield f"after([{label([*after, *end_notes, f'total cost: {details.cost}'])}]):::{state}"
+    yield f"after([{mermaid_label([*after, *end_notes, f'total cost: {details.cost}'])}]):::{state}"
     yield f"{previous_id} {arrow} after"
     if any(step.kind is StepKind.CHECK and not step.fixable for step in steps):
-        yield f"again([{label(['plan again with the actual value'])}])"
+        yield f"again([{mermaid_label(['plan again with the actual value'])}])"
     if details.duties:
         duties = [f"{describe_duty(duty.says, duty.issuer)} ({duty.clause})" for duty in details.duties]
-        yield f"minding[{label([DUTIES_HEADING, *duties])}]"
+        yield f"minding[{mermaid_label([DUTIES_HEADING, *duties])}]"
         yield "after -.- minding"
     for number, differences in enumerate(details.alternatives, 2):
-        yield f"way{number}[{label(['an alternative at the same cost', *differences])}]"
+        yield f"way{number}[{mermaid_label(['an alternative at the same cost', *differences])}]"
         yield f"now -.-> way{number} -.-> after"
 
 
@@ -88,7 +88,7 @@ def _rollout(path: RolloutLines, later_phases: Sequence[PhaseSummary]) -> tuple[
     due = {deadline.step: deadline.day for deadline in path.deadlines}
     previous_id = "begin"
     for number in (step.number for stage in path.stages for step in stage.steps):
-        edge_label = f"|{label(['by ' + day_in_words(due[number])])}|" if number in due else ""
+        edge_label = f"|{mermaid_label(['by ' + day_in_words(due[number])])}|" if number in due else ""
         lines.append(f"{previous_id} -->{edge_label} walk{number}")
         previous_id = f"walk{number}"
     for phase in later_phases:
@@ -96,7 +96,7 @@ def _rollout(path: RolloutLines, later_phases: Sequence[PhaseSummary]) -> tuple[
         # The rollout ends where the later phases begin.
         until_then = [path.until] if path.until and phase is later_phases[0] else []
         work = [f"{step.title}. {step.consequences}" for step in phase.steps]
-        lines += [f"{name}[{label([*until_then, phase.title, *work])}]", f"{previous_id} --> {name}"]
+        lines += [f"{name}[{mermaid_label([*until_then, phase.title, *work])}]", f"{previous_id} --> {name}"]
         previous_id = name
     return lines, previous_id
 
@@ -110,11 +110,11 @@ def _describe_start(path: RolloutLines) -> Iterator[str]:
 
 def _stage(stage: StageLines) -> Iterator[str]:
     title = [f"stage {stage.number}: {stage.title}", *([stage.throughout] if stage.throughout else [])]
-    yield f"subgraph stage{stage.number}[{label(title)}]"
+    yield f"subgraph stage{stage.number}[{mermaid_label(title)}]"
     for step in stage.steps:
         does = stage.does if step is stage.steps[0] else ()
         lines = [*does, f"step {step.number}: {step.title}", *step.beside, *step.status_lines]
-        yield f"    walk{step.number}[{label(lines)}]:::{step.after.state}"
+        yield f"    walk{step.number}[{mermaid_label(lines)}]:::{step.after.state}"
     yield "end"
 
 
@@ -127,10 +127,10 @@ def _step(step: StepLines) -> Iterator[str]:
 def _conflict(details: PlanDetails) -> Iterator[str]:
     if not details.core:
         return
-    yield f"why[{label([details.core_head])}]"
+    yield f"why[{mermaid_label([details.core_head])}]"
     yield f"{'after' if details.has_plan else 'answer'} -.- why"
     for number, blocker in enumerate(details.core, 1):
-        yield f"core{number}[{label([*_requirement(blocker.requirement), *blocker.facts])}]"
+        yield f"core{number}[{mermaid_label([*_requirement(blocker.requirement), *blocker.facts])}]"
         yield f"why -.- core{number}"
 
 

@@ -15,7 +15,7 @@ from itertools import accumulate, groupby
 from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment
-from supportable.pages.pictures import percent, written
+from supportable.pages.pictures import format_percent, percent
 from supportable.pages.words import printable
 from supportable.plan.model.changing import FactValue
 from supportable.plan.output.path_words import list_step_deadlines, state_at
@@ -117,13 +117,13 @@ def lay_out_rollout(path: Rollout) -> Picture | None:
         if set(states) != {"silent"}:
             level_rows.append(Row(issuer, _merge_into_segments([(state, state) for state in states], edges, "word")))
     deadline_marks = tuple(
-        DeadlineMark(day=deadline.day, step=deadline.step, at=written(edges[deadline.step]), after=edges[deadline.step] < 45_000)
+        DeadlineMark(day=deadline.day, step=deadline.step, at=format_percent(edges[deadline.step]), after=edges[deadline.step] < 45_000)
         for deadline in list_step_deadlines(path)
     )
     has_outages = any(piece.shows == OUT for row in rows for piece in row.pieces)
     return Picture(
         heads=tuple(_stage_headings(path, stage_edges)),
-        edges=tuple(map(written, stage_edges[1:-1])),
+        edges=tuple(map(format_percent, stage_edges[1:-1])),
         rows=tuple(rows),
         levels=tuple(level_rows),
         steps=tuple(_step_numbers(len(path.steps), edges)),
@@ -201,9 +201,9 @@ def _merge_into_segments(cells: Sequence[tuple[str, str]], edges: Sequence[int],
                 shows=shows,
                 word=label,
                 rare=right - left < phone_room,
-                x=written(left),
-                width=written(right - left),
-                middle=written((left + right) // 2),
+                x=format_percent(left),
+                width=format_percent(right - left),
+                middle=format_percent((left + right) // 2),
             )
         )
     return tuple(pieces)
@@ -219,7 +219,7 @@ def _stage_headings(path: Rollout, edges: Sequence[int]) -> list[Heading]:
     phone_room, wide_room = _LABEL_WIDTHS["word"]
     for word, kind, left, right in zip(words, kinds, edges[:-1], edges[1:], strict=True):
         more = f" {kind}" if kind and right - left >= wide_room else ""
-        headings.append(Heading(text=word, middle=written((left + right) // 2), rare=right - left < phone_room, more=more))
+        headings.append(Heading(text=word, middle=format_percent((left + right) // 2), rare=right - left < phone_room, more=more))
     return headings
 
 
@@ -236,5 +236,5 @@ def _step_numbers(count: int, edges: Sequence[int]) -> list[Heading]:
         last_on_wide_screen = middle
         if fits_phone:
             last_on_phone = middle
-        headings.append(Heading(str(number), written(middle), rare=not fits_phone))
+        headings.append(Heading(str(number), format_percent(middle), rare=not fits_phone))
     return headings

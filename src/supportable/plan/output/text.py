@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.output.stack_text import stack_paragraph
-from supportable.pages.words import counted, printable, unbroken_code, wrap_lines
+from supportable.pages.words import counted, printable, protect_code, wrap_lines
 from supportable.plan.output.short_steps import shorten_steps
 from supportable.plan.output.step_summary import Part, StepSummary
 from supportable.plan.output.summary import ASK_VENDOR, ASSUMPTIONS, INSTEAD, OUTLINE, QUESTIONS, PlanSummary, summary_of
@@ -99,7 +99,7 @@ def _part(part: Part, width: int) -> Iterator[str]:
     label, dash = str(part.name), "- " if part.name.is_list else ""
     indent = _TEXT_COLUMN + _LABEL_WIDTH + len(dash)
     for text in part.texts:
-        first, *rest = wrap_lines(unbroken_code(text, (width - indent - 1) * 3 // 2), max(width, indent + 1), indent, indent)
+        first, *rest = wrap_lines(protect_code(text, (width - indent - 1) * 3 // 2), max(width, indent + 1), indent, indent)
         yield f"{'':{_TEXT_COLUMN}}{label:{_LABEL_WIDTH}}{dash}{first.lstrip()}"
         yield from rest
         label = ""

@@ -11,7 +11,7 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.answer.output.json import rule_to_json
-from supportable.reference.life_cycles import Release
+from supportable.reference.life_cycles import ReleaseDates
 from supportable.serve import clock
 from supportable.serve.api.replies import AT, PAGING, page, reply
 from supportable.serve.policies import releases_found, rows_found
@@ -83,7 +83,7 @@ def list_life_cycles(call: Call) -> Response:
     return reply({"as_of": day, "life_cycles": cycles})
 
 
-def _releases_json(releases: Iterable[Release], day: str) -> list[dict[str, Any]]:
+def _releases_json(releases: Iterable[ReleaseDates], day: str) -> list[dict[str, Any]]:
     rows = []
     for release in releases:
         state = release.state(day)[0]

@@ -5,7 +5,7 @@ Each date on which the support of a product ends is one event. It names the firs
 
 from __future__ import annotations
 
-from supportable.pages.calendar import Calendar, Entry, Reminder, write_calendar
+from supportable.pages.calendar import Calendar, CalendarEntry, Reminder, write_calendar
 from supportable.pages.numbers import many, number
 from supportable.pages.words import printable
 from supportable.serve import clock
@@ -32,7 +32,7 @@ def calendar(call: Call) -> bytes:
     chosen, today = systems.selected(call), clock.today()
     events = [_event(call, end, chosen) for end in selection.by_term(call.database, chosen, END)]
     nothing = "No end of support is known"
-    note = Entry(_identity(today, nothing), today, nothing)
+    note = CalendarEntry(_identity(today, nothing), today, nothing)
     header = Calendar(name="Support deadlines", product="console", domain="console.supportable", stamp=today)
     return write_calendar(header, events, if_empty=note).encode()
 
@@ -41,7 +41,7 @@ def _identity(day: str, text: str) -> str:
     return ascii((TENANT, day, text))
 
 
-def _event(call: Call, end: Tally, chosen: Selection) -> Entry:
+def _event(call: Call, end: Tally, chosen: Selection) -> CalendarEntry:
     """Return an end of support with its first systems, the link to all of them, and reminders."""
     query = {**systems.filter_of(call), "ends": end.day, "ending": end.text}
     link = own_origin(call.request, call.console.settings) + address("systems", **query)
@@ -49,7 +49,7 @@ def _event(call: Call, end: Tally, chosen: Selection) -> Entry:
     lines = [printable(f"{system.name}: {system.summary.label}") for system in named_systems]
     if end.total > NAMED:
         lines.append(f"and {number(end.total - NAMED)} more")
-    return Entry(
+    return CalendarEntry(
         identity=_identity(end.day, end.text),
         day=end.day,
         summary=f"{printable(end.text)}: {many(end.total, 'system')}",

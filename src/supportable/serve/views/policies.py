@@ -12,7 +12,7 @@ from starlette.responses import Response
 from supportable.answer.status import SUPPORTED
 from supportable.ask.deployments.reading import parse
 from supportable.language.phrases import WHICH
-from supportable.reference.life_cycles import LifeCycle
+from supportable.reference.life_cycles import ProductLifeCycle
 from supportable.serve import clock
 from supportable.serve.policies import FILLERS, Policies, phrases_of, releases_found, rows_found
 from supportable.serve.refusals import not_found
@@ -26,7 +26,7 @@ def _site_link(pack: str) -> str:
     return address(f"policy-{pack}.html").removeprefix("/")
 
 
-def _anchor(cycle: LifeCycle) -> str:
+def _anchor(cycle: ProductLifeCycle) -> str:
     return "life-cycle-" + re.sub(r"\W+", "-", cycle.product.lower())
 
 

@@ -13,10 +13,10 @@ from supportable.answer.output.html_parts import ANSWER_NAMES
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.dates import is_date
-from supportable.pages.html import sentence, shown_safely
+from supportable.pages.html import escape_controls, sentence
 from supportable.pages.parts import FILTERS
 from supportable.pages.status import LABELS, TONES
-from supportable.pages.words import counted, day_in_words, pieces, source_age_in_words
+from supportable.pages.words import counted, day_in_words, source_age_in_words, split_code
 from supportable.report.html import UNFOLDED_MAX
 from supportable.serve.clock import age_in_words
 from supportable.serve.use_cases.questions import OUTPUT
@@ -34,12 +34,12 @@ def environment(compiled: BytecodeCache | None = None) -> Environment:
         undefined=StrictUndefined,
         trim_blocks=True,
         lstrip_blocks=True,
-        finalize=shown_safely,
+        finalize=escape_controls,
         auto_reload=False,
         bytecode_cache=compiled,
     )
     jinja.filters |= FILTERS
-    jinja.filters |= {"pieces": pieces, "sentence": sentence, "counted": counted, "json": json.dumps, "label": label}
+    jinja.filters |= {"pieces": split_code, "sentence": sentence, "counted": counted, "json": json.dumps, "label": label}
     jinja.filters |= {"day": _day, "issuer": issuer_name, "age": age_in_words, "source_age": source_age_in_words}
     jinja.globals |= {"statuses": LABELS, "tones": TONES, "few": UNFOLDED_MAX, "confidences": CONFIDENCE_WORDS}
     jinja.globals |= {**ANSWER_NAMES, "output_field": OUTPUT}
