@@ -10,7 +10,7 @@ import yaml
 
 from supportable import Advisor
 from supportable.ask.deployments.reading import parse, stated_facts
-from supportable.ask.statements.extracting import statements_in
+from supportable.ask.statements.extracting import read_statements
 from supportable.evidence.names import parse_names
 from supportable.evidence.names.table import name_table
 from supportable.evidence.phrases.idioms import text_of
@@ -54,8 +54,8 @@ def places_of(names):
 
 def _is_only_a_name(question, alias):
     """Return whether an alias has no meaning of its own here, as `crmsh` has in a question about that tool."""
-    read = statements_in(question)
-    return any(own.phrase is None and read.written(own.first, own.last) == alias for own in read.found)
+    read = read_statements(question)
+    return any(own.phrase is None and read.written(own.first, own.last) == alias for own in read.statements)
 
 
 def reading(question):

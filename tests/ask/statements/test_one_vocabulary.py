@@ -6,7 +6,7 @@ import pytest
 
 from supportable import Advisor, deployment_from, read_files
 from supportable.ask.deployments.reading import deployment_of_words
-from supportable.ask.statements.extracting import statements_in
+from supportable.ask.statements.extracting import read_statements
 from supportable.errors import DeploymentFileError
 from supportable.evidence.names import name_of
 from supportable.evidence.names.written import read_value
@@ -67,8 +67,8 @@ def test_a_feature_that_a_file_takes_under_its_key_is_read_in_a_description_and_
 
 def missed_by_ask(topics):
     """Return the topics that a description does not state when it lists their ids."""
-    read = statements_in(LINUX.format(", ".join(topic.removeprefix(TOPIC_PREFIX) for topic in topics)))
-    left = [topic for topic in topics if not any(statement.fields.get(topic) is True for statement in read.found)]
+    read = read_statements(LINUX.format(", ".join(topic.removeprefix(TOPIC_PREFIX) for topic in topics)))
+    left = [topic for topic in topics if not any(statement.fields.get(topic) is True for statement in read.statements)]
     # A name such as `iscsi` is read as the field that says the same on such a system, from which the topic follows.
     # From `nfs` it follows only in a design that shares its storage, such as a failover cluster instance.
     for system in (LINUX, EXCHANGE, WINDOWS):

@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.ask.context.asked_programs import has_only_dates
-from supportable.ask.statements.extracting import statements_in
+from supportable.ask.statements.extracting import read_statements
 from supportable.ask.statements.feature_names import is_known
 from supportable.ask.statements.software import software_in
 from supportable.ask.text.posts import asks, sentences_of
@@ -130,8 +130,8 @@ def _find_list_item(text: str, name: _ProgramName, first: _ProgramName) -> Offse
         return None
     if read_application(name.words)[WORKLOAD_PRODUCT] == read_application(first.words)[WORKLOAD_PRODUCT]:
         # A question asks about each release by itself, and the nodes of a cluster may differ.
-        whole_reading = statements_in(text)
-        if is_asked or is_clustered(whole_reading.found, whole_reading.cues):
+        whole_reading = read_statements(text)
+        if is_asked or is_clustered(whole_reading.statements, whole_reading.cues):
             return None
     if end := find_end_of_item(text, name.end):
         return conjunction_start, end
@@ -143,9 +143,9 @@ def _find_list_item(text: str, name: _ProgramName, first: _ProgramName) -> Offse
 
 def _only_describes(words: str) -> bool:
     """Return whether each word gives a fact or is a function word, such as "on", and nothing is denied."""
-    reading = statements_in(" ".join(words.split()))
+    reading = read_statements(" ".join(words.split()))
     unread = {token.text for index, token in enumerate(reading.text.tokens) if index not in reading.explained}
-    return unread <= {*word_list("small"), COMMA, STOP, "and"} and not any(statement.denied for statement in reading.found)
+    return unread <= {*word_list("small"), COMMA, STOP, "and"} and not any(statement.denied for statement in reading.statements)
 
 
 def _remove_programs(
@@ -154,10 +154,10 @@ def _remove_programs(
     """Remove the added names. The main application takes the place of the `first`, so the order of mention changes nothing."""
     names = [first, *added] if first else list(added)
     name_offsets = [added.get(name, (name.start, name.end)) for name in names]
-    remainder = statements_in(close_gaps(blank_spans(text, name_offsets)), known_facts)
+    remainder = read_statements(close_gaps(blank_spans(text, name_offsets)), known_facts)
     if WHICH in remainder.cues or MOST_NODES in remainder.cues:
         return text, []  # Such a look-up is about one application.
-    facts = {field: value for statement in remainder.found for field, value in statement.all_facts.items()}
+    facts = {field: value for statement in remainder.statements for field, value in statement.all_facts.items()}
     releases = [name for name in names if read_application(name.words)]
     has_application = known_facts.get(WORKLOAD_PRODUCT, OTHER) != OTHER or WORKLOAD_PRODUCT in facts or TOPOLOGY in facts
     if releases and not first and not has_application:

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import re
 
-from supportable.ask.statements.extracting import statements_in
+from supportable.ask.statements.extracting import read_statements
 from supportable.evidence.names.applications import read_application
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Source
@@ -58,5 +58,5 @@ def is_only_programs(deployment: Deployment) -> bool:
 
 def _names_only_machines(words: str) -> bool:
     """Return whether words name an operating system, and no application. "Office 2019 on Exchange SE" asks for a rule."""
-    fields = {field for statement in statements_in(words).found for field in statement.all_facts}
+    fields = {field for statement in read_statements(words).statements for field in statement.all_facts}
     return OS_RELEASE in fields and fields.isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE))

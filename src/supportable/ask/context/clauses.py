@@ -11,7 +11,7 @@ from bisect import bisect_right
 from collections.abc import Collection, Iterable, Sequence
 from itertools import pairwise
 
-from supportable.ask.statements.extracting import Statements
+from supportable.ask.statements.extracting import TextReading
 from supportable.evidence.phrases.choosing import Span, Statement
 from supportable.language.phrases import NODE_COUNTS
 from supportable.language.tokens import COMMA, STOP
@@ -31,7 +31,7 @@ SUBJECT_FIELDS = frozenset(
 class Clauses:
     """The clauses of a text, with the statements in them. A clause begins with the word or sign that ends the one before."""
 
-    def __init__(self, reading: Statements, statements: Iterable[Statement]) -> None:
+    def __init__(self, reading: TextReading, statements: Iterable[Statement]) -> None:
         self.reading, self.tokens = reading, reading.text.tokens
         self.words = [token.text for token in self.tokens]
         # The statements that give a fact, in word order.

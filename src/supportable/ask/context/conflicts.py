@@ -20,7 +20,7 @@ from itertools import pairwise
 from typing import Any, NamedTuple
 
 from supportable.ask.context.clauses import Clauses, is_subject
-from supportable.ask.statements.extracting import Statements
+from supportable.ask.statements.extracting import TextReading
 from supportable.evidence.names import name_of
 from supportable.evidence.phrases.choosing import RELEASES, Span, Statement, places_in
 from supportable.evidence.phrases.context import PhraseContext, facts_of
@@ -50,13 +50,13 @@ _WORDS_FOR_ANOTHER_SYSTEM = frozenset(
 )
 
 
-class Resolved(NamedTuple):
+class SystemStatements(NamedTuple):
     """One system that a question is about. All positions count tokens."""
 
-    found: tuple[Statement, ...]
+    statements: tuple[Statement, ...]
     label: tuple[str, ...] = ()
     """What distinguishes it from the alternatives, such as ("RHEL 8",)."""
-    accounted: frozenset[int] = frozenset()
+    recognised: frozenset[int] = frozenset()
     """Further tokens that count as recognised."""
     doubtful: tuple[Span, ...] = ()
     """The words that count as unrecognised."""
@@ -78,31 +78,31 @@ class _Side(NamedTuple):
         return self.statements[0]
 
 
-class Resolver:
+class ConflictResolver:
     """Resolves the conflicts of one question by the entries of `pairs`; `is_asked` says whether a token is in an asking sentence."""
 
-    def __init__(self, reading: Statements, context: PhraseContext, pairs: Sequence[Phrase], is_asked: Callable[[int], bool]) -> None:
+    def __init__(self, reading: TextReading, context: PhraseContext, pairs: Sequence[Phrase], is_asked: Callable[[int], bool]) -> None:
         self.reading, self.context, self.pairs, self.is_asked = reading, context, pairs, is_asked
 
-    def systems(self) -> list[Resolved]:
+    def systems(self) -> list[SystemStatements]:
         """Return the systems that the question is about, each without conflicts."""
-        expanded = self._expand_range(Resolved(self.reading.found))
+        expanded = self._expand_range(SystemStatements(self.reading.statements))
         return [resolved for system in expanded for resolved in self._resolve(system)]
 
-    def find_system_before(self, after: Resolved) -> Resolved:
+    def find_system_before(self, after: SystemStatements) -> SystemStatements:
         """Return the system before an upgrade or migration: in each field, it has the value that `after` no longer has."""
-        without_topics = [statement for statement in self.reading.found if not topics_in(statement.fields)]
-        system = Resolved(tuple(without_topics))
-        facts_after = {fact for statement in after.found for fact in _stated_facts(statement).items()}
-        fields = [field for statement in system.found for field in statement.fields]
+        without_topics = [statement for statement in self.reading.statements if not topics_in(statement.fields)]
+        system = SystemStatements(tuple(without_topics))
+        facts_after = {fact for statement in after.statements for fact in _stated_facts(statement).items()}
+        fields = [field for statement in system.statements for field in statement.fields]
         for field in dict.fromkeys((*_RESOLVED_FIRST, *fields)):
-            sides = _list_sides(system.found, field)
+            sides = _list_sides(system.statements, field)
             left_behind = [side for side in sides if (field, side.value) not in facts_after]
             if left_behind:
                 system = _with_only_side(system, field, left_behind[0], sides)
-        return system._replace(accounted=after.accounted)
+        return system._replace(recognised=after.recognised)
 
-    def _expand_range(self, system: Resolved) -> Iterator[Resolved]:
+    def _expand_range(self, system: SystemStatements) -> Iterator[SystemStatements]:
         """Yield a system for each release of `2019 or later`."""
         ranges = [(cue, span) for cue in (OR_LATER, OR_EARLIER) for span in self.reading.cues.get(cue, ())]
         if not ranges:
@@ -111,35 +111,35 @@ class Resolver:
         # Only the first range is read.
         cue, (first, last) = ranges[0]
         doubtful = tuple(span for _, span in ranges[1:] if span[0] != first)
-        release_statement = next((statement for statement in system.found if statement.last == first), None)
+        release_statement = next((statement for statement in system.statements if statement.last == first), None)
         if release_statement is None:
             yield system._replace(doubtful=(*doubtful, (first, last)))
             return
         releases = _releases_in_range(release_statement, cue)
         if not releases or len(releases) > ALTERNATIVES_MAX:
-            others = tuple(statement for statement in system.found if statement is not release_statement)
-            yield system._replace(found=others, doubtful=(*doubtful, (release_statement.first, last)))
+            others = tuple(statement for statement in system.statements if statement is not release_statement)
+            yield system._replace(statements=others, doubtful=(*doubtful, (release_statement.first, last)))
             return
         for field, value in releases:
             release = release_statement._replace(last=last, fields={field: value})
-            statements = [release if statement is release_statement else statement for statement in system.found]
-            yield system._replace(found=tuple(statements), label=(name_of(field, value),), doubtful=doubtful)
+            statements = [release if statement is release_statement else statement for statement in system.statements]
+            yield system._replace(statements=tuple(statements), label=(name_of(field, value),), doubtful=doubtful)
 
-    def _resolve(self, system: Resolved) -> Iterator[Resolved]:
+    def _resolve(self, system: SystemStatements) -> Iterator[SystemStatements]:
         """Resolve the first field that has several values, and then the rest of each resulting system."""
-        stated = [field for statement in system.found for field in _stated_facts(statement)]
+        stated = [field for statement in system.statements for field in _stated_facts(statement)]
         # Products and releases come first, because the facts that depend on them go with them.
         for field in dict.fromkeys((*_RESOLVED_FIRST, *stated)):
             if field in NODE_COUNTS or field not in stated:
                 continue
-            sides = _list_sides(system.found, field)
+            sides = _list_sides(system.statements, field)
             if len(sides) > 1:
                 for chosen in self._resolve_field(system, field, sides):
                     yield from self._resolve(chosen)
                 return
         yield system
 
-    def _resolve_field(self, system: Resolved, field: str, sides: Sequence[_Side]) -> list[Resolved]:
+    def _resolve_field(self, system: SystemStatements, field: str, sides: Sequence[_Side]) -> list[SystemStatements]:
         """Return the systems that several values of one field stand for, by the four steps at the top of this file."""
         between = [self._words_between(left, right) for left, right in pairwise(sides)]
         is_short = len(sides) <= ALTERNATIVES_MAX and len(system.label) < LISTS_MAX
@@ -159,7 +159,7 @@ class Resolver:
                 continue
             paired = self._apply_pair(system, field, sides, pair)
             if paired is not None:
-                return [paired._replace(accounted=paired.accounted | self.context.accounted_for(pair))]
+                return [paired._replace(recognised=paired.recognised | self.context.accounted_for(pair))]
         # 3. "RHEL 8 and RHEL 9"
         is_joined_by_and = all("and" in words or COMMA in words for words in between if words)
         has_only_names = all(side.head.phrase is None for side in sides)
@@ -174,13 +174,13 @@ class Resolver:
         if _choose_by_age(field, sides, newest=True) not in (None, sides[0]):
             # The remark may tell of an upgrade.
             return None
-        clauses = Clauses(self.reading, self.reading.found)
+        clauses = Clauses(self.reading, self.reading.statements)
         first, *others = [clauses.trim(clauses.clause_at(side.head.first)) for side in sides]
-        is_read = all(index in self.reading.accounted or clauses.words[index] in _LIST_WORDS for index in range(*first))
+        is_read = all(index in self.reading.recognised or clauses.words[index] in _LIST_WORDS for index in range(*first))
         are_remarks = all(clause != first and clauses.has([clause[0]], _OPENS_A_REMARK) for clause in others)
         return sides[0] if is_read and are_remarks else None
 
-    def _list_alternatives(self, system: Resolved, field: str, sides: Sequence[_Side]) -> list[Resolved]:
+    def _list_alternatives(self, system: SystemStatements, field: str, sides: Sequence[_Side]) -> list[SystemStatements]:
         alternatives = []
         for side in sides:
             label = self.reading.written(*side.head.span)
@@ -195,7 +195,7 @@ class Resolver:
         indexes = range(left.head.last, right.head.first)
         return {self.reading.text.tokens[index].text for index in indexes if index not in positions}
 
-    def _apply_pair(self, system: Resolved, field: str, sides: Sequence[_Side], pair: Phrase) -> Resolved | None:
+    def _apply_pair(self, system: SystemStatements, field: str, sides: Sequence[_Side], pair: Phrase) -> SystemStatements | None:
         """Return the system as an entry of `pairs` reads it, `None` where the words do not say which value is meant."""
         if pair.keeps == "both":
             paired = _with_mixed_nodes(system, field, sides, pair)
@@ -205,9 +205,9 @@ class Resolver:
         if paired is None or not facts:
             return paired
         added = Statement(*sides[0].head.span, facts, phrase=pair)
-        return paired._replace(found=(*paired.found, added))
+        return paired._replace(statements=(*paired.statements, added))
 
-    def _with_preferred_side(self, system: Resolved, field: str, sides: Sequence[_Side], pair: Phrase) -> Resolved | None:
+    def _with_preferred_side(self, system: SystemStatements, field: str, sides: Sequence[_Side], pair: Phrase) -> SystemStatements | None:
         """Keep one value. The last of the others goes to another field, stays unrecognised, or is left out."""
         preferred = self._preferred_side(pair.keeps, field, sides)
         if preferred is None:
@@ -220,7 +220,7 @@ class Resolver:
         others = [side for side in sides if side is not preferred]
         span = others[-1].head.span
         if facts := _rename_facts(_facts_of(others[-1], field), pair, with_node_facts=False):
-            return system._replace(found=(*system.found, Statement(*span, facts, phrase=pair)))
+            return system._replace(statements=(*system.statements, Statement(*span, facts, phrase=pair)))
         if pair.keeps == "asked":
             parts = [side.head.span for side in others if self._may_be_a_member(side.head)]
             if parts:
@@ -229,7 +229,7 @@ class Resolver:
 
     def _may_be_a_member(self, statement: Statement) -> bool:
         """Return whether a value outside the question may be that of a member of its system, or run beside it."""
-        clauses = Clauses(self.reading, self.reading.found)
+        clauses = Clauses(self.reading, self.reading.statements)
         indexes = range(*clauses.clause_at(statement.first))
         if clauses.has(indexes, _WORDS_FOR_A_MEMBER):
             return True
@@ -253,7 +253,7 @@ class Resolver:
         """Return the last side that follows a word such as `to`."""
         targets = {last for _, last in self.reading.cues.get(TOWARDS, ())}
         # Where each statement about another field begins, by its end: such names may stand between "to" and the value.
-        starts = {statement.last: statement.first for statement in self.reading.found if field not in _stated_facts(statement)}
+        starts = {statement.last: statement.first for statement in self.reading.statements if field not in _stated_facts(statement)}
         for side in reversed(sides):
             if any(_follows(statement.first, targets, starts) for statement in side.statements):
                 return side
@@ -289,16 +289,16 @@ def _choose_by_age(field: str, sides: Sequence[_Side], *, newest: bool) -> _Side
     return sides[keys.index(chosen)]
 
 
-def _with_mixed_nodes(system: Resolved, field: str, sides: Sequence[_Side], pair: Phrase) -> Resolved | None:
+def _with_mixed_nodes(system: SystemStatements, field: str, sides: Sequence[_Side], pair: Phrase) -> SystemStatements | None:
     """Return the system with a kind of node for each side; `None` if nodes cannot differ in these facts."""
     facts_by_node_kind = [_rename_facts(_facts_of(side, field), pair, with_node_facts=True) for side in sides]
     if not any(facts_by_node_kind):
         return None
     narrowed = _with_only_side(system, field, sides[0], sides)
-    statements = _remove_fields(narrowed.found, set().union(*facts_by_node_kind), among=sides[0].statements)
+    statements = _remove_fields(narrowed.statements, set().union(*facts_by_node_kind), among=sides[0].statements)
     last = max(side.head.last for side in sides)
     mixed = Statement(sides[0].head.first, last, {}, node_variants=tuple(facts_by_node_kind))
-    return narrowed._replace(found=(*statements, mixed))
+    return narrowed._replace(statements=(*statements, mixed))
 
 
 def _follows(index: int, ends: set[int], starts: dict[int, int]) -> bool:
@@ -367,14 +367,14 @@ def _other_statements(sides: Sequence[_Side], preferred: _Side | None) -> list[S
     return [statement for side in other_sides for statement in side.statements]
 
 
-def _with_only_side(system: Resolved, field: str, preferred: _Side | None, sides: Sequence[_Side]) -> Resolved:
+def _with_only_side(system: SystemStatements, field: str, preferred: _Side | None, sides: Sequence[_Side]) -> SystemStatements:
     """Return the system without the facts of the other sides."""
     dropped = _other_statements(sides, preferred)
     fields = {field, *DEPENDENT_FIELDS.get(field, ())}
-    return system._replace(found=_remove_fields(system.found, fields, among=dropped))
+    return system._replace(statements=_remove_fields(system.statements, fields, among=dropped))
 
 
-def _without_contradiction(system: Resolved, field: str, sides: Sequence[_Side], described: _Side | None) -> Resolved:
+def _without_contradiction(system: SystemStatements, field: str, sides: Sequence[_Side], described: _Side | None) -> SystemStatements:
     """Keep at most one of the contradicting values. The words of the others count as unrecognised.
 
     A denial overrules one-word mentions without leaving a doubt. Otherwise the most specific side wins, or else the `described` one.

@@ -16,7 +16,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from supportable.ask.context.clauses import CLAUSE_ENDS, JOINING, NEGATIONS, PRONOUNS, Clauses, fields_of, is_subject
-from supportable.ask.statements.extracting import Statements
+from supportable.ask.statements.extracting import TextReading
 from supportable.ask.statements.neighbours import list_products_meant
 from supportable.evidence.phrases.choosing import Span, Statement
 from supportable.evidence.phrases.denials import find_absence
@@ -50,7 +50,7 @@ class HalfRead(NamedTuple):
     reason: str = NOT_UNDERSTOOD
 
 
-def find_half_read(reading: Statements, statements: Sequence[Statement]) -> list[HalfRead]:
+def find_half_read(reading: TextReading, statements: Sequence[Statement]) -> list[HalfRead]:
     """Return the doubts about the statements of one system in a question."""
     context = _DoubtFinder(reading, statements)
     return [*_list_undone_facts(context), *_list_ambiguous_editions(context), *_list_vague_names(statements, context)]
@@ -130,7 +130,7 @@ def _list_vague_names(statements: Sequence[Statement], context: _DoubtFinder) ->
         if not statement.possible_facts:
             continue
         _, clause_end = context.clause_at(statement.first)
-        later = [other for other in context.reading.found if other.first >= clause_end]
+        later = [other for other in context.reading.statements if other.first >= clause_end]
         if any(other.fields.keys() == statement.possible_facts.keys() for other in later):
             continue
         reason = "may mean the nodes or another machine"
@@ -147,7 +147,7 @@ class _DoubtFinder(Clauses):
     The `find` methods return the span to quote, or `None` if they see no reason for doubt.
     """
 
-    def __init__(self, reading: Statements, statements: Sequence[Statement]) -> None:
+    def __init__(self, reading: TextReading, statements: Sequence[Statement]) -> None:
         super().__init__(reading, statements)
         self._statement_at = {index: statement for statement in self.statements for index in range(*statement.span)}
 
@@ -181,7 +181,7 @@ class _DoubtFinder(Clauses):
         if self.has(range(statement.first, clause_end), word_list("affirming")):
             # "fencing enabled. It will be audited next month": a plan does not undo what is there.
             undoing_words -= _FUTURE_WORDS
-        unknown = [index for index in range(*following) if index not in self.reading.accounted]
+        unknown = [index for index in range(*following) if index not in self.reading.recognised]
         remark = [index for index in unknown if not self._begins_idiom(index)]
         if not self.has(remark, undoing_words):
             return None

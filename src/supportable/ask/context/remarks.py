@@ -17,7 +17,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from supportable.ask.context.clauses import JOINING, NEGATIONS, PRONOUNS, Clauses, fields_of, is_subject
-from supportable.ask.statements.extracting import Statements
+from supportable.ask.statements.extracting import TextReading
 from supportable.ask.statements.feature_names import is_known
 from supportable.ask.text.text_form import opens_a_question
 from supportable.evidence.phrases.choosing import RELEASES, Span
@@ -72,9 +72,9 @@ class Remark(NamedTuple):
     """Whether it names no part of the system."""
 
 
-def find_remarks(reading: Statements) -> list[Remark]:
+def find_remarks(reading: TextReading) -> list[Remark]:
     """Return the clauses that state nothing, and are about the surroundings, the routine or a repair."""
-    side_clauses = _SideClauses(reading, reading.found)
+    side_clauses = _SideClauses(reading, reading.statements)
     remarks = []
     for clause in filter(side_clauses.is_remark, side_clauses.list_side_clauses()):
         start, end = reading.text.offsets(*clause)
@@ -84,9 +84,9 @@ def find_remarks(reading: Statements) -> list[Remark]:
     return remarks
 
 
-def find_misleading(reading: Statements) -> list[Span]:
+def find_misleading(reading: TextReading) -> list[Span]:
     """Return the offsets of the clauses that would be misread as today's system: a repair, or a release of another time."""
-    side_clauses = _SideClauses(reading, reading.found)
+    side_clauses = _SideClauses(reading, reading.statements)
     misleading = []
     for clause in side_clauses.list_side_clauses():
         if side_clauses.is_misread_repair(clause) or side_clauses.is_of_another_time(clause):
@@ -94,9 +94,9 @@ def find_misleading(reading: Statements) -> list[Span]:
     return misleading
 
 
-def find_complaints(reading: Statements) -> list[Span]:
+def find_complaints(reading: TextReading) -> list[Span]:
     """Return the offsets of the clauses that tell of a fault in plain words: `nobody certified the hardware`."""
-    side_clauses = _SideClauses(reading, reading.found)
+    side_clauses = _SideClauses(reading, reading.statements)
     return [reading.text.offsets(*clause) for clause in side_clauses.list_side_clauses() if side_clauses.is_complaint(clause)]
 
 
@@ -144,7 +144,7 @@ class _SideClauses(Clauses):
             return True  # "one node has the latest version", but not "one node is active".
         if self.is_remark(clause):
             return False
-        unread = [index for index in range(*clause) if index not in self.reading.accounted]
+        unread = [index for index in range(*clause) if index not in self.reading.recognised]
         if forms & _LICENSING_WORDS:
             # Here a mere negation is enough: "we did not buy licenses".
             return self.has(unread, word_list("adverse") | NEGATIONS)

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.ask.context.clauses import CLAUSE_ENDS, JOINING
-from supportable.ask.statements.extracting import Statements
+from supportable.ask.statements.extracting import TextReading
 from supportable.evidence.phrases.choosing import Span, Statement, places_in
 from supportable.evidence.phrases.denials import find_absence
 from supportable.facts.field_names import CLOUD, HYPERVISOR, VIRTUAL
@@ -25,9 +25,9 @@ _MACHINE_FIELDS = (VIRTUAL, HYPERVISOR, CLOUD, "nodes.os.architecture", "nodes.d
 """The fields in which nodes are told apart here. Releases are not: two of them may also be an upgrade, which `conflicts` decides."""
 
 
-def separate_nodes(reading: Statements) -> Statements:
+def separate_nodes(reading: TextReading) -> TextReading:
     """Return the statements with the differences between nodes. A clause that may hide a further difference becomes doubtful."""
-    if not any(statement.node_variants for statement in reading.found):
+    if not any(statement.node_variants for statement in reading.statements):
         # What some of the nodes run says nothing of the others.
         shares = (reading.text.span(*match.span()) for match in _SOME_RUN.finditer(reading.words))
         reading = reading._replace(doubtful=(*reading.doubtful, *filter(None, shares)))
@@ -38,7 +38,7 @@ def separate_nodes(reading: Statements) -> Statements:
         reading = _split_by_node(reading, clauses, field)
     unrecognised_spans = []
     for clause in clauses:
-        inside = [statement for statement in reading.found if _is_inside(statement, clause)]
+        inside = [statement for statement in reading.statements if _is_inside(statement, clause)]
         # That one node has a safeguard, such as fencing, says nothing of the others.
         # `one node has no fence device` also says that the cluster has one.
         has_safeguard = len(clauses) == 1 and any(find_absence(statement.fields) and all(statement.fields.values()) for statement in inside)
@@ -48,7 +48,7 @@ def separate_nodes(reading: Statements) -> Statements:
     return reading._replace(doubtful=(*reading.doubtful, *unrecognised_spans))
 
 
-def _list_clauses(reading: Statements) -> Iterator[Span]:
+def _list_clauses(reading: TextReading) -> Iterator[Span]:
     """Yield each clause that is about one node."""
     words = [token.text for token in reading.text.tokens]
     subjects = (reading.text.span(*match.span()) for match in _ONE_NODE_SUBJECT.finditer(reading.words))
@@ -62,7 +62,7 @@ def _list_clauses(reading: Statements) -> Iterator[Span]:
         yield first, last
 
 
-def _list_values(reading: Statements, clause: Span, field: str) -> Iterator[Statement]:
+def _list_values(reading: TextReading, clause: Span, field: str) -> Iterator[Statement]:
     """Yield each value of a field that a clause names, even if a phrase took its words."""
     indexes = range(*clause)
     for name in reading.text.names:
@@ -73,7 +73,7 @@ def _list_values(reading: Statements, clause: Span, field: str) -> Iterator[Stat
         yield Statement(clause[1] - len(virtual[1].split()), clause[1], {VIRTUAL: True})
 
 
-def _split_by_node(reading: Statements, clauses: Sequence[Span], field: str) -> Statements:
+def _split_by_node(reading: TextReading, clauses: Sequence[Span], field: str) -> TextReading:
     """Give each node its own value of a field, if every clause names one and they differ."""
     node_statements: list[Statement] = []
     for clause in clauses:
@@ -85,12 +85,12 @@ def _split_by_node(reading: Statements, clauses: Sequence[Span], field: str) -> 
         return reading
 
     indexes = places_in(statement.span for statement in node_statements)
-    overlapping = [statement for statement in reading.found if not indexes.isdisjoint(range(*statement.span))]
+    overlapping = [statement for statement in reading.statements if not indexes.isdisjoint(range(*statement.span))]
     if any(statement.denied or statement.node_variants for statement in overlapping):
         return reading
     # A phrase that reaches over several of the clauses has read the difference itself.
     kept = []
-    for statement in reading.found:
+    for statement in reading.statements:
         is_replaced = statement in overlapping and any(_is_inside(statement, clause) for clause in clauses)
         if not is_replaced:
             kept.append(statement)
@@ -100,15 +100,15 @@ def _split_by_node(reading: Statements, clauses: Sequence[Span], field: str) -> 
     statements = sorted((*kept, difference), key=lambda statement: statement.first)
     subjects = {first for first, _ in clauses}
     return reading._replace(
-        found=tuple(statements),
-        accounted=reading.accounted | indexes | subjects,
+        statements=tuple(statements),
+        recognised=reading.recognised | indexes | subjects,
         doubtful=tuple(span for span in reading.doubtful if not indexes.issuperset(range(*span))),
     )
 
 
-def _is_dropped(reading: Statements, clause: Span) -> bool:
+def _is_dropped(reading: TextReading, clause: Span) -> bool:
     """Return whether a node's kind of machine gave no fact."""
-    with_facts = [statement for statement in reading.found if statement.all_facts or statement.node_variants]
+    with_facts = [statement for statement in reading.statements if statement.all_facts or statement.node_variants]
     fact_tokens = places_in(statement.span for statement in with_facts)
     node_statements = (statement for field in _MACHINE_FIELDS for statement in _list_values(reading, clause, field))
     return any(fact_tokens.isdisjoint(range(*statement.span)) for statement in node_statements)

@@ -16,10 +16,10 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from supportable.ask.context.clauses import JOINING, fields_of
-from supportable.ask.context.conflicts import Resolved
+from supportable.ask.context.conflicts import SystemStatements
 from supportable.ask.context.relevance import may_tell_of_fault
 from supportable.ask.context.unrecognised import Unrecognised
-from supportable.ask.statements.extracting import Statements
+from supportable.ask.statements.extracting import TextReading
 from supportable.ask.text.posts import asks, is_host_name
 from supportable.ask.text.text_form import asks_if_supported, opens_a_question
 from supportable.evidence.phrases.choosing import Span, places_in
@@ -89,7 +89,12 @@ class _Clause(NamedTuple):
 
 
 def find_quotations(
-    typed: str, reading: Statements, system: Resolved, unrecognised: Unrecognised, asides: Sequence[str], programs: Sequence[Program]
+    typed: str,
+    reading: TextReading,
+    system: SystemStatements,
+    unrecognised: Unrecognised,
+    asides: Sequence[str],
+    programs: Sequence[Program],
 ) -> list[Quotation]:
     """Return what to quote, in the order of the text. `asides` and `programs` were taken out before it was read."""
     taken_out = {word: _WordUse.RELEASE for program in programs for word in _WORD.findall(program.name)}
@@ -113,19 +118,21 @@ def _continues(first: Quotation, second: Quotation, typed: str) -> bool:
     return is_joined and typed[second.start - 1] == " " and first.is_stray == second.is_stray
 
 
-def _list_uses(reading: Statements, system: Resolved, unrecognised: Unrecognised) -> list[_WordUse]:
+def _list_uses(reading: TextReading, system: SystemStatements, unrecognised: Unrecognised) -> list[_WordUse]:
     """Return what became of each character of the text that was read."""
     offsets = reading.text.list_offsets
 
     name_tokens = places_in((name.first, name.last) for name in reading.text.names)
     releases = places_in((name.first, name.last) for name in reading.text.names if name.has_release)
     cues = places_in(span for spans in reading.cues.values() for span in spans)
-    statements = [statement for statement in (*reading.found, *system.found, *reading.rejected) if fields_of(statement) or statement.denied]
+    statements = [
+        statement for statement in (*reading.statements, *system.statements, *reading.rejected) if fields_of(statement) or statement.denied
+    ]
     fact_tokens = places_in(statement.span for statement in statements)
     # A later layer overwrites an earlier one.
     layers = {
-        _WordUse.SMALL_TALK: offsets(reading.accounted - reading.explained - cues),
-        _WordUse.READ: offsets(name_tokens | (fact_tokens & (reading.accounted | system.accounted))),
+        _WordUse.SMALL_TALK: offsets(reading.recognised - reading.explained - cues),
+        _WordUse.READ: offsets(name_tokens | (fact_tokens & (reading.recognised | system.recognised))),
         _WordUse.RELEASE: offsets(releases),
         _WordUse.PLAIN: unrecognised.without_fact,
         _WordUse.UNKNOWN: [*unrecognised.unknown, *offsets(places_in((*reading.skipped, *system.left_out)))],

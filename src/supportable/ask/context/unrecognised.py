@@ -14,11 +14,11 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
-from supportable.ask.context.conflicts import Resolved
+from supportable.ask.context.conflicts import SystemStatements
 from supportable.ask.context.relevance import may_decide
 from supportable.ask.context.remarks import find_complaints, find_remarks
 from supportable.ask.context.repetitions import redundant_spans
-from supportable.ask.statements.extracting import Statements
+from supportable.ask.statements.extracting import TextReading
 from supportable.ask.statements.maker_names import makers_before_products
 from supportable.ask.text.asked_dates import DAY, dates_an_event
 from supportable.ask.text.posts import POINTING_BACK, asks, sentence_places
@@ -83,7 +83,7 @@ class _Question(NamedTuple):
     is_about_whole_system: bool
 
 
-def unrecognised_in(reading: Statements, system: Resolved) -> Unrecognised:
+def unrecognised_in(reading: TextReading, system: SystemStatements) -> Unrecognised:
     """Return the words that gave no fact. Adjacent words are joined into one entry."""
     unrecognised_spans = [reading.text.offsets(*span) for span in (*reading.doubtful, *system.doubtful)]
     unrecognised_spans += find_complaints(reading)
@@ -124,11 +124,11 @@ def unrecognised_in(reading: Statements, system: Resolved) -> Unrecognised:
     )
 
 
-def _dates_the_system(day: re.Match[str], reading: Statements) -> bool:
+def _dates_the_system(day: re.Match[str], reading: TextReading) -> bool:
     """Return whether a year only says when something was built, in a sentence that neither asks nor states anything."""
     start, end = next(span for span in sentence_places(reading.words) if span[0] <= day.start() <= span[1])
     sentence = reading.words[start:end]
-    starts_of_facts = [reading.text.tokens[statement.first].start for statement in reading.found if statement.fields]
+    starts_of_facts = [reading.text.tokens[statement.first].start for statement in reading.statements if statement.fields]
     if asks(sentence) or any(start <= offset < end for offset in starts_of_facts):
         return False
     return _BUILT.search(sentence) is not None and dates_an_event(reading.words, day.start(2))
@@ -143,14 +143,14 @@ def _can_ignore(words: str, sentence: str, strictness: _Strictness) -> bool:
     return (strictness is _Strictness.RELEVANT or is_everyday(words)) and not may_decide(words, sentence)
 
 
-def _find_unread_parts(reading: Statements, system: Resolved, unrecognised_spans: list[Span]) -> dict[Span, list[Span]]:
+def _find_unread_parts(reading: TextReading, system: SystemStatements, unrecognised_spans: list[Span]) -> dict[Span, list[Span]]:
     """Return each word with those of its parts that gave no fact."""
     text = reading.words
-    understood = [reading.text.offsets(*statement.span) for statement in reading.found]
-    values = [value for statement in reading.found for value in statement.fields.values()]
+    understood = [reading.text.offsets(*statement.span) for statement in reading.statements]
+    values = [value for statement in reading.statements for value in statement.fields.values()]
     numbers = {value for value in values if type(value) is int}
     excused = [*unrecognised_spans, *redundant_spans(text, understood, numbers=numbers - {0, 1}), *makers_before_products(text)]
-    excused += reading.text.list_offsets(reading.accounted | system.accounted)
+    excused += reading.text.list_offsets(reading.recognised | system.recognised)
     words = list(re.finditer(r"\w+|[,;:.?!]", text))
     frames = find_expressions([word[0] for word in words], "frame")
     excused += [(words[first].start(), words[last - 1].end()) for first, last in frames if last - first > 1]
@@ -169,7 +169,7 @@ def _join_unknown_words(text: str, unread_parts: dict[Span, list[Span]]) -> list
     return runs
 
 
-def _list_unread_parts(word: re.Match[str], reading: Statements, excused: list[Span]) -> Iterator[Span]:
+def _list_unread_parts(word: re.Match[str], reading: TextReading, excused: list[Span]) -> Iterator[Span]:
     """Yield the parts of a word, between signs such as "-", that have a character which is neither read nor excused."""
     for part in re.finditer(r"[^-/:=_]+", word[0]):
         offsets = range(word.start() + part.start(), word.start() + part.end())
@@ -180,11 +180,11 @@ def _list_unread_parts(word: re.Match[str], reading: Statements, excused: list[S
                 break
 
 
-def _describe_question(reading: Statements, system: Resolved, sentences: list[Span]) -> _Question:
+def _describe_question(reading: TextReading, system: SystemStatements, sentences: list[Span]) -> _Question:
     question_spans = [span for span in sentences if asks(reading.words[slice(*span)])] or sentences
     words = " ".join(reading.words[slice(*span)] for span in question_spans)
     fields: set[str] = set()
-    for statement in system.found:
+    for statement in system.statements:
         offset = reading.text.tokens[statement.first].start
         if any(start <= offset < end for start, end in question_spans):
             fields.update(statement.fields)
@@ -231,16 +231,16 @@ def _choose_strictness(text: str, sentence: Span, question: _Question) -> _Stric
     return _Strictness.ALL if states_a_plan else _Strictness.RELEVANT
 
 
-def _is_about_whole_system(reading: Statements, question: str, *, has_a_point: bool) -> bool:
+def _is_about_whole_system(reading: TextReading, question: str, *, has_a_point: bool) -> bool:
     """Return whether a short text asks about more than a date, one feature or a lone release."""
     if len(reading.words.split()) > LONG_POST_WORDS or _FOR_A_DATE.search(question):
         return False
     products = [
         statement
-        for statement in reading.found
+        for statement in reading.statements
         if not statement.fields.keys().isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR))
     ]
-    if len(products) < 2 and not is_clustered(reading.found, reading.cues, reading.about):
+    if len(products) < 2 and not is_clustered(reading.statements, reading.cues, reading.known_facts):
         return False
     has_release = any(name.has_release for name in reading.text.names)
     return not has_a_point or (has_release and asks_if_supported(question))

@@ -20,8 +20,8 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from supportable.ask.context.clauses import CLAUSE_ENDS, JOINING, Clauses, fields_of, is_subject
-from supportable.ask.context.conflicts import Resolved
-from supportable.ask.statements.extracting import Statements, find_foreign_topologies
+from supportable.ask.context.conflicts import SystemStatements
+from supportable.ask.statements.extracting import TextReading, find_foreign_topologies
 from supportable.evidence.phrases.choosing import Span, Statement, places_in
 from supportable.language.phrases import CHANGE, OTHER_THING, TOWARDS, UNDOES_NEXT, UNDOES_PREVIOUS
 from supportable.language.words import is_filler_word, is_system_part, word_forms, word_list
@@ -61,9 +61,9 @@ class _Doubt(NamedTuple):
         return min(self.cause[0], self.statement.first), max(self.cause[1], self.statement.last)
 
 
-def set_rejected_aside(reading: Statements) -> Statements:
+def set_rejected_aside(reading: TextReading) -> TextReading:
     """Return the statements without the alternatives that were not chosen: `A rather than B`, `we picked A over B`."""
-    clauses = Clauses(reading, reading.found)
+    clauses = Clauses(reading, reading.statements)
     # Both are keyed by the first token of the statement that is set aside.
     rejected = {}
     unclear = {}
@@ -86,8 +86,8 @@ def set_rejected_aside(reading: Statements) -> Statements:
             elif is_choice or (are_rivals and not is_subject(statement)):
                 # "NFS over iSCSI" may be a choice, or one may run on top of the other.
                 unclear[statement.first] = (preferred.first, statement.last)
-    statements = tuple(statement for statement in reading.found if statement.first not in (*rejected, *unclear))
-    return reading._replace(found=statements, rejected=tuple(rejected.values()), doubtful=(*reading.doubtful, *unclear.values()))
+    statements = tuple(statement for statement in reading.statements if statement.first not in (*rejected, *unclear))
+    return reading._replace(statements=statements, rejected=tuple(rejected.values()), doubtful=(*reading.doubtful, *unclear.values()))
 
 
 def _are_rivals(one: Statement, other: Statement, clauses: Clauses) -> bool:
@@ -96,11 +96,11 @@ def _are_rivals(one: Statement, other: Statement, clauses: Clauses) -> bool:
     return are_protocols or any(other.fields.get(field, value) != value for field, value in one.fields.items())
 
 
-def find_origins(reading: Statements) -> Iterator[Span]:
+def find_origins(reading: TextReading) -> Iterator[Span]:
     """Yield the offsets of `we moved here from A`, where another clause names the system and this one says no more of it."""
     if not _CAME_FROM.search(reading.words):
         return
-    clauses = Clauses(reading, reading.found)
+    clauses = Clauses(reading, reading.statements)
     for first, last in map(clauses.trim, clauses.spans):
         origin = next((name for name in reading.text.names if first < name.first < last), None)
         if origin is None or not _CAME_FROM.fullmatch(reading.written(first, origin.first)):
@@ -115,7 +115,7 @@ def find_origins(reading: Statements) -> Iterator[Span]:
             yield reading.text.offsets(first, origin.last)
 
 
-def with_grammar(reading: Statements, system: Resolved) -> Resolved:
+def with_grammar(reading: TextReading, system: SystemStatements) -> SystemStatements:
     """Return the system without the facts that the text does not state of it.
 
     What a change leaves behind is left out if the new state is recognised. Other words that are set aside count as unrecognised.
@@ -133,11 +133,11 @@ def with_grammar(reading: Statements, system: Resolved) -> Resolved:
             # "we move from NFS to blorf": the new state is unknown, so "move from NFS" counts as unrecognised.
             doubts.append(doubt)
     set_aside = [*former_states, *(doubt.statement for doubt in doubts)]
-    kept = tuple(statement for statement in system.found if statement not in set_aside)
+    kept = tuple(statement for statement in system.statements if statement not in set_aside)
     spans = [doubt.span for doubt in doubts]
     return system._replace(
-        found=kept,
-        accounted=system.accounted | verbs_of_change,
+        statements=kept,
+        recognised=system.recognised | verbs_of_change,
         doubtful=(*system.doubtful, *_merge_overlapping(spans), *finder.find_second_applications()),
         left_out=(*system.left_out, *(statement.span for statement in former_states)),
     )
@@ -146,9 +146,9 @@ def with_grammar(reading: Statements, system: Resolved) -> Resolved:
 class _UnstatedFactFinder(Clauses):
     """The clauses of a text, with the statements and cues in them."""
 
-    def __init__(self, reading: Statements, system: Resolved) -> None:
-        super().__init__(reading, system.found)
-        self.explained = reading.explained | system.accounted
+    def __init__(self, reading: TextReading, system: SystemStatements) -> None:
+        super().__init__(reading, system.statements)
+        self.explained = reading.explained | system.recognised
 
     def find_negated(self) -> Iterator[_Doubt]:
         """Yield the statements that a negation or a removal may apply to."""

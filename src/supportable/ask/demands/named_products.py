@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.ask.deployments.reading import deployment_of_words
-from supportable.ask.statements.extracting import statements_in
+from supportable.ask.statements.extracting import read_statements
 from supportable.ask.statements.maker_names import products_named
 from supportable.ask.statements.named_kinds import kinds_in
 from supportable.ask.statements.neighbours import find_bare_makers, list_products_meant
@@ -136,8 +136,8 @@ def _choose_names(typed: str, text: TokenText, products: Sequence[_Span]) -> lis
 def _name_with_makers(words: str, makers: Sequence[_Span]) -> str:
     """Return the system with its topology and the makers. Without the topology, a maker could be read as the cluster software."""
     system = system_named(blank_spans(words, makers))
-    reading = statements_in(words)
-    topologies = [reading.written(*statement.span) for statement in reading.found if TOPOLOGY in statement.all_facts]
+    reading = read_statements(words)
+    topologies = [reading.written(*statement.span) for statement in reading.statements if TOPOLOGY in statement.all_facts]
     missing = [name for name in topologies[:1] if name not in system]
     unclear = dict.fromkeys(words[start:end] for start, end in makers)
     return ", ".join(filter(None, (system, *missing, *unclear)))

@@ -11,7 +11,7 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.ask.statements.extracting import Statements
+from supportable.ask.statements.extracting import TextReading
 from supportable.evidence.phrases.choosing import Span, Statement
 from supportable.facts.field_names import NODES
 from supportable.language.phrases import NODES_ADDED, NODES_IN_THE_END
@@ -37,7 +37,7 @@ class NodeCount(NamedTuple):
     unused: Sequence[Span] = ()
 
 
-def count_nodes(reading: Statements, statements: Sequence[Statement]) -> NodeCount:
+def count_nodes(reading: TextReading, statements: Sequence[Statement]) -> NodeCount:
     """Count the nodes that the system has after any additions. `statements` are those about this system."""
     # "We add 2 nodes" does not say whether the other counts include them.
     joining = [statement for statement in statements if NODES in statement.all_facts and _is_joining(reading, statement)]
@@ -60,13 +60,13 @@ def count_nodes(reading: Statements, statements: Sequence[Statement]) -> NodeCou
     return NodeCount(total, statement, unused)
 
 
-def _is_joining(reading: Statements, count: Statement) -> bool:
+def _is_joining(reading: TextReading, count: Statement) -> bool:
     """Return whether a count is that of nodes which join the cluster."""
     before, after = _words_around(reading, count)
     return bool(_AFTER_ADDING.search(before) or _BEFORE_ADDED.match(after))
 
 
-def _counts_again(reading: Statements, count: Statement) -> bool:
+def _counts_again(reading: TextReading, count: Statement) -> bool:
     """Return whether a repeated count is of the same nodes: "the 2 nodes" or "is it fine with 2 nodes?", but not "plus 2 nodes"."""
     before, after = _words_around(reading, count)
     if _AFTER_A_DETERMINER.search(before) or _BEFORE_THE_WHOLE.match(after):
@@ -74,7 +74,7 @@ def _counts_again(reading: Statements, count: Statement) -> bool:
     return bool(_AFTER_HAVING.search(before) and _AT_THE_END.match(after))
 
 
-def _words_around(reading: Statements, statement: Statement) -> tuple[str, str]:
+def _words_around(reading: TextReading, statement: Statement) -> tuple[str, str]:
     """Return a few words before a statement, and a few after it."""
     start, end = reading.text.offsets(*statement.span)
     return reading.words[max(0, start - _NEARBY) : start], reading.words[end : end + _NEARBY]

@@ -19,7 +19,7 @@ from typing import NamedTuple
 from supportable.answer.parts import UnderstoodPhrase
 from supportable.ask.context.added_programs import separate_programs
 from supportable.ask.context.asked_programs import separate_subject
-from supportable.ask.context.conflicts import Resolved, Resolver
+from supportable.ask.context.conflicts import ConflictResolver, SystemStatements
 from supportable.ask.context.remarks import find_misleading
 from supportable.ask.context.single_nodes import separate_nodes
 from supportable.ask.context.unread_clauses import Quotation, find_quotations
@@ -27,7 +27,7 @@ from supportable.ask.context.unstated import find_origins, set_rejected_aside, w
 from supportable.ask.deployments.confirmed_assumptions import OwnWords, find_own_words, without
 from supportable.ask.deployments.node_count import count_nodes
 from supportable.ask.deployments.system_building import System, build_system
-from supportable.ask.statements.extracting import Statements, statements_in
+from supportable.ask.statements.extracting import TextReading, read_statements
 from supportable.ask.text.asked_dates import DAY, find_open_dates, time_asked
 from supportable.ask.text.bare_releases import family_name
 from supportable.ask.text.posts import asks, clean_post, sentence_places, sentences_of
@@ -182,7 +182,7 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
     _, unrecognised = systems[0]
     left_out = asides + [reading.written(*span) for span in (*reading.skipped, *first.left_out)]
     passed_over = tuple(words for words in unrecognised.passed_over if words not in unread)
-    mixed = tuple(reading.written(*statement.span) for statement in first.found if _is_inferred_mix(statement, reading))
+    mixed = tuple(reading.written(*statement.span) for statement in first.statements if _is_inferred_mix(statement, reading))
     explanations += _explain_reading(reading, first, left_out)
     as_typed = " ".join(words[:TEXT_MAX].split())
     quotations = find_quotations(as_typed, reading, first, unrecognised, asides, programs)
@@ -223,23 +223,23 @@ def _remove_present_dates(text: str, *, this_year: str) -> str:
     return DAY.sub(replace, text)
 
 
-def _make_resolver(reading: Statements) -> Resolver:
+def _make_resolver(reading: TextReading) -> ConflictResolver:
     """Return the resolver that sorts statements into systems. It needs to know what they imply, and which sentences are questions."""
     asking = [(start, end) for start, end in sentence_places(reading.words) if asks(reading.words[start:end])]
 
     def is_asked(position: int) -> bool:
         return any(start <= reading.text.tokens[position].start < end for start, end in asking)
 
-    named_facts = [facts for statement in reading.found for facts in (statement.fields, statement.implied)]
+    named_facts = [facts for statement in reading.statements for facts in (statement.fields, statement.implied)]
     entries = phrases_for("implied", reading.text.stems)
-    clustered = is_clustered(reading.found, reading.cues, reading.about)
-    implied = implied_by(reading.text, [*named_facts, reading.about], reading.families, entries=entries, clustered=clustered)
-    return Resolver(reading, implied.context, phrases_for("pairs", reading.text.stems), is_asked)
+    clustered = is_clustered(reading.statements, reading.cues, reading.known_facts)
+    implied = implied_by(reading.text, [*named_facts, reading.known_facts], reading.families, entries=entries, clustered=clustered)
+    return ConflictResolver(reading, implied.context, phrases_for("pairs", reading.text.stems), is_asked)
 
 
-def _explain_reading(reading: Statements, system: Resolved, left_out: Sequence[str]) -> Iterator[UnderstoodPhrase]:
+def _explain_reading(reading: TextReading, system: SystemStatements, left_out: Sequence[str]) -> Iterator[UnderstoodPhrase]:
     """Yield how the nodes were counted, and which words are about another system."""
-    count = count_nodes(reading, system.found)
+    count = count_nodes(reading, system.statements)
     if count.number and count.statement:
         count_text = reading.written(*count.statement.span)
         meant = counted(count.number, "node")
@@ -249,13 +249,13 @@ def _explain_reading(reading: Statements, system: Resolved, left_out: Sequence[s
         yield UnderstoodPhrase(part, "about another system and was not checked", {})
 
 
-def _read_without_asides(text: str, known_facts: Fields | None) -> tuple[Statements, list[str]]:
+def _read_without_asides(text: str, known_facts: Fields | None) -> tuple[TextReading, list[str]]:
     """Return the statements about today's system, and the clauses that had to be left out for that."""
-    reading = statements_in(text, known_facts)
+    reading = read_statements(text, known_facts)
     spans = sorted([*find_misleading(reading), *find_origins(reading)])
     asides = [reading.words[start:end] for start, end in spans]
     if spans:
-        reading = statements_in(" ".join(blank_spans(reading.words, spans).split()), known_facts)
+        reading = read_statements(" ".join(blank_spans(reading.words, spans).split()), known_facts)
     return separate_nodes(set_rejected_aside(reading)), asides
 
 
@@ -264,10 +264,10 @@ def deployment_of_words(words: str) -> Deployment:
     return parse(words).deployment
 
 
-def _split_by_family(reading: Statements, system: Resolved) -> Iterator[tuple[Statements, Resolved]]:
+def _split_by_family(reading: TextReading, system: SystemStatements) -> Iterator[tuple[TextReading, SystemStatements]]:
     """Yield the system once for each operating system that is named without a release: twice for "SQL Server 2022 on RHEL or SLES"."""
     families = reading.families.get(OS_RELEASE, ())
-    named_facts = (facts for statement in system.found for facts in (statement.all_facts, *statement.node_variants))
+    named_facts = (facts for statement in system.statements for facts in (statement.all_facts, *statement.node_variants))
     if len(families) < 2 or any(OS_RELEASE in facts for facts in named_facts):
         yield reading, system
         return
@@ -281,7 +281,7 @@ def stated_facts(deployment: Deployment) -> Mapping[str, object]:
     return {field: value for phrase in deployment.parsed_phrases for field, value in phrase.values}
 
 
-def _is_inferred_mix(statement: Statement, reading: Statements) -> bool:
+def _is_inferred_mix(statement: Statement, reading: TextReading) -> bool:
     """Return whether a statement says that the nodes differ only because it has two values for one field."""
     # "From A to B" describes a move of one system, not two kinds of node.
     is_move = any(statement.first < last < statement.last for _, last in reading.cues.get(TOWARDS, ()))

@@ -13,13 +13,13 @@ from typing import NamedTuple
 
 from supportable.answer.coverage.topics import make_condition
 from supportable.answer.parts import Assumption
-from supportable.ask.context.conflicts import Resolved
+from supportable.ask.context.conflicts import SystemStatements
 from supportable.ask.context.half_read import find_half_read
 from supportable.ask.context.unrecognised import Unrecognised, unrecognised_in
 from supportable.ask.deployments.confirmed_assumptions import OwnWords
 from supportable.ask.deployments.node_count import NodeCount, count_nodes
 from supportable.ask.deployments.unnamed_releases import choose_release
-from supportable.ask.statements.extracting import Statements
+from supportable.ask.statements.extracting import TextReading
 from supportable.ask.text.text_form import Form
 from supportable.evidence.names.descriptions import describe_choices, describe_values
 from supportable.evidence.names.parsing import mentions_in
@@ -70,8 +70,8 @@ class _StatementFacts(NamedTuple):
 
 
 def build_system(
-    reading: Statements,
-    system: Resolved,
+    reading: TextReading,
+    system: SystemStatements,
     unread: tuple[str, ...],
     unreleased: Collection[str],
     repeated: Sequence[OwnWords],
@@ -82,9 +82,9 @@ def build_system(
     `reading` covers the whole text, and `system` has its statements about this system. `unread` are words that are already known to
     be unread, and `repeated` the conditions of an earlier answer that the question repeats. `programs` were taken out of the text.
     """
-    count = count_nodes(reading, system.found)
-    mixes = [statement for statement in system.found if statement.node_variants]
-    stated = list(_list_stated(system.found, reading.about))
+    count = count_nodes(reading, system.statements)
+    mixes = [statement for statement in system.statements if statement.node_variants]
+    stated = list(_list_stated(system.statements, reading.known_facts))
     confirmed = [_SourcedFacts(clause.words, clause.facts) for clause in repeated if clause.facts]
     named_facts = [entry.facts for entry in stated]
     named_facts += [kind for statement in mixes for kind in statement.node_variants]
@@ -104,7 +104,7 @@ def build_system(
         read_items += _observe(entry.words, entry.facts, nodes, implied=entry in inferred)
     for statement in mixes:
         read_items += _observe_kinds(reading.written(*statement.span), statement.node_variants, nodes)
-    read_items = _with_components(read_items, reading, system.found)
+    read_items = _with_components(read_items, reading, system.statements)
 
     unrecognised = _find_unrecognised(reading, system, implied, count)
     read_items += _record_unrecognised(reading, [*unread, *unrecognised.words], named_facts)
@@ -140,7 +140,7 @@ def _list_stated(statements: Sequence[Statement], known_facts: Fields) -> Iterat
 
 
 def _infer(
-    reading: Statements, system: Resolved, named_facts: Sequence[Fields], count: NodeCount, unreleased: Collection[str]
+    reading: TextReading, system: SystemStatements, named_facts: Sequence[Fields], count: NodeCount, unreleased: Collection[str]
 ) -> Implications:
     """Return what the vocabulary infers from the named facts, such as Pacemaker for a cluster on RHEL."""
     named_fields = {field for facts in named_facts for field in facts}
@@ -150,10 +150,10 @@ def _infer(
         nodes = 2
     return implied_by(
         reading.text,
-        [*named_facts, reading.about],
+        [*named_facts, reading.known_facts],
         open_families,
         entries=phrases_for("implied", reading.text.stems),
-        clustered=is_clustered(system.found, reading.cues, reading.about),
+        clustered=is_clustered(system.statements, reading.cues, reading.known_facts),
         nodes=nodes,
         unreleased=unreleased,
     )
@@ -182,7 +182,7 @@ def _name_nodes(count: NodeCount, mixes: Sequence[Statement], facts: Sequence[Fi
 
 
 def _list_nodes(
-    reading: Statements, nodes: tuple[str, ...], count: NodeCount, sourced_facts: Sequence[_SourcedFacts]
+    reading: TextReading, nodes: tuple[str, ...], count: NodeCount, sourced_facts: Sequence[_SourcedFacts]
 ) -> Iterator[NameList]:
     """Yield the nodes as a complete list if the words count them, or say that there is no cluster."""
     if count.statement:
@@ -220,7 +220,7 @@ def _list_owners(field: str, nodes: Sequence[str]) -> Sequence[str | None]:
     return (f"{listing.removesuffix('s')} 1",)
 
 
-def _with_components(read_items: Sequence[_ReadItem], reading: Statements, statements: Sequence[Statement]) -> list[_ReadItem]:
+def _with_components(read_items: Sequence[_ReadItem], reading: TextReading, statements: Sequence[Statement]) -> list[_ReadItem]:
     """Add the third-party components to the observations, described by their kind instead of the facts they imply."""
     components = {reading.written(*statement.span): statement.component for statement in statements if statement.component}
     kept: list[_ReadItem] = []
@@ -234,14 +234,14 @@ def _with_components(read_items: Sequence[_ReadItem], reading: Statements, state
     return kept
 
 
-def _find_unrecognised(reading: Statements, system: Resolved, implied: Implications, count: NodeCount) -> Unrecognised:
+def _find_unrecognised(reading: TextReading, system: SystemStatements, implied: Implications, count: NodeCount) -> Unrecognised:
     """Return the words that no statement or inference accounts for, and the node counts that were not used."""
-    accounted = system.accounted.union(*(implied.context.accounted_for(entry) for entry, _ in implied.entries))
+    accounted = system.recognised.union(*(implied.context.accounted_for(entry) for entry, _ in implied.entries))
     doubtful = (*system.doubtful, *count.unused)
-    return unrecognised_in(reading, system._replace(accounted=accounted, doubtful=doubtful))
+    return unrecognised_in(reading, system._replace(recognised=accounted, doubtful=doubtful))
 
 
-def _record_unrecognised(reading: Statements, unrecognised: Sequence[str], named_facts: Sequence[Fields]) -> list[ParsedPhrase]:
+def _record_unrecognised(reading: TextReading, unrecognised: Sequence[str], named_facts: Sequence[Fields]) -> list[ParsedPhrase]:
     """Return an interpretation without facts for each unrecognised phrase, and one for operating systems that conflict."""
     if not _are_of_one_family(reading, named_facts):
         unrecognised = [*unrecognised, "two operating systems"]
@@ -263,7 +263,7 @@ def _describe_possible_releases(words: str) -> str:
     return describe_choices(meanings) if OS_RELEASE in meanings[0] and is_secondary(meanings[0]) else ""
 
 
-def _are_of_one_family(reading: Statements, named_facts: Sequence[Fields]) -> bool:
+def _are_of_one_family(reading: TextReading, named_facts: Sequence[Fields]) -> bool:
     """Return whether each family named without a release agrees with the releases that are named."""
     for field, families in reading.families.items():
         stated = {family_of(facts[field], field) for facts in named_facts if field in facts}
@@ -273,11 +273,11 @@ def _are_of_one_family(reading: Statements, named_facts: Sequence[Fields]) -> bo
 
 
 def _list_doubts(
-    reading: Statements, system: Resolved, sourced_facts: Sequence[_SourcedFacts], confirmed: Sequence[_SourcedFacts]
+    reading: TextReading, system: SystemStatements, sourced_facts: Sequence[_SourcedFacts], confirmed: Sequence[_SourcedFacts]
 ) -> Iterator[UnclearInput]:
     """Yield a doubt for words that were only half read, with the facts that they might state, unless one of these is confirmed."""
     confirmed_fields = {field for entry in confirmed for field in entry.facts}
-    for span, possible_facts, reason in find_half_read(reading, system.found):
+    for span, possible_facts, reason in find_half_read(reading, system.statements):
         if confirmed_fields.isdisjoint(possible_facts):
             quoted = redact(reading.written(*span))
             # The doubt gets the same source as the fact that these words did give: a fact from any other source would settle it.

@@ -40,7 +40,7 @@ from supportable.ask.judging.life_cycle import asks_for_end, confirm_release, de
 from supportable.ask.judging.lookups import most_nodes, product_alone
 from supportable.ask.judging.systems import NO_APPLICATION, TRIED, Engine, without_special_application
 from supportable.ask.replying.replies import Reply
-from supportable.ask.statements.extracting import statements_in
+from supportable.ask.statements.extracting import read_statements
 from supportable.ask.statements.feature_names import is_known
 from supportable.ask.statements.vendors import vendors_addressed
 from supportable.ask.text.text_form import opens_a_question
@@ -211,7 +211,7 @@ def _decide_without_platform(initial: Decision, system: System, parsed: Parsed, 
 def _look_up(system: System, parsed: Parsed, engine: Engine) -> Decision | None:
     """Return the decision on the single point that the words ask for, if there is one."""
     if WHICH in parsed.cues:
-        os_families = statements_in(parsed.text).families.get(OS_RELEASE, ())
+        os_families = read_statements(parsed.text).families.get(OS_RELEASE, ())
         if decision := compatible_releases(system.deployment, engine.packs, as_of=engine.question.as_of, systems=os_families):
             return decision
     if asks_for_end(parsed, engine) and (decision := decide_life_cycle(system.deployment, parsed.typed, engine)):

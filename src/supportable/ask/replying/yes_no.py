@@ -27,7 +27,7 @@ from supportable.answer.status import NOT_SUPPORTED, POINT, SUPPORTED
 from supportable.ask.judging.asked_point import point_of
 from supportable.ask.replying.certainty import Asked, is_end_of_support
 from supportable.ask.replying.replies import Reply
-from supportable.ask.statements.extracting import statements_in
+from supportable.ask.statements.extracting import read_statements
 from supportable.ask.text.posts import asks, sentences_of
 from supportable.ask.text.text_form import opens_a_question
 from supportable.evidence.phrases.choosing import Statement
@@ -160,7 +160,7 @@ def _decide_directly(verdict: Reply, asked: Asked) -> DirectAnswer:
 
 def _find_need(text: str) -> Need | None:
     """Return the one statement in which an idiom such as "do I need" was read as its opposite."""
-    reading = statements_in(text)
+    reading = read_statements(text)
     needs = []
     for index, token in enumerate(reading.text.tokens):
         if token.text not in _OPPOSITES:
@@ -168,7 +168,7 @@ def _find_need(text: str) -> Need | None:
         # "can i use gfs2 without fencing": the user typed the word, so it replaces no idiom.
         if reading.written(index, index + 1).casefold() == token.text:
             continue
-        around = [candidate for candidate in reading.found if candidate.first <= index < candidate.last]
+        around = [candidate for candidate in reading.statements if candidate.first <= index < candidate.last]
         # "do i need shared storage for sql 2022 always on": the idiom may be in no statement.
         statement = around[0] if around else Statement(index, index + 1, {})
         words = reading.written(statement.first, statement.last)

@@ -56,16 +56,16 @@ _THIRD_PARTY = "third-party"
 _THIRD_PARTY_REPLICATION = (_THIRD_PARTY, "third-party-api")
 
 
-class Statements(NamedTuple):
+class TextReading(NamedTuple):
     """The statements in a question, and what became of its other tokens. It has the question both as a string and as tokens."""
 
     words: str
     text: TokenText
-    found: tuple[Statement, ...]
+    statements: tuple[Statement, ...]
     families: Candidates
     """The releases that a product without a release may mean, as "Windows" does."""
     cues: Cues
-    accounted: frozenset[int]
+    recognised: frozenset[int]
     """The tokens that count as recognised."""
     doubtful: tuple[Span, ...]
     """The spans that stay unrecognised although they contain names or plain words."""
@@ -76,7 +76,7 @@ class Statements(NamedTuple):
     explained: frozenset[int]
     """The tokens that were given a meaning. Small talk counts as recognised, but is not among them."""
     form: Form
-    about: Fields
+    known_facts: Fields
     """What was known of the system beforehand."""
     rejected: tuple[Statement, ...] = ()
     """The alternatives that were not chosen. They are not among the statements."""
@@ -86,7 +86,7 @@ class Statements(NamedTuple):
         return self.words[slice(*self.text.offsets(first, last))]
 
 
-def statements_in(typed: str, known_facts: Fields | None = None) -> Statements:
+def read_statements(typed: str, known_facts: Fields | None = None) -> TextReading:
     """Return the statements in a question, in word order. A product's alias is replaced with its usual name if more is then understood."""
     best = _read_in_passes(typed, known_facts or {})
     for usual in aliases_in(best.text):
@@ -95,7 +95,7 @@ def statements_in(typed: str, known_facts: Fields | None = None) -> Statements:
         aliases = [alias for alias in remaining if not _has_own_meaning(alias, best)]
         if not aliases:
             continue
-        renamed = _read_in_passes(with_usual_name(best.words, best.text, usual, aliases), best.about)
+        renamed = _read_in_passes(with_usual_name(best.words, best.text, usual, aliases), best.known_facts)
         if _is_read_better(renamed, best):
             best = renamed
     if best.form is Form.QUESTION:
@@ -121,12 +121,12 @@ def _positions_taken(phrase_matches: Iterable[tuple[Phrase, Match]]) -> set[int]
     return {position for _, match in phrase_matches for position in match.taken}
 
 
-def _has_own_meaning(alias: TokenName, reading: Statements) -> bool:
+def _has_own_meaning(alias: TokenName, reading: TextReading) -> bool:
     """Return whether an alias must stay, because here it gives further facts, is in doubt, or does not mean the product."""
     if any(first < alias.last and alias.first < last for first, last in (*reading.doubtful, *reading.skipped)):
         return True
     product = {**alias.implied, **alias.meanings[0]}
-    for statement in _overlapping(reading.found, alias.first, alias.last):
+    for statement in _overlapping(reading.statements, alias.first, alias.last):
         if statement.component or statement.denied or statement.node_variants:
             return True
         if statement.phrase is None and topics_in(statement.fields):
@@ -139,18 +139,18 @@ def _has_own_meaning(alias: TokenName, reading: Statements) -> bool:
     return False
 
 
-def _is_read_better(one: Statements, other: Statements) -> bool:
+def _is_read_better(one: TextReading, other: TextReading) -> bool:
     """Return whether one reading gives more fields than another, fewer conflicts or fewer words left over, and is worse in none."""
     gains = [merit - others for merit, others in zip(_score_reading(one), _score_reading(other), strict=True)]
     return min(gains) >= 0 and max(gains) > 0
 
 
-def _score_reading(reading: Statements) -> tuple[int, int, int]:
+def _score_reading(reading: TextReading) -> tuple[int, int, int]:
     """Return the numbers of fields, conflicts and words left over, signed so that more is better."""
-    kinds = [kind for statement in reading.found for kind in (statement.fields, *statement.node_variants)]
+    kinds = [kind for statement in reading.statements for kind in (statement.fields, *statement.node_variants)]
     facts = {fact for kind in kinds for fact in kind.items()}
     fields = {field for field, _ in facts}
-    conflicts = len(facts) - len(fields) + len(find_foreign_topologies(reading.found, reading.text))
+    conflicts = len(facts) - len(fields) + len(find_foreign_topologies(reading.statements, reading.text))
     return len(fields), -conflicts, -len(_unrecognised_positions(reading))
 
 
@@ -166,18 +166,18 @@ def find_foreign_topologies(statements: Sequence[Statement], tokenised: TokenTex
     return foreign
 
 
-def _unrecognised_positions(reading: Statements) -> set[int]:
+def _unrecognised_positions(reading: TextReading) -> set[int]:
     """Return the tokens that are neither recognised nor plain words."""
     left = set()
     for position, token in enumerate(reading.text.tokens):
-        if position in reading.accounted or is_filler_word(token.text):
+        if position in reading.recognised or is_filler_word(token.text):
             continue
         if any(start < token.end <= end for start, end in reading.unread):
             left.add(position)
     return left
 
 
-class _Prepared(NamedTuple):
+class _PreparedText(NamedTuple):
     """A text that is ready for matching, with the phrases that may state something in it."""
 
     words: str
@@ -189,7 +189,7 @@ class _Prepared(NamedTuple):
     """The character offsets of the idioms and makers. No name is read there."""
 
 
-def _prepare(typed: str, known_facts: Fields) -> _Prepared:
+def _prepare(typed: str, known_facts: Fields) -> _PreparedText:
     """Complete the names of releases, replace idioms with plain words, and set the bare names of makers aside."""
     tokenised = text_of(typed)
     phrases = phrases_for("phrases", tokenised.stems)
@@ -205,10 +205,10 @@ def _prepare(typed: str, known_facts: Fields) -> _Prepared:
         replaced += tokenised.list_offsets(_positions_of(makers))
         tokenised = TokenText(tokenised.tokens, mentions_in(blank_spans(words, replaced)))
     fact_phrases = [phrase for phrase in phrases if not (phrase.reads_as or phrase.release_of)]
-    return _Prepared(words, tokenised, fact_phrases, makers, replaced)
+    return _PreparedText(words, tokenised, fact_phrases, makers, replaced)
 
 
-def _read_in_passes(typed: str, known_facts: Fields) -> Statements:
+def _read_in_passes(typed: str, known_facts: Fields) -> TextReading:
     """Read a text in passes. The tokens that one pass takes are `hidden` from the later ones."""
     words, tokenised, phrases, makers, replaced = _prepare(typed, known_facts)
     phrase_matches, cues, context = choose_phrases(tokenised, phrases, known_facts)
@@ -264,19 +264,19 @@ def _read_in_passes(typed: str, known_facts: Fields) -> Statements:
     # A cue that neither denies nor doubts counts as recognised by itself.
     harmless_cues = cues.keys() - {DENIES_NEXT, DENIES_PREVIOUS, *DOUBTING_CUES}
     harmless = places_in(span for cue in harmless_cues for span in cues[cue])
-    return Statements(
+    return TextReading(
         words=words,
         text=tokenised,
-        found=tuple(statements),
+        statements=tuple(statements),
         families=remaining.families,
         cues=cues,
-        accounted=frozenset((hidden - loose_denials) | explained | harmless),
+        recognised=frozenset((hidden - loose_denials) | explained | harmless),
         doubtful=tuple(doubtful),
         skipped=tuple(dict.fromkeys(skipped)),
         unread=(*remaining.unread, *tokenised.list_offsets(loose_denials)),
         explained=frozenset(explained),
         form=form,
-        about=known_facts,
+        known_facts=known_facts,
     )
 
 
@@ -342,12 +342,12 @@ def _cues_outside(cues: Cues, positions: set[int]) -> Cues:
     return outside
 
 
-def _with_features(reading: Statements) -> Statements:
+def _with_features(reading: TextReading) -> TextReading:
     """Add the features that a description names as a file would. Such a name replaces what was read from a part of it."""
     in_doubt = places_in((*reading.doubtful, *reading.skipped))
     for first, last, value in features_in(reading.words, reading.text, _unrecognised_positions(reading)):
         positions = range(first, last)
-        inside = _overlapping(reading.found, first, last)
+        inside = _overlapping(reading.statements, first, last)
         with_facts = [statement for statement in inside if statement.fields]
         is_cut = any(statement.denied or _reaches_beyond(statement, positions) for statement in with_facts)
         if not is_cut and in_doubt.isdisjoint(positions):
@@ -355,12 +355,12 @@ def _with_features(reading: Statements) -> Statements:
     return reading
 
 
-def _with_parts(reading: Statements) -> Statements:
+def _with_parts(reading: TextReading) -> TextReading:
     """Add the ordinary parts that a description lists, unless another statement reaches into their words."""
     in_doubt = places_in((*reading.doubtful, *reading.skipped))
-    for part in find_parts(reading.words, reading.text, reading.found, reading.about, _unrecognised_positions(reading)):
+    for part in find_parts(reading.words, reading.text, reading.statements, reading.known_facts, _unrecognised_positions(reading)):
         positions = range(*part.span)
-        inside = _overlapping(reading.found, *part.span)
+        inside = _overlapping(reading.statements, *part.span)
         is_cut = any(statement.component or _reaches_beyond(statement, positions) for statement in inside)
         if is_cut or not in_doubt.isdisjoint(positions):
             continue
@@ -372,39 +372,39 @@ def _with_parts(reading: Statements) -> Statements:
     return reading
 
 
-def _replace_statements(reading: Statements, old: Sequence[Statement], new: Statement) -> Statements:
+def _replace_statements(reading: TextReading, old: Sequence[Statement], new: Statement) -> TextReading:
     """Put one statement in the place of some others. Its tokens then count as recognised."""
-    statements = [statement for statement in reading.found if statement not in old]
+    statements = [statement for statement in reading.statements if statement not in old]
     statements.append(new)
     statements.sort(key=lambda statement: statement.first)
     positions = range(*new.span)
     return reading._replace(
-        found=tuple(statements), accounted=reading.accounted.union(positions), explained=reading.explained.union(positions)
+        statements=tuple(statements), recognised=reading.recognised.union(positions), explained=reading.explained.union(positions)
     )
 
 
-def _read_as_hosts(reading: Statements) -> Statements:
+def _read_as_hosts(reading: TextReading) -> TextReading:
     """Read "vSphere 8 cluster", or a hypervisor's bare release, as physical hosts if nothing is named that would run on them."""
-    fields = {*reading.families, *reading.about}
-    for statement in reading.found:
+    fields = {*reading.families, *reading.known_facts}
+    for statement in reading.statements:
         fields.update(statement.all_facts)
     has_guests = not fields.isdisjoint((OS_RELEASE, WORKLOAD_PRODUCT, TOPOLOGY, SERVICE)) or _speaks_of_guests(reading)
-    platform = next((statement for statement in reading.found if HYPERVISOR in statement.fields), None)
+    platform = next((statement for statement in reading.statements if HYPERVISOR in statement.fields), None)
     if platform is None or has_guests:
         return reading
     other_words = reading.words.replace(reading.written(platform.first, platform.last), "")
-    is_bare_release = "nodes.hypervisor_version" in platform.fields and not reading.about and not any(map(str.isalnum, other_words))
-    names_hosts = not reading.about and any(token.text == "hosts" for token in reading.text.tokens)
-    if not is_bare_release and not names_hosts and not is_clustered(reading.found, reading.cues):
+    is_bare_release = "nodes.hypervisor_version" in platform.fields and not reading.known_facts and not any(map(str.isalnum, other_words))
+    names_hosts = not reading.known_facts and any(token.text == "hosts" for token in reading.text.tokens)
+    if not is_bare_release and not names_hosts and not is_clustered(reading.statements, reading.cues):
         return reading
     hosts = platform._replace(fields={**platform.fields, "nodes.hypervisor_host": True, VIRTUAL: False})
-    statements = [hosts if statement is platform else statement for statement in reading.found]
-    return reading._replace(found=tuple(statements))
+    statements = [hosts if statement is platform else statement for statement in reading.statements]
+    return reading._replace(statements=tuple(statements))
 
 
-def _speaks_of_guests(reading: Statements) -> bool:
+def _speaks_of_guests(reading: TextReading) -> bool:
     """Return whether a word names virtual machines. The `witness VM` of hosts is none of their guests."""
-    of_witness = _positions_of(statement for statement in reading.found if not {WITNESS, QUORUM_DEVICES}.isdisjoint(statement.fields))
+    of_witness = _positions_of(statement for statement in reading.statements if not {WITNESS, QUORUM_DEVICES}.isdisjoint(statement.fields))
     return any(token.stem in _GUESTS for index, token in enumerate(reading.text.tokens) if index not in of_witness)
 
 
