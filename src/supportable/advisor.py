@@ -22,7 +22,7 @@ from supportable.answer.output.json import answer_to_json
 from supportable.answer.parts import Rule
 from supportable.ask.follow_up.next_question import NextQuestion, questions_left
 from supportable.ask.reply import reply
-from supportable.ask.starter_file.writing import questions_for_file, start_file
+from supportable.ask.starter_file.writing import questions_for_file, write_starter_file
 from supportable.case.advice.asked import with_demand_advice
 from supportable.checking import check_reading
 from supportable.evidence.given import System, as_reading
@@ -118,7 +118,7 @@ class Advice(NamedTuple):
         """Return a deployment file (YAML) of what is known, with the questions that are left as comments; `file` is its name."""
         file = as_path("file", file)
         with use_only(self.judgement.vocabularies):
-            return start_file(
+            return write_starter_file(
                 self.judgement.deployment, questions_for_file(self.judgement), file, partial=True, conditions=self.answer.assumed
             )
 
@@ -347,9 +347,9 @@ def _as_answers(answers: Answers | None) -> Answers:
 
 def read_described(system: System, question: PolicyQuery) -> Reading:
     """Read a system as `Advisor.check` does, but take a string for its description."""
-    from supportable.ask.system_description import reading_of_words
+    from supportable.ask.system_description import read_description
 
-    return reading_of_words(system, question) if isinstance(system, str) else as_reading("system", system)
+    return read_description(system, question) if isinstance(system, str) else as_reading("system", system)
 
 
 def as_component(component: str, kind: str, maker: str) -> Component | str:

@@ -12,15 +12,15 @@ from datetime import date
 from typing import NamedTuple
 
 from supportable.answer.parts import AskedDemand
-from supportable.ask.added_facts import context_in, suggests_another_system, unrecognised, with_stated
-from supportable.ask.demands.kinds import Demand, demand_in
-from supportable.ask.demands.named_products import components_named, system_named
-from supportable.ask.demands.questions import demand_asked
-from supportable.ask.demands.support_words import vendor_in
+from supportable.ask.added_facts import add_stated_facts, context_facts, make_unread_phrase, suggests_another_system
+from supportable.ask.demands.kinds import Demand, guess_demand
+from supportable.ask.demands.named_products import find_components, list_system_names
+from supportable.ask.demands.questions import find_asked_demand
+from supportable.ask.demands.support_words import find_demanding_vendor
 from supportable.ask.demands.whole_text import read_asked_demand
-from supportable.ask.deployments.reading import Parsed, parse
+from supportable.ask.deployments.reading import ParsedQuestion, parse
 from supportable.ask.deployments.rival_products import find_rival_product
-from supportable.ask.text.posts import asks, sentences_of
+from supportable.ask.text.posts import is_asking, sentences_of
 from supportable.change.asked import proposes_change, targets_in
 from supportable.evidence.given import System, as_reading
 from supportable.evidence.names.descriptions import describe_values
@@ -67,7 +67,7 @@ def with_words(reading: System, words: str, *, today: str | date) -> WithWords:
     text = " ".join(redact_typed(words, accounts=True).split())[: TEXT_MAX + 1]
     if not text:
         return WithWords(reading)
-    context = context_in(reading.deployment)
+    context = context_facts(reading.deployment)
     demand = _demand_in(text)
     sentences = _sort_sentences(text, today, context, demand)
     reading = _add_statements(reading, sentences, today, context)
@@ -104,13 +104,13 @@ def _sort_sentences(text: str, today: str, context: Values, demand: AskedDemand 
         unanswered.append(f"everything after {TEXT_MAX:,} characters")
 
     for sentence in sentences[:_SENTENCES_MAX]:
-        if demand and (demand_in(sentence) or asks(sentence)):
+        if demand and (guess_demand(sentence) or is_asking(sentence)):
             # A demand to remove something names what the user runs. In other demands, a name may be what support proposes.
             if demand.demand in (Demand.REMOVE, Demand.REMOVE_BEFORE_HELP):
-                statements.append(system_named(sentence))
+                statements.append(list_system_names(sentence))
             continue
         parsed = parse(sentence, today, known_facts=context)
-        if parsed.day and (asks(sentence) or _is_general_question(parsed)):
+        if parsed.day and (is_asking(sentence) or _is_general_question(parsed)):
             day = parsed.day
         if _OPENS_LOOKUP.match(sentence) and not parsed.cues.isdisjoint((WHICH, MOST_NODES)):
             other_values = {field: value for field, value in context.items() if field not in _list_lookup_fields(parsed)}
@@ -120,7 +120,7 @@ def _sort_sentences(text: str, today: str, context: Values, demand: AskedDemand 
             changes += proposed
             if not proposed:
                 unanswered.append(sentence)
-        elif asks(sentence) and _is_not_understood(parsed):
+        elif is_asking(sentence) and _is_not_understood(parsed):
             unanswered.append(sentence)
         else:
             statements.append(sentence)
@@ -131,8 +131,8 @@ def _add_statements(reading: Reading, sentences: _Sentences, today: str, context
     """Return the reading with the facts that the text states, and with notes on the words that gave none."""
     parsed = parse(" ".join(sentences.statements), today, known_facts=context)
     rival = find_rival_product(reading.deployment, parsed)
-    deployment = with_stated(reading.deployment, parsed)
-    deployment = deployment.with_phrases((*deployment.parsed_phrases, *map(unrecognised, sentences.unanswered)))
+    deployment = add_stated_facts(reading.deployment, parsed)
+    deployment = deployment.with_phrases((*deployment.parsed_phrases, *map(make_unread_phrase, sentences.unanswered)))
     new_phrases = (phrase for phrase in deployment.parsed_phrases if phrase not in reading.deployment.parsed_phrases)
     if any(phrase == rival or suggests_another_system(phrase) for phrase in new_phrases):
         notes = [UnreadFile(TYPED_TEXT, "not used, because it may describe another system")]
@@ -144,16 +144,16 @@ def _add_statements(reading: Reading, sentences: _Sentences, today: str, context
 
 def _demand_in(text: str) -> AskedDemand | None:
     """Return the demand that the text asks about, or that it reports together with the name of a vendor."""
-    demand = demand_asked(text)
-    if not demand and vendor_in(text):
-        demand = demand_in(text)
+    demand = find_asked_demand(text)
+    if not demand and find_demanding_vendor(text):
+        demand = guess_demand(text)
     if demand is None:
         return None
-    components = components_named(" ".join(filter(demand_in, sentences_of(text))))
-    return AskedDemand(demand, "", components[0].name if components else "", vendor_in(text))
+    components = find_components(" ".join(filter(guess_demand, sentences_of(text))))
+    return AskedDemand(demand, "", components[0].name if components else "", find_demanding_vendor(text))
 
 
-def _list_lookup_fields(parsed: Parsed) -> set[str]:
+def _list_lookup_fields(parsed: ParsedQuestion) -> set[str]:
     """Return the fields that a question about releases asks for or names itself. The files' values for them are left out of it."""
     fields = {*parsed.systems[0].candidates, *parsed.deployment.typed_facts}
     if WORKLOAD_PRODUCT in fields:
@@ -161,29 +161,29 @@ def _list_lookup_fields(parsed: Parsed) -> set[str]:
     return fields
 
 
-def _names_nothing(parsed: Parsed) -> bool:
+def _names_nothing(parsed: ParsedQuestion) -> bool:
     """Whether a sentence has no count of nodes, no choice of releases, no program, and no phrase that the user typed."""
     deployment = parsed.deployment
     has_count = deployment.node_list.complete and len(deployment.nodes) > 1
     return not (has_count or parsed.systems[0].candidates or deployment.programs or deployment.typed_phrases)
 
 
-def _is_not_understood(parsed: Parsed) -> bool:
+def _is_not_understood(parsed: ParsedQuestion) -> bool:
     return _names_nothing(parsed) and not _is_general_question(parsed)
 
 
-def _is_general_question(parsed: Parsed) -> bool:
+def _is_general_question(parsed: ParsedQuestion) -> bool:
     """Whether a sentence asks only what every answer says, such as whether the system is supported, or until when."""
     return _names_nothing(parsed) and (END_OF_SUPPORT in parsed.cues or _ASKS_FOR_THE_ANSWER.search(parsed.text) is not None)
 
 
-def _changes_in(parsed: Parsed) -> Iterator[str]:
+def _changes_in(parsed: ParsedQuestion) -> Iterator[str]:
     """Yield what a sentence names, in the forms that `check_change` takes; nothing unless all of it was recognised."""
     phrases = parsed.deployment.typed_phrases
     if len(parsed.systems) > 1 or parsed.deployment.programs or not all(phrase.values for phrase in phrases):
         return
     for phrase in phrases:
-        if any(field in (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR) for field, _ in phrase.values) or components_named(phrase.typed):
+        if any(field in (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR) for field, _ in phrase.values) or find_components(phrase.typed):
             yield phrase.typed
         else:
             for field, value in phrase.values:
@@ -191,7 +191,7 @@ def _changes_in(parsed: Parsed) -> Iterator[str]:
                 yield f"{field}={written}"
 
 
-def _note_unused_words(parsed: Parsed, statements: list[str], context: Values) -> list[UnreadFile]:
+def _note_unused_words(parsed: ParsedQuestion, statements: list[str], context: Values) -> list[UnreadFile]:
     """Return the note on words that were taken for background, if there are any. `parsed` is all statements together."""
     unused_sentences = []
     for statement in statements:
@@ -199,10 +199,10 @@ def _note_unused_words(parsed: Parsed, statements: list[str], context: Values) -
         if alone.text and _is_not_understood(alone):
             unused_sentences.append(alone.text)
     unused = list(unused_sentences)
-    for words in (*parsed.left_out, *parsed.passed_over):
+    for words in (*parsed.other_system_words, *parsed.ignored_words):
         if not any(words in sentence for sentence in unused_sentences):
             unused.append(words)
     if not unused:
         return []
-    quoted = [f"`{unrecognised(words).typed}`" for words in unused]
+    quoted = [f"`{make_unread_phrase(words).typed}`" for words in unused]
     return [UnreadFile(TYPED_TEXT, f"not used: {', '.join(shortened(quoted, _UNUSED_NAMED))}")]

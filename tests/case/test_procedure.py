@@ -11,7 +11,7 @@ import pytest
 
 from cases import FULL, at, duties, opened, recorded
 from shipped import CACHE
-from supportable.ask.system_description import reading_of_words
+from supportable.ask.system_description import read_description
 from supportable.case.casework import Opening, open_case, store_at
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, REMOVAL_REQUESTS
 from supportable.case.duties.ruling import Allowed, ruling_on
@@ -50,7 +50,7 @@ ENTRIES = (
 def test_a_case_never_proposes_to_comply_with_a_forbidden_demand(system, tmp_path):
     """Whatever was recorded, such a step needs a demand that `advise` does not forbid. A proposed objection can be written."""
     question = PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)
-    reading = reading_of_words(f"{system} with Veritas Cluster Server", question)
+    reading = read_description(f"{system} with Veritas Cluster Server", question)
     store = store_at(str(tmp_path / "cases.sqlite"))
     new = open_case(store, Opening(reading, "Databases dismount", question, related="yes"), at(0))
     store.close()

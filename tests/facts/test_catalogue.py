@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from supportable.ask.system_description import reading_of_words
+from supportable.ask.system_description import read_description
 from supportable.facts.component_tables import product_named, products, products_in
 from supportable.facts.third_party import components_of
 from supportable.policy.question import PolicyQuery
@@ -34,7 +34,7 @@ def test_packages_modules_and_drivers_have_a_source_and_one_owner():
 @pytest.mark.parametrize("name", ["Tanium", "Veritas Volume Manager", "VMware Carbon Black", "StarWind VSAN", "EMC PowerPath"])
 def test_a_product_is_not_taken_for_a_similar_name(name):
     """It is no architecture, cluster service, hypervisor or storage system."""
-    deployment = reading_of_words(f"SQL Server 2022 FCI on Windows Server 2022 with {name}", PolicyQuery(as_of="2026-12-01")).deployment
+    deployment = read_description(f"SQL Server 2022 FCI on Windows Server 2022 with {name}", PolicyQuery(as_of="2026-12-01")).deployment
 
     assert [component.product for component in components_of(deployment, "microsoft")] == [product_named(name).name]
 

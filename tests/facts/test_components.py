@@ -9,8 +9,8 @@ import pytest
 import yaml
 
 from command_runs import json_answer
-from supportable.ask.starter_file.writing import start_file
-from supportable.ask.system_description import reading_of_words
+from supportable.ask.starter_file.writing import write_starter_file
+from supportable.ask.system_description import read_description
 from supportable.authoring.showing.schemas import deployment_schema
 from supportable.errors import DeploymentFileError, PackError, UsageError
 from supportable.evidence.exported_values import values_from
@@ -188,14 +188,14 @@ def test_components_in_a_question_are_saved_to_the_start_file():
         "We run Exchange 2007 on Veritas, and it does not fail on MSCS": ["Veritas Cluster Server"],
     }
     for words, expected in cases.items():
-        deployment = reading_of_words(words, DAY).deployment
-        reloaded = read(start_file(deployment, [], "d.yaml"))
+        deployment = read_description(words, DAY).deployment
+        reloaded = read(write_starter_file(deployment, [], "d.yaml"))
         assert names(deployment) == names(reloaded) == expected
         assert values(reloaded)[0] == values(deployment)[0]
         assert [part.typed for part in deployment.parsed_phrases if not part.values] == []
     for words in ("good morning", "SQL Server 2019 or SQL Server 2022 on Windows Server 2022"):
         with pytest.raises(UsageError):
-            reading_of_words(words, DAY)
+            read_description(words, DAY)
 
 
 @pytest.mark.sampled(one_in=2)

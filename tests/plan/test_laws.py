@@ -20,7 +20,7 @@ from shipped import CACHE, shipped_packs
 from supportable import checking
 from supportable.answer.answer import Answer
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
-from supportable.ask.starter_file.writing import start_file
+from supportable.ask.starter_file.writing import write_starter_file
 from supportable.authoring.coverage.systems import parse_systems
 from supportable.errors import SupportableError
 from supportable.evidence.plain_values import deployment_from
@@ -246,7 +246,7 @@ def test_applying_a_plan_gives_the_status_that_it_promised(cases, tmp_path):
     """After the plan is applied to the deployment file, `check` gives the predicted status and conditions."""
     path = tmp_path / "cluster.yaml"
     for name, day, _, planned, known in with_steps(cases):
-        path.write_text(start_file(known, (), path.name, partial=True))
+        path.write_text(write_starter_file(known, (), path.name, partial=True))
         if any(known.listing(listing).items for listing in LISTINGS if listing != "nodes") or not known.listing("nodes").items:
             # The file names nodes where the evidence has none, and leaves other lists out.
             planned = case(name, read_evidence([path]).deployment, day).planned

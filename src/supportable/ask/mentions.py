@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.ask.deployments.reading import parse
-from supportable.ask.text.asked_dates import DAY, find_dates
+from supportable.ask.text.asked_dates import TIME_WITH_YEAR, find_dates
 from supportable.evidence.names.applications import split_list
 from supportable.evidence.names.free_text import list_named_releases
 from supportable.evidence.names.product_parts import is_only_part
@@ -92,7 +92,7 @@ def _rank_by_age(release: Value | Absence) -> int:
 
 def _remove_times(line: str) -> str:
     """Remove the dates, and the years that follow no product. A question may mean a release by them; evidence does not."""
-    line = blank_spans(line, [time.span() for time in (*find_dates(line), *DAY.finditer(line))])
+    line = blank_spans(line, [time.span() for time in (*find_dates(line), *TIME_WITH_YEAR.finditer(line))])
     text = text_of(line)
     years = []
     for index, token in enumerate(text.tokens):

@@ -16,18 +16,18 @@ from supportable.answer.notes.releases import with_unsigned
 from supportable.answer.parts import PassedCheck, Rule
 from supportable.answer.status import SUPPORTED, VERDICT
 from supportable.answer.steps.put_into_words import ReplyFrame
-from supportable.ask.deployments.confirmed_assumptions import without
-from supportable.ask.deployments.reading import Parsed, parse
-from supportable.ask.deployments.system_building import System
+from supportable.ask.deployments.confirmed_assumptions import remove_conditions
+from supportable.ask.deployments.reading import ParsedQuestion, parse
+from supportable.ask.deployments.system_building import AskedSystem
 from supportable.ask.deployments.upgrade_reading import read_upgrade
-from supportable.ask.judging.systems import Engine
+from supportable.ask.judging.systems import QuestionEngine
 from supportable.ask.reply_kinds import choose_reply, look_up_rules
-from supportable.ask.replying.certainty import Asked
-from supportable.ask.replying.one_rule import judge_rule, with_asked_rule
+from supportable.ask.replying.certainty import JudgedQuestion
+from supportable.ask.replying.one_rule import judge_rule, put_asked_rule_first
 from supportable.ask.replying.pending_upgrade import add_end_of_partner, add_present_system, asks_about_partner, is_general_question
 from supportable.ask.replying.replies import Reply
 from supportable.ask.replying.upgrade import judge_upgrade
-from supportable.ask.replying.verdicts import add_next_steps, judge_question, unreleased_systems
+from supportable.ask.replying.verdicts import add_next_steps, find_unreleased_systems, judge_question
 from supportable.ask.replying.yes_no import add_yes_or_no
 from supportable.ask.text.posts import sentences_of
 from supportable.ask.text.text_form import opens_a_question
@@ -48,7 +48,7 @@ from supportable.verdict.issuers import select_issuers
 
 HITS_MAX = 30
 
-Packs = Callable[[PolicyQuery, Deployment | None], list[Compiled]]
+PackLoader = Callable[[PolicyQuery, Deployment | None], list[Compiled]]
 """Returns the compiled packs for a date. If a deployment is given, packs that do not apply to it need not be loaded."""
 
 
@@ -56,7 +56,7 @@ def reply(
     typed: str,
     question: PolicyQuery,
     *,
-    packs: Packs,
+    packs: PackLoader,
     index: Index,
     issuers: Sequence[str] = (),
     given: Answers,
@@ -75,22 +75,22 @@ def reply(
     is_one_system = len(parsed.systems) == 1 and parsed.before_move is None and parsed.cues.isdisjoint((WHICH, MOST_NODES))
     can_skip_packs = rule is None and not given and is_one_system
     compiled = packs(question, parsed.deployment if can_skip_packs else None)
-    if unreleased := unreleased_systems(parsed, compiled, question):
+    if unreleased := find_unreleased_systems(parsed, compiled, question):
         parsed = parse(typed, today, unreleased=unreleased)
         compiled = packs(question, parsed.deployment if can_skip_packs else None)
     compiled = select_issuers(compiled, issuers) if issuers else compiled
 
     # Judge the words as a system, and search the rules for them.
     is_about_partner = asks_about_partner(typed, parsed.deployment)
-    engine = Engine(compiled, question, counts_partners=not is_about_partner)
+    engine = QuestionEngine(compiled, question, counts_partners=not is_about_partner)
     verdict = judge_question(parsed, engine, given if rule is None else {})
     vendors = {pack.pack.issuer for pack in compiled} if issuers else ()
     try:
-        search_result = search(index, without(typed, parsed.repeated), question, limit=HITS_MAX, issuers=vendors)
+        search_result = search(index, remove_conditions(typed, parsed.repeated), question, limit=HITS_MAX, issuers=vendors)
     except NoFullTextSearchError:
         search_result = SearchResult(query_of(typed), (), ())
     compiled = list(add_topic_packs(compiled, parsed.deployment))
-    asked = Asked(parsed, verdict.judgement, verdict.decision, search_result, compiled, index, question)
+    asked = JudgedQuestion(parsed, verdict.judgement, verdict.decision, search_result, compiled, index, question)
 
     # Choose the kind of reply. One on a single rule or on an upgrade replaces it, and a verdict is completed.
     chosen_reply = choose_reply(asked, verdict, today)
@@ -105,24 +105,24 @@ def reply(
         compiled = packs(question, None if is_pending else upgrade.after.deployment)
         compiled = select_issuers(compiled, issuers) if issuers else compiled
         passages = chosen_reply.frame.passages
-        engine = Engine(compiled, question)
+        engine = QuestionEngine(compiled, question)
         chosen_reply = judge_upgrade(upgrade, typed, engine)
         chosen_reply = chosen_reply._replace(frame=chosen_reply.frame._replace(passages=passages))
         if is_pending:
             chosen_reply = add_present_system(chosen_reply, typed, _decide_present(upgrade.before.systems[0], engine, given))
     elif chosen_reply.frame.kind == VERDICT:
         decision = add_next_steps(chosen_reply, parsed, engine, given)
-        chosen_reply = with_asked_rule(chosen_reply._replace(decision=_without_repeated_checks(decision)))
+        chosen_reply = put_asked_rule_first(chosen_reply._replace(decision=_without_repeated_checks(decision)))
         chosen_reply = add_yes_or_no(chosen_reply, asked)
         if parsed.before_move is not None:
             chosen_reply = add_present_system(chosen_reply, typed, _decide_present(parsed.before_move, engine, given))
     if is_about_partner:
-        chosen_reply = add_end_of_partner(chosen_reply, Engine(compiled, question).decide(parsed.deployment))
+        chosen_reply = add_end_of_partner(chosen_reply, QuestionEngine(compiled, question).decide(parsed.deployment))
     frame = _describe_wording(chosen_reply.frame, parsed)
     return Reply(chosen_reply.judgement._replace(asked=redact(typed)), _name_unsigned(chosen_reply, compiled), frame)
 
 
-def _describe_wording(frame: ReplyFrame, parsed: Parsed) -> ReplyFrame:
+def _describe_wording(frame: ReplyFrame, parsed: ParsedQuestion) -> ReplyFrame:
     """Note in the frame whether the text asks anything, and which harmless words of it were skipped."""
     is_question = bool(parsed.asking_sentences)
     stray = [quotation for quotation in parsed.quotations if quotation.is_stray]
@@ -134,14 +134,14 @@ def _describe_wording(frame: ReplyFrame, parsed: Parsed) -> ReplyFrame:
     )
 
 
-def _decide_present(system: System, engine: Engine, given: Answers) -> Decision:
-    return engine.decide_as_meant(with_answers(system.deployment, given), system.candidates)
+def _decide_present(system: AskedSystem, engine: QuestionEngine, given: Answers) -> Decision:
+    return engine.decide_trying_values(with_answers(system.deployment, given), system.candidates)
 
 
-def _is_settled(chosen_reply: Reply, parsed: Parsed) -> bool:
+def _is_settled(chosen_reply: Reply, parsed: ParsedQuestion) -> bool:
     """Return whether rules decide the whole question. Some packs have rules on upgrades, which come before their procedures."""
     decision = chosen_reply.decision
-    if chosen_reply.frame.kind != VERDICT or decision.typed_words.not_understood or parsed.left_out:
+    if chosen_reply.frame.kind != VERDICT or decision.typed_words.not_understood or parsed.other_system_words:
         return False
     return decision.status == SUPPORTED or bool(decision.problems)
 

@@ -19,20 +19,20 @@ from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN, PROCESS, RULES
 from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.replying.certainty import (
-    Asked,
-    Doubt,
-    doubt_about,
+    JudgedQuestion,
+    WithholdReason,
+    find_reason_to_withhold,
+    find_unused_rule_asked,
     has_valid_rows,
     is_about_system,
     is_end_of_support,
-    trusted_findings,
-    unused_rule_asked,
+    list_trusted_problems,
 )
-from supportable.ask.replying.procedures import LEADING, describe_unknown_names, procedure_asked
-from supportable.ask.replying.replies import Reply, explain_missing_verdict, head_closest_rules, withhold_verdict
+from supportable.ask.replying.procedures import LEADING_HITS, describe_unknown_names, find_asked_procedure
+from supportable.ask.replying.replies import Reply, explain_missing_verdict, withhold_verdict, write_rules_headline
 from supportable.ask.replying.shorter_question import leave_out_unread
 from supportable.ask.text.posts import sentences_of
-from supportable.ask.text.text_form import Form, asks_if_supported
+from supportable.ask.text.text_form import TextForm, asks_if_supported
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.evidence.phrases.features import read_words
@@ -41,22 +41,22 @@ from supportable.search.index import NoFullTextSearchError
 from supportable.search.ranking import complete_for_query, rules_of_documents
 
 PASSAGES_MAX = 5
-_BEST_HITS = LEADING - 1
+_BEST_HITS = LEADING_HITS - 1
 """This many search results keep their place, whatever else is quoted. That leaves one of the leading places for another rule."""
 
 
-def choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
+def choose_reply(asked: JudgedQuestion, verdict: Reply, today: str) -> Reply:
     """Return the first kind of reply that fits a question. `verdict` is the engine's reply, which may not be what was asked."""
-    doubt = doubt_about(asked)  # A reason not to trust the verdict, or None.
-    failures = asked.decision.problems if doubt is None else trusted_findings(asked)
+    doubt = find_reason_to_withhold(asked)  # A reason not to trust the verdict, or None.
+    failures = asked.decision.problems if doubt is None else list_trusted_problems(asked)
     has_rows = has_valid_rows(asked, doubt, failures)
-    is_system_with_unread_words = has_rows and doubt is Doubt.UNREAD_WORDS and is_about_system(asked)
+    is_system_with_unread_words = has_rows and doubt is WithholdReason.UNREAD_WORDS and is_about_system(asked)
 
     # Unread words alone do not make a description a question about a procedure.
-    document = procedure_asked(asked, recognised=doubt is None or is_system_with_unread_words)
+    document = find_asked_procedure(asked, recognised=doubt is None or is_system_with_unread_words)
     if document is not None:
         procedure = _show_procedure(asked, document, failures, is_recognised=doubt is None)
-        wants_status = asked.parsed.form is not Form.QUESTION or any(map(asks_if_supported, sentences_of(asked.parsed.text)))
+        wants_status = asked.parsed.form is not TextForm.QUESTION or any(map(asks_if_supported, sentences_of(asked.parsed.text)))
         if has_rows and wants_status:
             # 1. A procedure that only a remark found, with the system's rows:
             # "Exchange 2007 on Veritas Cluster Server, support told us to call the vendor".
@@ -64,7 +64,7 @@ def choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
         # 2. A procedure alone: "Will Microsoft help with a third-party driver?"
         return procedure
 
-    names_a_document = bool(asked.found.documents)
+    names_a_document = bool(asked.search_result.documents)
     if not names_a_document and (doubt is None or _fails_on_what_is_asked(asked, failures)):
         # 3. The verdict: "SQL Server 2022 FCI on Windows Server 2022".
         return verdict._replace(frame=_add_closest_rules(verdict.frame, asked))
@@ -86,7 +86,7 @@ def choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
     return closest_rules
 
 
-def _list_undisputed(decision: Decision, asked: Asked) -> tuple[Assumption, ...]:
+def _list_undisputed(decision: Decision, asked: JudgedQuestion) -> tuple[Assumption, ...]:
     """Return the assumptions that no unread words speak of, as "a colleague removed fencing" does of fencing."""
     node_facts = asked.parsed.deployment.node_views()[0]
     assumed_fields = {field for assumption in decision.assumed for field in assumption.fields}
@@ -104,21 +104,21 @@ def _keep_rows(reply: Reply, full_decision: Decision) -> Reply:
     return reply._replace(decision=reply.decision._replace(stack=full_decision.stack, ends=full_decision.ends))
 
 
-def _fails_on_what_is_asked(asked: Asked, failures: Sequence[Problem]) -> bool:
+def _fails_on_what_is_asked(asked: JudgedQuestion, failures: Sequence[Problem]) -> bool:
     """Return whether a short question fails a rule that is also a top search result. Its unread words do not undo that.
 
     "Can Exchange SE use a cloud witness for its blorf?" is not supported, whatever a blorf is.
     """
-    decision, search_result = asked.decision, asked.found
+    decision, search_result = asked.decision, asked.search_result
     if search_result.query.is_long_post or decision.status not in (NOT_SUPPORTED, LIMITED) or failures != decision.problems:
         return False
-    return decision.problems[0].rule in {rule.clause for rule in search_result.rules[:LEADING]}
+    return decision.problems[0].rule in {rule.clause for rule in search_result.rules[:LEADING_HITS]}
 
 
-def _add_closest_rules(frame: ReplyFrame, asked: Asked) -> ReplyFrame:
+def _add_closest_rules(frame: ReplyFrame, asked: JudgedQuestion) -> ReplyFrame:
     """Add the rules to quote below a verdict, with the one that the question is about in front."""
-    closest = asked.found.rules
-    if (unused := unused_rule_asked(asked)) is not None:
+    closest = asked.search_result.rules
+    if (unused := find_unused_rule_asked(asked)) is not None:
         # The question is about a rule that the verdict neither passed nor failed.
         return frame._replace(passages=_merge_passages([unused], closest), asked_about=unused.clause)
     allowing_rules, problems = _find_allowing_rule(asked), asked.decision.problems
@@ -131,9 +131,9 @@ def _add_closest_rules(frame: ReplyFrame, asked: Asked) -> ReplyFrame:
     return frame._replace(passages=_merge_passages(closest[:1], failed_rules, closest))
 
 
-def _show_closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Problem, ...], ask_without: str) -> Reply:
+def _show_closest_rules(asked: JudgedQuestion, doubt: WithholdReason | None, failures: tuple[Problem, ...], ask_without: str) -> Reply:
     """Return the rules that search found, in place of a verdict. `ask_without` is the question without its unread words, or ""."""
-    search_result = asked.found
+    search_result = asked.search_result
     is_short_question = not search_result.query.is_long_post and not search_result.documents
     allowing_rules = _find_allowing_rule(asked) if is_short_question else []
     passages = _merge_passages(search_result.rules[:_BEST_HITS], allowing_rules, search_result.rules)
@@ -143,7 +143,7 @@ def _show_closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Probl
     rules_come_first = bool(failures and passages and asked.parsed.asking_sentences)
     frame = ReplyFrame(
         kind=RULES,
-        headline=head_closest_rules(asked.decision, without_verdict, has_rules=bool(passages)),
+        headline=write_rules_headline(asked.decision, without_verdict, has_rules=bool(passages)),
         notes=_list_notes(asked, doubt, failures, without_verdict),
         passages=passages,
         more_rules=tuple(rule for rule in document_rules if rule not in passages),
@@ -155,10 +155,12 @@ def _show_closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Probl
     return Reply(asked.judgement, without_verdict, frame)
 
 
-def _list_notes(asked: Asked, doubt: Doubt | None, failures: Sequence[Problem], without_verdict: Decision) -> tuple[str, ...]:
+def _list_notes(
+    asked: JudgedQuestion, doubt: WithholdReason | None, failures: Sequence[Problem], without_verdict: Decision
+) -> tuple[str, ...]:
     """Return the notes beside the closest rules: the first failure that no purchase would lift, and why there is no verdict."""
     # Whoever names a document wants its rules, and needs no reason for the missing verdict.
-    doubt_to_explain = None if asked.found.documents else doubt
+    doubt_to_explain = None if asked.search_result.documents else doubt
     reasons = explain_missing_verdict(asked.decision, without_verdict, doubt_to_explain, asked.parsed)
     for failure in failures:
         if failure.unless is None:
@@ -166,9 +168,9 @@ def _list_notes(asked: Asked, doubt: Doubt | None, failures: Sequence[Problem], 
     return tuple(reasons)
 
 
-def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], *, is_recognised: bool) -> Reply:
+def _show_procedure(asked: JudgedQuestion, document: str, failures: tuple[Problem, ...], *, is_recognised: bool) -> Reply:
     """Return the rules of the document that has a vendor's procedure. The status stays only if the system was recognised."""
-    search_result = asked.found
+    search_result = asked.search_result
     document_hits = [hit for hit in search_result.hits if hit.entry.document == document]
     # The best matches of all are never lost, whichever policy they are from.
     best = search_result.hits[:_BEST_HITS]
@@ -196,7 +198,7 @@ def _merge_passages(*rules: Sequence[Rule]) -> tuple[Rule, ...]:
     return tuple(dict.fromkeys(chain(*rules)))[:PASSAGES_MAX]
 
 
-def _find_allowing_rule(asked: Asked) -> list[Rule]:
+def _find_allowing_rule(asked: JudgedQuestion) -> list[Rule]:
     """Return at most one rule that allows a topic of the question. Search may miss it among the words that it could not read."""
     # The check of a topic is `part_of` the rule that can be quoted.
     rule_id_by_check = {}
@@ -208,10 +210,10 @@ def _find_allowing_rule(asked: Asked) -> list[Rule]:
     return look_up_rules(rule_ids[:1], asked)
 
 
-def look_up_rules(rule_ids: Sequence[str], asked: Asked) -> list[Rule]:
+def look_up_rules(rule_ids: Sequence[str], asked: JudgedQuestion) -> list[Rule]:
     """Return the rules with these ids, in their order, as search would show them."""
     try:
         entries = {entry.rule.clause: entry for entry in asked.rule_index.entries(asked.rule_index.numbers(rule_ids)).values()}
     except NoFullTextSearchError:
         return []
-    return [complete_for_query(entries[rule_id], asked.found.query, asked.question) for rule_id in rule_ids if rule_id in entries]
+    return [complete_for_query(entries[rule_id], asked.search_result.query, asked.question) for rule_id in rule_ids if rule_id in entries]

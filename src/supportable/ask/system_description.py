@@ -5,7 +5,7 @@ So "RHEL 9.6 pacemaker cluster with DRBD" can be given in place of files. It bec
 
 from __future__ import annotations
 
-from supportable.ask.deployments.reading import Parsed, parse
+from supportable.ask.deployments.reading import ParsedQuestion, parse
 from supportable.errors import UsageError
 from supportable.evidence.names import name_of
 from supportable.evidence.read import Reading
@@ -19,12 +19,12 @@ from supportable.redaction.text import redact
 from supportable.upgrades.successors import SERVICE_PACK_OF
 
 
-def reading_of_words(text: str, question: PolicyQuery) -> Reading:
+def read_description(text: str, question: PolicyQuery) -> Reading:
     """Return what `ask` reads in the words; raise `UsageError` where they name no system, or several.
 
     Words that were not recognised are in `deployment.words`, without fields.
 
-    >>> reading_of_words("RHEL 9.6 pacemaker cluster with DRBD", PolicyQuery(as_of="2026-06-30")).deployment.name
+    >>> read_description("RHEL 9.6 pacemaker cluster with DRBD", PolicyQuery(as_of="2026-06-30")).deployment.name
     'rhel-9-drbd'
     """
     systems = parse(text, question.as_of).systems
@@ -41,7 +41,7 @@ def reading_of_words(text: str, question: PolicyQuery) -> Reading:
     return Reading(deployment.with_name(name), (), ())
 
 
-def name_asked_release(parsed: Parsed) -> str:
+def name_asked_release(parsed: ParsedQuestion) -> str:
     """Return the release whose end a question asks for; empty if the question says more about the system.
 
     >>> name_asked_release(parse("When does Db2 11.5 support end?"))

@@ -21,9 +21,9 @@ from typing import NamedTuple
 from supportable.advisor import Advice, Advisor
 from supportable.answer.parts import AskedDemand
 from supportable.answer.status import VERDICT
-from supportable.ask.demands.questions import demand_asked
+from supportable.ask.demands.questions import find_asked_demand
 from supportable.ask.demands.whole_text import read_asked_demand
-from supportable.ask.system_description import reading_of_words
+from supportable.ask.system_description import read_description
 from supportable.change.asked import asked_change, cluster_asked
 from supportable.checking import interpret_remarks
 from supportable.errors import ErrorDetail, SupportableError, UsageError
@@ -96,7 +96,7 @@ class Subject(NamedTuple):
 
     def reading(self, advisor: Advisor, answers: Answers) -> Reading:
         """Return the facts of the one system, for a plan, a change or a demand."""
-        reading = self.evidence or reading_of_words(self.words, advisor.question(self.as_of or None))
+        reading = self.evidence or read_description(self.words, advisor.question(self.as_of or None))
         return merging.apply_answers(Knowledge(reading), answers).reading
 
 
@@ -171,7 +171,7 @@ def _subject_of_question(advisor: Advisor, words: str, as_of: str) -> _Question:
     demand = advice.answer.demand
     if demand is not None and demand.words:
         return _Question(Subject(advice.judgement.as_of, demand.words, opening=_demand_inputs(demand)), is_answered=True)
-    is_unclear_demand = demand_asked(words) and not read_asked_demand(words)
+    is_unclear_demand = find_asked_demand(words) and not read_asked_demand(words)
     if is_unclear_demand:
         with suppress(SupportableError):
             return _Question(_subject_for_all_demands(advisor, words, advice.judgement.as_of), is_answered=True)

@@ -20,7 +20,7 @@ from urllib.parse import urlencode
 
 from supportable.advisor import Advice, Advisor
 from supportable.answer.parts import Assumption, OpenQuestion
-from supportable.ask.added_facts import context_in
+from supportable.ask.added_facts import context_facts
 from supportable.ask.demands.kinds import DEMAND_WORDS
 from supportable.browser.subject import SHORTER, TEXT_ALONE, Subject
 from supportable.change.make import compare_change
@@ -113,7 +113,7 @@ def about_the_box(request: Step) -> dict[str, Any]:
     """Return the values that say which part of the box is shown, and how it was read."""
     subject, deployment = request.subject, request.advice.judgement.deployment
     values: dict[str, Any] = {"is_text_alone": request.given["part"] == TEXT_ALONE, "title": system_title(deployment)}
-    values["read_as"] = describe_values(context_in(deployment)) if subject.opening else ""
+    values["read_as"] = describe_values(context_facts(deployment)) if subject.opening else ""
     values["shorter"] = {"part": SHORTER}
     if subject.evidence and subject.words:
         values["text_alone"] = address(part=TEXT_ALONE)

@@ -14,7 +14,7 @@ import itertools
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.ask.deployments.reading import Parsed, parse
+from supportable.ask.deployments.reading import ParsedQuestion, parse
 from supportable.ask.text.bare_releases import family_name
 from supportable.change.bare_numbers import NUMBER, PAIRING, UPDATE, read_bare_number
 from supportable.change.named_releases import NamedRelease, list_levels, read_levels
@@ -80,7 +80,7 @@ def _find_named_products(text: str, node: KnownValues) -> Iterator[NamedRelease]
             yield NamedRelease(start, end, part, product, typed, read_levels(typed, part) or stated)
 
 
-def _list_implied_products(text: str, parsed: Parsed, node: KnownValues) -> Iterator[NamedRelease]:
+def _list_implied_products(text: str, parsed: ParsedQuestion, node: KnownValues) -> Iterator[NamedRelease]:
     """Yield the products that the system has or may have. They have no words, so they are placed at the end of the text."""
     os_facts: list[KnownValues] = [{OS_RELEASE: family[-1]} for family in parsed.systems[0].candidates.get(OS_RELEASE, ())]
     release_by_os_name = {name: release for release in FIELDS[OS_RELEASE].values for _, name in _name_products({OS_RELEASE: release})}
@@ -90,7 +90,7 @@ def _list_implied_products(text: str, parsed: Parsed, node: KnownValues) -> Iter
             yield NamedRelease(len(text), len(text), part, product)
 
 
-def _find_ends_of_foreign_names(text: str, parsed: Parsed) -> set[int]:
+def _find_ends_of_foreign_names(text: str, parsed: ParsedQuestion) -> set[int]:
     """Return where a name may end that belongs to other machines, as in "domain controllers on Windows Server 2022"."""
     ends: set[int] = set()
     for phrase in parsed.deployment.parsed_phrases:

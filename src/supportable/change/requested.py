@@ -15,7 +15,7 @@ from shlex import quote
 from typing import NamedTuple
 
 from supportable.ask.deployments.reading import parse
-from supportable.ask.system_description import name_system, reading_of_words
+from supportable.ask.system_description import name_system, read_description
 from supportable.change.applying import node_views
 from supportable.change.doubtful_targets import LEAD_IN, DoubtfulTarget, find_doubtful_targets
 from supportable.change.named_releases import CLAUSE_END, LevelValues
@@ -201,13 +201,13 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
     move = guess or move
 
     if move.target:
-        reading, target = reading_of_words(_describe_today(move.rest), question), move.target
+        reading, target = read_description(_describe_today(move.rest), question), move.target
         if reading.deployment.programs and move.candidates:
             aimed = (aim_target(chosen, present, reading.deployment) for chosen, _, present in move.candidates)
             target = {key: value for values in aimed for key, value in values.items()}
     else:
         use_whole_text = described in (typed, "")  # No limit was taken out, or nothing is left.
-        reading = reading_of_words(text if use_whole_text else described, question)
+        reading = read_description(text if use_whole_text else described, question)
         reading, target = _find_system_before_move(reading, described, today)
 
     other_limits = [limit for limit in limits if limit.kind is not LimitKind.IN_PLACE]

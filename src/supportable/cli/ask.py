@@ -247,13 +247,13 @@ def _how_to_answer(judgement: Judgement, options: argparse.Namespace) -> str:
 
 def _save_facts(judgement: Judgement, file: Path) -> None:
     """Save the recognised facts to a new file."""
-    from supportable.ask.starter_file.writing import questions_for_file, start_file
+    from supportable.ask.starter_file.writing import questions_for_file, write_starter_file
     from supportable.evidence.separating.deployment_names import name_after_file
     from supportable.files.save import save_text
 
     known = judgement.deployment.with_name(name_after_file(file.stem))
     conditions = judgement.answer.assumed if judgement.answer else ()
-    save_text(file, start_file(known, questions_for_file(judgement), file.name, partial=True, conditions=conditions))
+    save_text(file, write_starter_file(known, questions_for_file(judgement), file.name, partial=True, conditions=conditions))
 
 
 def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:

@@ -164,13 +164,13 @@ def _answer_unclear_demand(options: argparse.Namespace, mail: MailFacts | None) 
     If the words suggest a demand, the JSON also has the advice for that guess, without a reply. `--open` then records the words as a note
     in the new case, and no demand.
     """
-    from supportable.ask.demands.questions import demand_reported
+    from supportable.ask.demands.questions import find_reported_demand
     from supportable.ask.demands.whole_text import split_report
     from supportable.case.advice import advice_forms, table_forms
     from supportable.case.advice.opening import open_unclear_case
 
     text = _read_description(options)
-    guess = demand_reported(text)
+    guess = find_reported_demand(text)
     if guess is None:
         if not options.open:
             return _show_table(options, mail, None)
@@ -244,14 +244,14 @@ def _make_table(options: argparse.Namespace, mail: MailFacts | None) -> tuple[Re
 
 def _offer_reply(table: DemandTable, options: argparse.Namespace) -> str:
     """Return the sentence under the table that says which options give the reply to one of its rows."""
-    from supportable.ask.demands.support_words import vendor_in
+    from supportable.ask.demands.support_words import find_demanding_vendor
     from supportable.ask.demands.whole_text import split_report
 
     flags = ""
     if table.component and table.other_components and not options.component:
         flags += f" --component {shell_word(table.component.id)}"
     if not options.issuer:
-        vendor_named = vendor_in(split_report(_read_description(options)).said)
+        vendor_named = find_demanding_vendor(split_report(_read_description(options)).said)
         if vendor_named not in ("", table.issuer):
             flags += f" --issuer {table.issuer}"
     if table.known:

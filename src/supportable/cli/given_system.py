@@ -45,9 +45,9 @@ def read_system(arguments: Sequence[str], question: PolicyQuery) -> Reading:
         _refuse_several_systems(reading, arguments)
         return reading
     # Imported late, because the parser is slow to load and files do not need it.
-    from supportable.ask.system_description import reading_of_words
+    from supportable.ask.system_description import read_description
 
-    return reading_of_words(" ".join(arguments), question)
+    return read_description(" ".join(arguments), question)
 
 
 def _refuse_several_systems(reading: Reading, paths: Sequence[str]) -> None:

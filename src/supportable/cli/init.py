@@ -45,8 +45,8 @@ def run(options: argparse.Namespace) -> int:
     """Print or write the file."""
     from supportable.advisor import Advisor
     from supportable.answer.parts import OpenQuestion
-    from supportable.ask.starter_file.starting_point import newest_versions, stated_first
-    from supportable.ask.starter_file.writing import start_file, write_faults
+    from supportable.ask.starter_file.starting_point import list_usual_questions, newest_versions
+    from supportable.ask.starter_file.writing import write_faults, write_starter_file
     from supportable.files.save import save_text
 
     # First, because it loads the names that the packs add.
@@ -67,9 +67,9 @@ def run(options: argparse.Namespace) -> int:
     has_files = bool(reading.read or reading.unread)
     if not has_files:
         deployment = _with_enough_nodes(advisor, deployment, examples)
-        questions += stated_first(deployment, examples)
+        questions += list_usual_questions(deployment, examples)
     check_arguments = " ".join([shell_word(str(target or "FILE")), *(f"--pack {shell_word(pack)}" for pack in options.pack)])
-    text = start_file(deployment, questions, check_arguments, examples)
+    text = write_starter_file(deployment, questions, check_arguments, examples)
     fields_with_line = {*deployment.node_views()[0], *(question.fields[0] for question in questions)}
     # The last choice of a checklist is no fault: it denies them all.
     faults = [fault for question in interview_questions if question.takes_several for fault in question.choices[:-1]]

@@ -14,7 +14,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.follow_up import InputAddition, OpenPoint
-from supportable.ask.deployments.reading import Parsed, parse, reads_as_well
+from supportable.ask.deployments.reading import ParsedQuestion, is_read_as_fully, parse
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment
@@ -41,7 +41,7 @@ def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[InputAdditio
 
     def does_state(words: str, wanted: Sequence[ReplyFact]) -> bool:
         after = parse(f"{judgement.asked}, {words}", today)
-        if after.day != before.day or not reads_as_well(after, before):
+        if after.day != before.day or not is_read_as_fully(after, before):
             return False
         return all(_is_stated(fact, after) for fact in wanted)
 
@@ -80,7 +80,7 @@ def _list_assumption_wordings(point: OpenPoint, fact: ReplyFact, deployment: Dep
     return [words for words in wordings if 0 < len(words) <= _WORDS_MAX]
 
 
-def _is_stated(fact: ReplyFact, parsed: Parsed) -> bool:
+def _is_stated(fact: ReplyFact, parsed: ParsedQuestion) -> bool:
     """Return whether a parsed question says the fact outright, for every node. It is not enough that the parser inferred it."""
     deployment = parsed.deployment
     if fact.field == NODES:

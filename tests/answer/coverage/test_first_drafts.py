@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from supportable import Advisor
-from supportable.ask.demands.named_products import components_named
+from supportable.ask.demands.named_products import find_components
 from supportable.ask.deployments.reading import parse, stated_facts
 from supportable.evidence.names.written import UnreadWords, read_values
 
@@ -101,7 +101,7 @@ def test_a_bare_release_of_a_hypervisor_means_its_hosts(words, status):
 def test_a_bare_release_of_a_hypervisor_can_still_be_part_of_another_system():
     """Beside evidence it is the platform, and in a case a component."""
     assert "nodes.hypervisor_host" not in stated_facts(parse("ESXi 8", known_facts={"nodes.virtual": True}).deployment)
-    assert [component.id for component in components_named("vSphere 8")] == [component.id for component in components_named("vSphere")]
+    assert [component.id for component in find_components("vSphere 8")] == [component.id for component in find_components("vSphere")]
 
 
 def test_a_vendor_is_not_called_silent_on_the_strength_of_an_excerpt():

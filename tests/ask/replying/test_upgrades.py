@@ -8,7 +8,7 @@ import pytest
 
 from headline_rule import headline_faults, summary_of
 from supportable import Advisor
-from supportable.ask.deployments.upgrade_reading import read_upgrade, view_of
+from supportable.ask.deployments.upgrade_reading import node_view_of, read_upgrade
 from supportable.upgrades.way import find_upgrade_path
 
 DAY = "2026-12-29"
@@ -51,7 +51,7 @@ def test_the_reply_agrees_with_the_way(product, old, new):
     answer, summary = advice.answer, summary_of(advice.answer)
     with ADVISOR.scope():
         upgrade = read_upgrade(words, DAY)
-        way = find_upgrade_path([view_of(upgrade.before)], upgrade.change)
+        way = find_upgrade_path([node_view_of(upgrade.before)], upgrade.change)
 
     assert (answer.kind, answer.not_understood, headline_faults(advice.plain())) == ("verdict", (), [])
     if way.through or (way.procedure and way.procedure.not_in_place):

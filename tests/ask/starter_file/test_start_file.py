@@ -12,7 +12,7 @@ import yaml
 from supportable import Advisor, deployment_from, read_files
 from supportable.answer.parts import OpenQuestion
 from supportable.ask.deployments.reading import deployment_of_words
-from supportable.ask.starter_file.writing import start_file
+from supportable.ask.starter_file.writing import write_starter_file
 from supportable.authoring.work_lists import load_systems
 from supportable.evidence.read import read_evidence
 from supportable.facts.fact import ABSENT
@@ -30,7 +30,7 @@ def test_the_file_reads_back_as_the_known_facts(words, tmp_path):
         OpenQuestion("Is it Server Core?", ("nodes.os.server_core",), ""),
         OpenQuestion("Which edition?", ("nodes.os.edition",), ""),
     ]
-    file.write_text(start_file(known, questions, "cluster.yaml"))
+    file.write_text(write_starter_file(known, questions, "cluster.yaml"))
     made = read_evidence([file]).deployment
 
     assert {name: made.values.get(name) for name in known.values} == dict(known.values)
@@ -66,7 +66,7 @@ def test_init_starts_every_covered_product_as_a_cluster(command, part):
 
 
 def test_a_group_that_is_absent_is_written_in_one_line():
-    text = start_file(deployment_from({"os": "RHEL 9", "cluster": "none"}), [], "a.yaml")
+    text = write_starter_file(deployment_from({"os": "RHEL 9", "cluster": "none"}), [], "a.yaml")
     assert "\ncluster: none\n" in text and "null" not in text
 
 
@@ -86,6 +86,6 @@ def test_init_writes_the_short_form_with_the_traps(command):
 
 def test_the_short_form_keeps_every_fact(part):
     for system in part.of(load_systems(), one_in=10):
-        saved = read_files({"a.yaml": start_file(system.deployment, [], "a.yaml")}).deployment
+        saved = read_files({"a.yaml": write_starter_file(system.deployment, [], "a.yaml")}).deployment
         for before, after in zip(system.deployment.node_views(), saved.node_views(), strict=False):
             assert before.items() <= after.items(), system.name

@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from supportable import Advisor
-from supportable.ask.demands.kinds import Demand, demand_in
+from supportable.ask.demands.kinds import Demand, guess_demand
 from supportable.ask.demands.questions import asks_if_support_may
 from supportable.case.advice.advice_forms import as_text
 
@@ -154,7 +154,7 @@ def test_words_suggest_the_kind_of_demand():
         "Please send the Veeam logs.": None,
     }
 
-    assert {text: demand_in(text) for text in texts} == texts
+    assert {text: guess_demand(text) for text in texts} == texts
 
 
 def test_hints_serve_the_customer(typed):

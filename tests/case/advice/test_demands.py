@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from supportable import Advisor
-from supportable.ask.demands.named_products import components_named, system_named
+from supportable.ask.demands.named_products import find_components, list_system_names
 from supportable.ask.demands.whole_text import read_whole_demand
 from supportable.case.advice.advice_forms import LINES_MAX, as_text, reply_title
 from supportable.case.mail.mail import read_mail
@@ -84,7 +84,7 @@ def test_a_mail_that_is_forwarded_inline_counts_as_its_original():
 
 def test_names_are_found_in_text_without_spaces():
     """As in Japanese."""
-    assert system_named("お使いのWindows Server 2022からCrowdStrikeを削除") == "Windows Server 2022, CrowdStrike"
+    assert list_system_names("お使いのWindows Server 2022からCrowdStrikeを削除") == "Windows Server 2022, CrowdStrike"
 
 
 @pytest.mark.sampled(one_in=3)
@@ -247,7 +247,7 @@ def test_the_table_of_the_article_can_be_applied_after_the_end_of_support(typed,
 )
 def test_a_security_agent_is_known_and_keeps_the_verdict(name, product):
     """Microsoft's name in that of a product asks for no support procedure."""
-    assert [component.product for component in components_named(name)] == [product]
+    assert [component.product for component in find_components(name)] == [product]
     assert Advisor().ask(f"Exchange SE DAG on Windows Server 2022 with {name}", as_of=DAY).answer.headline.startswith("Supported")
 
 

@@ -11,7 +11,7 @@ import pytest
 
 from running_console import DAY
 from shipped import CACHE
-from supportable.ask.system_description import reading_of_words
+from supportable.ask.system_description import read_description
 from supportable.case import casework
 from supportable.case.log.command_types import EntryDetails
 from supportable.policy.question import PolicyQuery
@@ -187,7 +187,7 @@ def test_the_list_shows_the_present_step_of_a_case_that_an_earlier_version_store
         casework, "summary", lambda case: (new := summary(case)) | {"version": 1, "next": new["next"] | {"words": "an old step"}}
     )
     question = PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)
-    opening = casework.Opening(reading_of_words("Exchange SE with SIOS LifeKeeper", question), "Hangs", question, name="earlier")
+    opening = casework.Opening(read_description("Exchange SE with SIOS LifeKeeper", question), "Hangs", question, name="earlier")
     with closing(casework.store_at(str(console.store))) as store:
         case = casework.open_case(store, opening, f"{DAY}T00:00:00Z", EntryDetails())
         assert "an old step" in str(store.cases())

@@ -16,10 +16,10 @@ from typing import NamedTuple
 
 from supportable.ask.context.asked_programs import has_only_dates
 from supportable.ask.statements.extracting import read_statements
-from supportable.ask.statements.feature_names import is_known
-from supportable.ask.statements.software import software_in
-from supportable.ask.text.posts import asks, sentences_of
-from supportable.ask.text.text_form import Form, opens_a_question
+from supportable.ask.statements.feature_names import is_known_name
+from supportable.ask.statements.software import find_software
+from supportable.ask.text.posts import is_asking, sentences_of
+from supportable.ask.text.text_form import TextForm, opens_a_question
 from supportable.evidence.names.applications import (
     DESIGN_FIELDS,
     PROGRAM_FIELDS,
@@ -82,7 +82,7 @@ def separate_programs(text: str, known_facts: Fields) -> tuple[str, list[Program
             first = name
     # "We have A and B. Is C supported?" asks about another system.
     remaining = [name for name in releases if name != first and name not in added]
-    if not added or any(asks(_find_sentence(text, name)) for name in remaining):
+    if not added or any(is_asking(_find_sentence(text, name)) for name in remaining):
         return text, []
     return _remove_programs(text, first, added, known_facts)
 
@@ -103,8 +103,8 @@ def _is_unknown_program(name: str) -> bool:
     """Return whether a name means nothing else to the packs, as `Hyper-V`, `Veeam` and `IIS` do."""
     has_own_word = not all(is_filler_word(word) or word[0].isdigit() for word in name.split())
     item = f"with {name}"
-    is_third_party = bool(software_in(item, text_of(item), Form.DESCRIPTION, set()))
-    return has_own_word and not is_third_party and not is_known(name) and is_unknown_software(name)
+    is_third_party = bool(find_software(item, text_of(item), TextForm.DESCRIPTION, set()))
+    return has_own_word and not is_third_party and not is_known_name(name) and is_unknown_software(name)
 
 
 def _find_addition(text: str, name: _ProgramName, known_facts: Fields) -> Offsets | None:
@@ -123,7 +123,7 @@ def _find_list_item(text: str, name: _ProgramName, first: _ProgramName) -> Offse
         return None
     between = text[first.start : conjunction_start]
     sentence = _find_sentence(text, name)
-    is_asked = asks(sentence) or opens_a_question(sentence)
+    is_asked = is_asking(sentence) or opens_a_question(sentence)
     # "Can I run A and B on one server?" asks for a rule.
     asks_for_rule = is_asked and "supported" not in sentence.lower()
     if asks_for_rule or not _only_describes(between):

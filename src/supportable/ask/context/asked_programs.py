@@ -1,6 +1,6 @@
 """Splits off the program that a question is about, if we know its end dates but have no rules for it.
 
->>> rest, programs = separate_subject("Is Tomcat 8.5 on RHEL 9 still supported?")
+>>> rest, programs = separate_asked_programs("Is Tomcat 8.5 on RHEL 9 still supported?")
 >>> rest, [program.name for program in programs]
 ('Is RHEL 9 still supported?', ['Tomcat 8.5'])
 
@@ -25,7 +25,7 @@ _SUBJECT = re.compile(rf"(?i)(?:(?:{_OPENING}) )?(?P<names>.{{1,120}}?)(?:{_ON_S
 _BETWEEN_NAMES = re.compile(r",? and |, ")
 
 
-def separate_subject(text: str) -> tuple[str, list[Program]]:
+def separate_asked_programs(text: str) -> tuple[str, list[Program]]:
     """Return the text without the programs that it is about, and those programs. A text about anything else stays as it is."""
     subject = _SUBJECT.fullmatch(text)
     if subject is None:

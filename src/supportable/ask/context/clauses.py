@@ -87,6 +87,6 @@ def fields_of(statement: Statement) -> set[str]:
     return fields
 
 
-def is_subject(statement: Statement) -> bool:
+def only_identifies_system(statement: Statement) -> bool:
     """Return whether a statement only says which system is meant."""
     return fields_of(statement) <= SUBJECT_FIELDS

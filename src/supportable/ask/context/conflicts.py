@@ -19,7 +19,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
 from typing import Any, NamedTuple
 
-from supportable.ask.context.clauses import Clauses, is_subject
+from supportable.ask.context.clauses import Clauses, only_identifies_system
 from supportable.ask.statements.extracting import TextReading
 from supportable.evidence.names import name_of
 from supportable.evidence.phrases.choosing import RELEASES, Span, Statement, places_in
@@ -235,7 +235,7 @@ class ConflictResolver:
             return True
         # After the question, only `we have ...` and the like introduce another system.
         follows_question = any(map(self.is_asked, range(statement.first)))
-        return follows_question and not (is_subject(statement) and clauses.has(indexes, _WORDS_FOR_ANOTHER_SYSTEM))
+        return follows_question and not (only_identifies_system(statement) and clauses.has(indexes, _WORDS_FOR_ANOTHER_SYSTEM))
 
     def _preferred_side(self, keeps: str, field: str, sides: Sequence[_Side]) -> _Side | None:
         if keeps == "first":

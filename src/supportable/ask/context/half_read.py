@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
-from supportable.ask.context.clauses import CLAUSE_ENDS, JOINING, NEGATIONS, PRONOUNS, Clauses, fields_of, is_subject
+from supportable.ask.context.clauses import CLAUSE_ENDS, JOINING, NEGATIONS, PRONOUNS, Clauses, fields_of, only_identifies_system
 from supportable.ask.statements.extracting import TextReading
 from supportable.ask.statements.neighbours import list_products_meant
 from supportable.evidence.phrases.choosing import Span, Statement
@@ -42,23 +42,23 @@ _LINKING_WORDS = frozenset(
 )
 
 
-class HalfRead(NamedTuple):
+class FactInDoubt(NamedTuple):
     """A doubt: the tokens to quote, and the facts that they might mean."""
 
     span: Span
-    might: Fields
+    possible_facts: Fields
     reason: str = NOT_UNDERSTOOD
 
 
-def find_half_read(reading: TextReading, statements: Sequence[Statement]) -> list[HalfRead]:
+def find_facts_in_doubt(reading: TextReading, statements: Sequence[Statement]) -> list[FactInDoubt]:
     """Return the doubts about the statements of one system in a question."""
     context = _DoubtFinder(reading, statements)
     return [*_list_undone_facts(context), *_list_ambiguous_editions(context), *_list_vague_names(statements, context)]
 
 
-def _list_undone_facts(context: _DoubtFinder) -> list[HalfRead]:
+def _list_undone_facts(context: _DoubtFinder) -> list[FactInDoubt]:
     """Return the first open doubt about each safeguard and each yes-or-no setting."""
-    doubts: dict[str, HalfRead] = {}
+    doubts: dict[str, FactInDoubt] = {}
     affirmed: set[str] = set()
     mentions = [*context.statements, *context.list_bare_nouns()]
     for statement in sorted(mentions, key=lambda statement: statement.first):
@@ -78,7 +78,7 @@ def _list_undone_facts(context: _DoubtFinder) -> list[HalfRead]:
             span = context.find_unaffirmed(statement)
 
         if span is not None:
-            doubts.setdefault(field, HalfRead(span, possible_facts))
+            doubts.setdefault(field, FactInDoubt(span, possible_facts))
         elif is_stated:
             affirmed.add(field)
             if field in statement.fields:
@@ -90,7 +90,7 @@ def _list_undone_facts(context: _DoubtFinder) -> list[HalfRead]:
         absence = find_absence(statement.fields)
         if absence and affirmed.isdisjoint(absence):
             field = next(iter(absence))
-            doubts.setdefault(field, HalfRead(statement.span, absence))
+            doubts.setdefault(field, FactInDoubt(statement.span, absence))
     return list(doubts.values())
 
 
@@ -103,7 +103,7 @@ def _invert_settings(statement: Statement) -> Fields:
     return opposites
 
 
-def _list_ambiguous_editions(context: _DoubtFinder) -> Iterator[HalfRead]:
+def _list_ambiguous_editions(context: _DoubtFinder) -> Iterator[FactInDoubt]:
     """Yield each edition that was given to the operating system but may be the application's.
 
     "SQL Server 2022 FCI on Windows Server 2022, Standard edition": both have such an edition.
@@ -121,10 +121,10 @@ def _list_ambiguous_editions(context: _DoubtFinder) -> Iterator[HalfRead]:
             # "Windows Server 2022 Standard" leaves no doubt.
             continue
         reason = "may be the edition of the application or of the operating system"
-        yield HalfRead(statement.span, {EDITION: edition}, reason)
+        yield FactInDoubt(statement.span, {EDITION: edition}, reason)
 
 
-def _list_vague_names(statements: Sequence[Statement], context: _DoubtFinder) -> Iterator[HalfRead]:
+def _list_vague_names(statements: Sequence[Statement], context: _DoubtFinder) -> Iterator[FactInDoubt]:
     """Yield the names that may mean another machine or product, unless a later clause is clear."""
     for statement in statements:
         if not statement.possible_facts:
@@ -138,7 +138,7 @@ def _list_vague_names(statements: Sequence[Statement], context: _DoubtFinder) ->
             products = list_products_meant(statement.component.resolved.component)
             choices = [product.name for product in products] + ["another"]
             reason = f"names no known product. Say which is meant: {joined(choices, 'or')}"
-        yield HalfRead(statement.span, statement.possible_facts, reason)
+        yield FactInDoubt(statement.span, statement.possible_facts, reason)
 
 
 class _DoubtFinder(Clauses):
@@ -233,7 +233,7 @@ class _DoubtFinder(Clauses):
             if other is None:
                 yield index
                 continue
-            names_the_system = is_subject(other) or SERVICE in fields_of(other)
+            names_the_system = only_identifies_system(other) or SERVICE in fields_of(other)
             if not names_the_system and not find_absence(other.fields):
                 return
 

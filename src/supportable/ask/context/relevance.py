@@ -38,11 +38,11 @@ def may_tell_of_fault(text: str) -> bool:
     return any(map(changes_meaning, words)) or not expressions.isdisjoint(word_list("adverse") | word_list("hedging"))
 
 
-def may_decide(words: str, sentence: str) -> bool:
+def may_be_rule_subject(words: str, sentence: str) -> bool:
     """Return whether some words of a sentence could be the subject of a vendor's rule.
 
     >>> text = "We span both towns overnight, on floppies, with ZFS, renamed"
-    >>> [may_decide(word, text) for word in ("span", "towns overnight", "floppies", "ZFS", "renamed")]
+    >>> [may_be_rule_subject(word, text) for word in ("span", "towns overnight", "floppies", "ZFS", "renamed")]
     [False, False, True, True, True]
     """
     in_sentence = words[0].lower() + words[1:] if sentence.startswith(words) else words

@@ -16,9 +16,9 @@ from collections.abc import Iterator
 from itertools import takewhile
 from typing import NamedTuple
 
-from supportable.ask.context.clauses import JOINING, NEGATIONS, PRONOUNS, Clauses, fields_of, is_subject
+from supportable.ask.context.clauses import JOINING, NEGATIONS, PRONOUNS, Clauses, fields_of, only_identifies_system
 from supportable.ask.statements.extracting import TextReading
-from supportable.ask.statements.feature_names import is_known
+from supportable.ask.statements.feature_names import is_known_name
 from supportable.ask.text.text_form import opens_a_question
 from supportable.evidence.phrases.choosing import RELEASES, Span
 from supportable.facts.dates import MONTHS
@@ -62,7 +62,7 @@ _FUTURE = re.compile(r"(?i)\b(?:next (?:year|quarter|month|spring|summer|autumn)
 _ASKS_ABOUT_TODAY = re.compile(r"(?i)\b(?:are we|am I|today|now|current\w*|until then|meanwhile|as it (?:is|stands))\b[^.?]*\?")
 
 
-class Remark(NamedTuple):
+class SideRemark(NamedTuple):
     """The offsets of a clause, and of its `harmless` words, which need not be recognised."""
 
     start: int
@@ -72,7 +72,7 @@ class Remark(NamedTuple):
     """Whether it names no part of the system."""
 
 
-def find_remarks(reading: TextReading) -> list[Remark]:
+def find_remarks(reading: TextReading) -> list[SideRemark]:
     """Return the clauses that state nothing, and are about the surroundings, the routine or a repair."""
     side_clauses = _SideClauses(reading, reading.statements)
     remarks = []
@@ -80,7 +80,7 @@ def find_remarks(reading: TextReading) -> list[Remark]:
         start, end = reading.text.offsets(*clause)
         harmless = [reading.text.offsets(index, index + 1) for index in range(*clause) if side_clauses.is_harmless(index, clause)]
         harmless += [match.span() for match in _REFERENCE.finditer(reading.words, start, end + 1)]
-        remarks.append(Remark(start, end, harmless, side_clauses.is_apart(clause)))
+        remarks.append(SideRemark(start, end, harmless, side_clauses.is_apart(clause)))
     return remarks
 
 
@@ -184,7 +184,7 @@ class _SideClauses(Clauses):
         # A person's or a place's name, or that of a monitoring tool: "our office is in Blorfheim".
         word = self.reading.written(index, index + 1)
         is_a_name = word.istitle() and (self.follows(index, _BEFORE_A_NAME) or bool(clause_forms & _MONITORING_WORDS))
-        return is_about_surroundings and is_a_name and not is_known(word)
+        return is_about_surroundings and is_a_name and not is_known_name(word)
 
     def is_misread_repair(self, clause: Span) -> bool:
         """Return whether a part's failure was attributed to another clause's subject: `validation passed, a disk failed`."""
@@ -203,7 +203,7 @@ class _SideClauses(Clauses):
         if len(release_fields) != 1:
             return False
         release_field = release_fields[0]
-        if not all(is_subject(statement) or release_field in statement.fields for statement in inside):
+        if not all(only_identifies_system(statement) or release_field in statement.fields for statement in inside):
             return False
         outside = [statement for statement in self.statements if statement not in inside]
         todays_releases = [statement for statement in outside if release_field in statement.fields]

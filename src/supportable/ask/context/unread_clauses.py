@@ -18,9 +18,9 @@ from typing import NamedTuple
 from supportable.ask.context.clauses import JOINING, fields_of
 from supportable.ask.context.conflicts import SystemStatements
 from supportable.ask.context.relevance import may_tell_of_fault
-from supportable.ask.context.unrecognised import Unrecognised
+from supportable.ask.context.unrecognised import UnreadWords
 from supportable.ask.statements.extracting import TextReading
-from supportable.ask.text.posts import asks, is_host_name
+from supportable.ask.text.posts import is_asking, is_host_name
 from supportable.ask.text.text_form import asks_if_supported, opens_a_question
 from supportable.evidence.phrases.choosing import Span, places_in
 from supportable.facts.programs import Program
@@ -92,7 +92,7 @@ def find_quotations(
     typed: str,
     reading: TextReading,
     system: SystemStatements,
-    unrecognised: Unrecognised,
+    unrecognised: UnreadWords,
     asides: Sequence[str],
     programs: Sequence[Program],
 ) -> list[Quotation]:
@@ -118,7 +118,7 @@ def _continues(first: Quotation, second: Quotation, typed: str) -> bool:
     return is_joined and typed[second.start - 1] == " " and first.is_stray == second.is_stray
 
 
-def _list_uses(reading: TextReading, system: SystemStatements, unrecognised: Unrecognised) -> list[_WordUse]:
+def _list_uses(reading: TextReading, system: SystemStatements, unrecognised: UnreadWords) -> list[_WordUse]:
     """Return what became of each character of the text that was read."""
     offsets = reading.text.list_offsets
 
@@ -136,7 +136,7 @@ def _list_uses(reading: TextReading, system: SystemStatements, unrecognised: Unr
         _WordUse.RELEASE: offsets(releases),
         _WordUse.PLAIN: unrecognised.without_fact,
         _WordUse.UNKNOWN: [*unrecognised.unknown, *offsets(places_in((*reading.skipped, *system.left_out)))],
-        _WordUse.WITHHOLDS: [span for span in unrecognised.unknown if reading.words[slice(*span)] in unrecognised.words],
+        _WordUse.WITHHOLDS: [span for span in unrecognised.unknown if reading.words[slice(*span)] in unrecognised.blocking_words],
     }
     uses = [_WordUse.EXCUSED] * len(reading.words)
     for use, spans in layers.items():
@@ -173,15 +173,15 @@ def _split_clauses(typed: str) -> Iterator[_Clause]:
         conjunction = (opening[1] or "").casefold()
         text = typed[opening.end() : end].rstrip()
         bare = text.rstrip(" ,;:.?!-\u2013\u2014" if "(" in text else " ,;:.?!-\u2013\u2014)")
-        if asks(f"{previous} {conjunction}") and conjunction == "if":
+        if is_asking(f"{previous} {conjunction}") and conjunction == "if":
             # "I wonder if ..."
             is_asked = True
         elif _OPENS_WITH_SUBJECT.match(text) and not asks_if_supported(text):
             # A remark stays one although the question mark follows it.
-            is_asked = asks(bare)
+            is_asked = is_asking(bare)
         else:
             continues_question = is_asked and conjunction in JOINING
-            reads_as_question = asks(text) or opens_a_question(text) or asks_if_supported(text)
+            reads_as_question = is_asking(text) or opens_a_question(text) or asks_if_supported(text)
             is_asked = continues_question or reads_as_question
         previous = bare
         yield _Clause(opening.end(), opening.end() + len(bare), is_asked)

@@ -15,13 +15,13 @@ from typing import NamedTuple
 
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.ask.context.conflicts import SystemStatements
-from supportable.ask.context.relevance import may_decide
+from supportable.ask.context.relevance import may_be_rule_subject
 from supportable.ask.context.remarks import find_complaints, find_remarks
 from supportable.ask.context.repetitions import redundant_spans
 from supportable.ask.statements.extracting import TextReading
 from supportable.ask.statements.maker_names import makers_before_products
-from supportable.ask.text.asked_dates import DAY, dates_an_event
-from supportable.ask.text.posts import POINTING_BACK, asks, sentence_places
+from supportable.ask.text.asked_dates import TIME_WITH_YEAR, dates_an_event
+from supportable.ask.text.posts import POINTING_BACK, is_asking, sentence_spans
 from supportable.ask.text.text_form import asks_if_supported
 from supportable.evidence.phrases.choosing import Span, is_clustered
 from supportable.evidence.phrases.idioms import blank_spans
@@ -47,11 +47,11 @@ _NAMES_A_PART = re.compile(
 """A sentence with one of these says how the system is built."""
 
 
-class Unrecognised(NamedTuple):
+class UnreadWords(NamedTuple):
     """The words that prevent a "supported" answer, and those that do not."""
 
-    words: tuple[str, ...]
-    passed_over: tuple[str, ...]
+    blocking_words: tuple[str, ...]
+    ignored_words: tuple[str, ...]
     only_remarks: bool
     """Whether all unknown words are in remarks."""
     unknown: tuple[Span, ...]
@@ -83,15 +83,15 @@ class _Question(NamedTuple):
     is_about_whole_system: bool
 
 
-def unrecognised_in(reading: TextReading, system: SystemStatements) -> Unrecognised:
+def sort_unread_words(reading: TextReading, system: SystemStatements) -> UnreadWords:
     """Return the words that gave no fact. Adjacent words are joined into one entry."""
     unrecognised_spans = [reading.text.offsets(*span) for span in (*reading.doubtful, *system.doubtful)]
     unrecognised_spans += find_complaints(reading)
-    days = list(DAY.finditer(reading.words))
+    days = list(TIME_WITH_YEAR.finditer(reading.words))
     unrecognised_spans += [day.span() for day in days if not _dates_the_system(day, reading)]
     blocking_words = [reading.words[start:end] for start, end in unrecognised_spans]
     ignored_words = []
-    sentences = sentence_places(reading.words)
+    sentences = sentence_spans(reading.words)
     question = _describe_question(reading, system, sentences)
     strictness_by_sentence = {sentence: _choose_strictness(reading.words, sentence, question) for sentence in sentences}
     remarks = find_remarks(reading)
@@ -115,9 +115,9 @@ def unrecognised_in(reading: TextReading, system: SystemStatements) -> Unrecogni
         else:
             blocking_words.append(reading.words[start:end])
     ignored_words = [words for words in ignored_words if words not in blocking_words]
-    return Unrecognised(
-        words=tuple(dict.fromkeys(blocking_words)),
-        passed_over=tuple(dict.fromkeys(ignored_words)),
+    return UnreadWords(
+        blocking_words=tuple(dict.fromkeys(blocking_words)),
+        ignored_words=tuple(dict.fromkeys(ignored_words)),
         only_remarks=only_remarks,
         unknown=(*unrecognised_spans, *runs),
         without_fact=tuple(part for parts in unread_parts.values() for part in parts),
@@ -126,10 +126,10 @@ def unrecognised_in(reading: TextReading, system: SystemStatements) -> Unrecogni
 
 def _dates_the_system(day: re.Match[str], reading: TextReading) -> bool:
     """Return whether a year only says when something was built, in a sentence that neither asks nor states anything."""
-    start, end = next(span for span in sentence_places(reading.words) if span[0] <= day.start() <= span[1])
+    start, end = next(span for span in sentence_spans(reading.words) if span[0] <= day.start() <= span[1])
     sentence = reading.words[start:end]
     starts_of_facts = [reading.text.tokens[statement.first].start for statement in reading.statements if statement.fields]
-    if asks(sentence) or any(start <= offset < end for offset in starts_of_facts):
+    if is_asking(sentence) or any(start <= offset < end for offset in starts_of_facts):
         return False
     return _BUILT.search(sentence) is not None and dates_an_event(reading.words, day.start(2))
 
@@ -140,7 +140,7 @@ def _can_ignore(words: str, sentence: str, strictness: _Strictness) -> bool:
         return False
     if strictness is _Strictness.NONE:
         return True
-    return (strictness is _Strictness.RELEVANT or is_everyday(words)) and not may_decide(words, sentence)
+    return (strictness is _Strictness.RELEVANT or is_everyday(words)) and not may_be_rule_subject(words, sentence)
 
 
 def _find_unread_parts(reading: TextReading, system: SystemStatements, unrecognised_spans: list[Span]) -> dict[Span, list[Span]]:
@@ -181,7 +181,7 @@ def _list_unread_parts(word: re.Match[str], reading: TextReading, excused: list[
 
 
 def _describe_question(reading: TextReading, system: SystemStatements, sentences: list[Span]) -> _Question:
-    question_spans = [span for span in sentences if asks(reading.words[slice(*span)])] or sentences
+    question_spans = [span for span in sentences if is_asking(reading.words[slice(*span)])] or sentences
     words = " ".join(reading.words[slice(*span)] for span in question_spans)
     fields: set[str] = set()
     for statement in system.statements:

@@ -19,7 +19,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from supportable.ask.context.clauses import CLAUSE_ENDS, JOINING, Clauses, fields_of, is_subject
+from supportable.ask.context.clauses import CLAUSE_ENDS, JOINING, Clauses, fields_of, only_identifies_system
 from supportable.ask.context.conflicts import SystemStatements
 from supportable.ask.statements.extracting import TextReading, find_foreign_topologies
 from supportable.evidence.phrases.choosing import Span, Statement, places_in
@@ -61,7 +61,7 @@ class _Doubt(NamedTuple):
         return min(self.cause[0], self.statement.first), max(self.cause[1], self.statement.last)
 
 
-def set_rejected_aside(reading: TextReading) -> TextReading:
+def remove_rejected_alternatives(reading: TextReading) -> TextReading:
     """Return the statements without the alternatives that were not chosen: `A rather than B`, `we picked A over B`."""
     clauses = Clauses(reading, reading.statements)
     # Both are keyed by the first token of the statement that is set aside.
@@ -83,7 +83,7 @@ def set_rejected_aside(reading: TextReading) -> TextReading:
             if is_choice and are_rivals:
                 # "we picked iSCSI over NFS"
                 rejected[statement.first] = statement._replace(first=over)
-            elif is_choice or (are_rivals and not is_subject(statement)):
+            elif is_choice or (are_rivals and not only_identifies_system(statement)):
                 # "NFS over iSCSI" may be a choice, or one may run on top of the other.
                 unclear[statement.first] = (preferred.first, statement.last)
     statements = tuple(statement for statement in reading.statements if statement.first not in (*rejected, *unclear))
@@ -115,7 +115,7 @@ def find_origins(reading: TextReading) -> Iterator[Span]:
             yield reading.text.offsets(first, origin.last)
 
 
-def with_grammar(reading: TextReading, system: SystemStatements) -> SystemStatements:
+def remove_unstated_facts(reading: TextReading, system: SystemStatements) -> SystemStatements:
     """Return the system without the facts that the text does not state of it.
 
     What a change leaves behind is left out if the new state is recognised. Other words that are set aside count as unrecognised.
@@ -161,7 +161,7 @@ class _UnstatedFactFinder(Clauses):
         for cue in (*backward_cues, *closing_cues):
             # The cue is about the features before it in its clause, or else about the nearest product.
             before = self._list_before(cue)
-            features = [statement for statement in before if not is_subject(statement)]
+            features = [statement for statement in before if not only_identifies_system(statement)]
             yield from (_Doubt(statement, cue) for statement in features or before[-1:])
         # "we retired the cloud witness"
         for cue in forward_cues:
@@ -173,7 +173,7 @@ class _UnstatedFactFinder(Clauses):
                 objects = [statement for statement in objects if not statement.possible_facts]
             elif not objects and self.follows(cue[0], _FORMS_OF_BE):
                 # `snapshots are not our habit`
-                objects = [statement for statement in self._list_before(cue) if not is_subject(statement)]
+                objects = [statement for statement in self._list_before(cue) if not only_identifies_system(statement)]
             yield from (_Doubt(statement, cue) for statement in objects)
 
     def _list_before(self, cue: Span) -> list[Statement]:
@@ -184,7 +184,7 @@ class _UnstatedFactFinder(Clauses):
         for verb in self._unread_cues(CHANGE):
             after = [statement for statement in self.in_clause(verb) if statement.first >= verb[1]]
             for source in after:
-                if not self.follows(source.first, _WORDS_FOR_FROM) or is_subject(source):
+                if not self.follows(source.first, _WORDS_FOR_FROM) or only_identifies_system(source):
                     continue
                 # The target is a later statement that begins right after a word such as "to".
                 later = [statement for statement in after if statement.first > source.last]
@@ -272,7 +272,7 @@ class _UnstatedFactFinder(Clauses):
         end = min((first for first in replacements if first >= cue_end), default=len(self.tokens))
         before_end = [statement for statement in self.in_clause(cue) if statement.first < end]
         after = [statement for statement in before_end if statement.last > cue_end]
-        feature = next((statement for statement in after if not is_subject(statement)), None)
+        feature = next((statement for statement in after if not only_identifies_system(statement)), None)
         if feature is not None:
             yield from self._with_listed_after(feature)
         elif after and (word_list("small") - _ROLES).issuperset(self.words[cue[1] : after[0].first]):
@@ -282,7 +282,9 @@ class _UnstatedFactFinder(Clauses):
         """Yield a statement, and those of its kind that follow it directly or after "and", as in "snapshots and vMotion"."""
         yield first
         for left, right in pairwise(self.statements[self.statements.index(first) :]):
-            if not JOINING.issuperset(self.words[left.last : right.first]) or is_subject(right) != is_subject(first):
+            if not JOINING.issuperset(self.words[left.last : right.first]) or only_identifies_system(right) != only_identifies_system(
+                first
+            ):
                 return
             yield right
 

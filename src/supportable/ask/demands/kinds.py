@@ -11,7 +11,7 @@ import re
 from enum import StrEnum
 from itertools import pairwise
 
-from supportable.ask.demands.support_words import find_teller, lists_in, lists_with
+from supportable.ask.demands.support_words import categories_in, categories_of, find_speaker
 from supportable.ask.text.posts import sentences_of
 from supportable.facts.component_tables import name_key, products, products_in
 from supportable.language.words import is_everyday
@@ -54,10 +54,10 @@ DEMAND_WORDS = {
 """What a form offers as the demand."""
 
 
-def demand_in(text: str) -> Demand | None:
+def guess_demand(text: str) -> Demand | None:
     """Return the kind of demand that the words of a text suggest.
 
-    >>> [str(demand_in(text)) for text in ("Please disable the agent.", "Uninstall it before we continue.", "Thank you for the logs.")]
+    >>> [str(guess_demand(text)) for text in ("Please disable the agent.", "Uninstall it before we continue.", "Thank you for the logs.")]
     ['remove', 'remove-before-help', 'None']
     """
     suggested = {_demand_of(sentence) for sentence in sentences_of(" ".join(text.split()))}
@@ -67,7 +67,7 @@ def demand_in(text: str) -> Demand | None:
 
 
 def _demand_of(sentence: str) -> Demand | None:
-    categories = lists_in(words_of(sentence))
+    categories = categories_in(words_of(sentence))
     withholds_help = "refuse" in categories or {"negation", "help"} <= categories
     if "reproduce" in categories:
         return Demand.REPRODUCE
@@ -88,7 +88,7 @@ def _is_followed_by_product(sentence: str) -> bool:
     """Whether the sentence sends somebody to a third party, as "contact Acme" does and "send the Acme logs" does not."""
     for start, _, _ in products_in(sentence):
         before = words_of(sentence[:start])[-1:]
-        if before and (before[0] in ("to", "with") or "turn-to" in lists_with(before[0])):
+        if before and (before[0] in ("to", "with") or "turn-to" in categories_of(before[0])):
             return True
     return False
 
@@ -96,23 +96,23 @@ def _is_followed_by_product(sentence: str) -> bool:
 def _is_sent_to_maker(sentence: str) -> bool:
     """Whether support tells somebody to turn to another maker: "they told us to talk to Acme"."""
     words = words_of(sentence)
-    teller = find_teller(words)
+    teller = find_speaker(words)
     if teller is None:
         return False
     makers = {name_key(product.maker) for product in products()} - {name_key(teller)}
     without_links = [word for word in words if word not in ("to", "with", "us", "me")]
-    return any("turn-to" in lists_with(verb) and whom in makers for verb, whom in pairwise(without_links))
+    return any("turn-to" in categories_of(verb) and whom in makers for verb, whom in pairwise(without_links))
 
 
 def is_only_about_disabling(text: str) -> bool:
     """Whether a text speaks of disabling a product, and not of removing it."""
-    verbs = [categories for categories in map(lists_with, words_of(text)) if "remove" in categories]
+    verbs = [categories for categories in map(categories_of, words_of(text)) if "remove" in categories]
     return bool(verbs) and all("disable" in categories for categories in verbs)
 
 
-def denies(sentence: str) -> bool:
+def has_denial(sentence: str) -> bool:
     """Whether a sentence denies something, or rules it out."""
-    return any(lists_with(word) & {"negation", "cleared"} for word in words_of(sentence))
+    return any(categories_of(word) & {"negation", "cleared"} for word in words_of(sentence))
 
 
 def points_back(demand: str) -> bool:
@@ -126,14 +126,14 @@ def points_back(demand: str) -> bool:
         if not takes_product(word):
             continue
         noun = "".join(words[index + 2 : index + 3]) if following in ("the", "this", "that") else ""
-        if "pronoun" in lists_with(following) or lists_with(noun) & {"product", "other-vendor"}:
+        if "pronoun" in categories_of(following) or categories_of(noun) & {"product", "other-vendor"}:
             return True
     return False
 
 
 def takes_product(word: str) -> bool:
     """Whether, in a demand, a product or its vendor follows this word."""
-    return word in ("with", "without") or bool(lists_with(word) & {"remove", "turn-to"})
+    return word in ("with", "without") or bool(categories_of(word) & {"remove", "turn-to"})
 
 
 def may_mean_cluster_vendor(text: str) -> bool:
@@ -142,7 +142,7 @@ def may_mean_cluster_vendor(text: str) -> bool:
     >>> [may_mean_cluster_vendor(text) for text in ("the vendor", "a third-party cluster", "the backup vendor")]
     [True, True, False]
     """
-    for first, second in pairwise(map(lists_with, words_of(text))):
+    for first, second in pairwise(map(categories_of, words_of(text))):
         if "other-vendor" in second and first & {"filler", "third-party", "cluster"}:
             return True
         if "third-party" in first and "cluster" in second:
@@ -150,16 +150,16 @@ def may_mean_cluster_vendor(text: str) -> bool:
     return False
 
 
-def without_demand(text: str) -> str:
+def remove_demand_verbs(text: str) -> str:
     """Return a text without the verbs of a demand, which would be misread as statements about the system.
 
-    >>> without_demand("Can they refuse to help with a cluster without fencing?")
+    >>> remove_demand_verbs("Can they refuse to help with a cluster without fencing?")
     'Can they to with a cluster without fencing?'
     """
     text = TAKE_OFF.sub(r"\1", text)
-    return " ".join(word for word in text.split() if lists_with(word).isdisjoint(("refuse", "refer", "reproduce", "tell", "help")))
+    return " ".join(word for word in text.split() if categories_of(word).isdisjoint(("refuse", "refer", "reproduce", "tell", "help")))
 
 
 def is_about_demands(words: str) -> bool:
     """Whether some words only say what support demands, and nothing of a system."""
-    return all(lists_with(word) or is_everyday(word) for word in words_of(words))
+    return all(categories_of(word) or is_everyday(word) for word in words_of(words))

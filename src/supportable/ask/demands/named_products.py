@@ -13,8 +13,8 @@ from typing import NamedTuple
 
 from supportable.ask.deployments.reading import deployment_of_words
 from supportable.ask.statements.extracting import read_statements
-from supportable.ask.statements.maker_names import products_named
-from supportable.ask.statements.named_kinds import kinds_in
+from supportable.ask.statements.maker_names import find_product_mentions
+from supportable.ask.statements.named_kinds import find_named_kinds
 from supportable.ask.statements.neighbours import find_bare_makers, list_products_meant
 from supportable.evidence.phrases.idioms import blank_spans, text_of
 from supportable.evidence.phrases.matching import TokenText
@@ -53,10 +53,10 @@ class _Mention(NamedTuple):
     product: Product
 
 
-def components_named(typed: str) -> tuple[Component, ...]:
+def find_components(typed: str) -> tuple[Component, ...]:
     """Return the products that a text names and that may be a third party's, in its order; kinds, cluster services and hypervisors last."""
     listed = [of_product(product).component for _, product in _find_mentions(typed)]
-    described = components_of(deployment_of_words(system_named(typed)))
+    described = components_of(deployment_of_words(list_system_names(typed)))
     exact = [component for component in described if not list_products_meant(component)]
     return tuple({component.id: component for component in (*listed, *exact)}.values())
 
@@ -74,16 +74,16 @@ def owners_of_drivers(words: str) -> tuple[Component, ...]:
 
 def _find_mentions(typed: str) -> list[_Mention]:
     """Return the products in a text. A maker's name beside one of its products is not a second product."""
-    mentions = [_Mention(_Span(start, end), product) for start, end, product in products_named(typed, text_of(typed))]
+    mentions = [_Mention(_Span(start, end), product) for start, end, product in find_product_mentions(typed, text_of(typed))]
     exact = [mention for mention in mentions if name_key(typed[mention.span.start : mention.span.end]) != name_key(mention.product.maker)]
     makers = {mention.product.maker for mention in exact}
     return [mention for mention in mentions if mention in exact or mention.product.maker not in makers]
 
 
-def system_named(typed: str) -> str:
+def list_system_names(typed: str) -> str:
     """Return the names in a text that describe one system. Of two names for the same part, the more exact or the earlier one counts.
 
-    >>> system_named("SQL Server crashes. Try Windows Server 2022 without Veeam. You run SQL Server 2019, not SQL Server 2016.")
+    >>> list_system_names("SQL Server crashes. Try Windows Server 2022 without Veeam. You run SQL Server 2019, not SQL Server 2016.")
     'Windows Server 2022, Veeam, SQL Server 2019'
     """
     typed = _EAST_ASIAN.sub(" ; ", typed)
@@ -94,7 +94,7 @@ def system_named(typed: str) -> str:
     mentions = [mention for mention in _find_mentions(typed) if not mention.product.fact]
     products = [mention.span for mention in mentions]
     first_mentions = {product.id: span for span, product in reversed(mentions)}
-    kinds = (_Span(start, end) for start, end, _ in kinds_in(typed, text))  # Such as "antivirus".
+    kinds = (_Span(start, end) for start, end, _ in find_named_kinds(typed, text))  # Such as "antivirus".
     separate_kinds = [kind for kind in kinds if not kind.overlaps_any(products)]
     spans = [*first_mentions.values(), *separate_kinds, *_find_parts(typed, text, products)]
     names = [typed[span.start : span.end] for span in sorted(spans) if not span.is_inside_any(spans)]
@@ -135,7 +135,7 @@ def _choose_names(typed: str, text: TokenText, products: Sequence[_Span]) -> lis
 
 def _name_with_makers(words: str, makers: Sequence[_Span]) -> str:
     """Return the system with its topology and the makers. Without the topology, a maker could be read as the cluster software."""
-    system = system_named(blank_spans(words, makers))
+    system = list_system_names(blank_spans(words, makers))
     reading = read_statements(words)
     topologies = [reading.written(*statement.span) for statement in reading.statements if TOPOLOGY in statement.all_facts]
     missing = [name for name in topologies[:1] if name not in system]

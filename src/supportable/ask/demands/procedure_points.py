@@ -10,12 +10,12 @@ from collections.abc import Sequence
 from enum import Enum, auto
 from itertools import dropwhile
 
-from supportable.ask.demands.named_products import components_named
+from supportable.ask.demands.named_products import find_components
 from supportable.ask.demands.questions import AUXILIARIES, skip_to_verb, split_question
-from supportable.ask.demands.support_words import lists_in, lists_with, words_after_support
+from supportable.ask.demands.support_words import categories_in, categories_of, words_after_support
 
 
-class Point(Enum):
+class ProcedureQuestion(Enum):
     """What a question asks."""
 
     HELPS = auto()
@@ -29,16 +29,16 @@ class Point(Enum):
     CUSTOMER_ENGAGES_VENDOR = auto()
 
 
-def point_asked(text: str) -> Point | None:
+def find_procedure_question(text: str) -> ProcedureQuestion | None:
     """Return what the question in a text asks about support.
 
-    >>> point_asked("Will support help with it?").name, point_asked("Will an update help?")
+    >>> find_procedure_question("Will support help with it?").name, find_procedure_question("Will an update help?")
     ('HELPS', None)
     """
     main, circumstances = split_question(text)
-    if lists_in(main[:1]).isdisjoint(AUXILIARIES):
+    if categories_in(main[:1]).isdisjoint(AUXILIARIES):
         return None
-    if "or" in main or "negation" in lists_in(main):
+    if "or" in main or "negation" in categories_in(main):
         return None
     if (predicate := words_after_support(main[1:])) is not None:
         return _find_supports_point(skip_to_verb(predicate), circumstances)
@@ -47,55 +47,55 @@ def point_asked(text: str) -> Point | None:
     if not after_verb:
         return None
     subject, *predicate = after_verb
-    if "customer" not in lists_with(subject):
+    if "customer" not in categories_of(subject):
         return None
-    is_obliged = "must" in lists_in((main[0], *predicate[:2]))
+    is_obliged = "must" in categories_in((main[0], *predicate[:2]))
     action = skip_to_verb(predicate)
     if is_obliged:
-        return Point.CUSTOMER_ENGAGES_VENDOR if _engages_vendor(action) else None
-    if "get" in lists_in(action[:1]) and action[1:3] == ["help", "from"]:
+        return ProcedureQuestion.CUSTOMER_ENGAGES_VENDOR if _engages_vendor(action) else None
+    if "get" in categories_in(action[:1]) and action[1:3] == ["help", "from"]:
         topic = words_after_support(action[3:])
         return None if topic is None else _find_supports_point(["help", *topic], circumstances)
     return None
 
 
-def _find_supports_point(predicate: Sequence[str], circumstances: Sequence[str]) -> Point | None:
+def _find_supports_point(predicate: Sequence[str], circumstances: Sequence[str]) -> ProcedureQuestion | None:
     """Classify a question whose subject is support. `circumstances` are the words outside its main clause."""
-    verb, rest = lists_in(predicate[:1]), lists_in(predicate[1:])
-    is_later_stage = not lists_in(circumstances).isdisjoint(("cause", "cleared", "reproduce"))
+    verb, rest = categories_in(predicate[:1]), categories_in(predicate[1:])
+    is_later_stage = not categories_in(circumstances).isdisjoint(("cause", "cleared", "reproduce"))
     ends_something = "stop" in verb or ("refuse" in verb and is_later_stage)
     if ends_something and "help" in rest:
-        return Point.HELP_ENDS
+        return ProcedureQuestion.HELP_ENDS
     if "suggest" in verb and "remove" in rest:
-        return Point.SUGGESTS_REMOVAL
+        return ProcedureQuestion.SUGGESTS_REMOVAL
     if "reproduce" in verb:
-        return Point.REPRODUCES
+        return ProcedureQuestion.REPRODUCES
     if "liaison" in verb or list(predicate[:3]) == ["point", "of", "contact"]:
-        return Point.IS_LIAISON
+        return ProcedureQuestion.IS_LIAISON
     if _engages_vendor(predicate):
-        return Point.SUPPORT_ENGAGES_VENDOR
+        return ProcedureQuestion.SUPPORT_ENGAGES_VENDOR
     if "cooperate" in verb and _names_vendor(predicate[1:]):
-        return Point.ASSISTS_WITH_VENDOR
+        return ProcedureQuestion.ASSISTS_WITH_VENDOR
     if "troubleshoot" not in verb:
         return None
     topic = skip_to_verb(predicate[1:])
-    if "cooperate" in lists_in(topic[:1]):
-        return Point.ASSISTS_WITH_VENDOR if _names_vendor(topic[1:]) else None
+    if "cooperate" in categories_in(topic[:1]):
+        return ProcedureQuestion.ASSISTS_WITH_VENDOR if _names_vendor(topic[1:]) else None
     # "Help us migrate" and "help with Acme" are not about an issue with the vendor's own product.
-    introduces_issue = not topic or topic[0] in ("with", "on", "before", "without") or "troubleshoot" in lists_with(topic[0])
+    introduces_issue = not topic or topic[0] in ("with", "on", "before", "without") or "troubleshoot" in categories_of(topic[0])
     is_other_task = predicate[0] in ("help", "assist") and not introduces_issue
     if is_other_task or _names_vendor(topic):
         return None
-    return Point.HELP_ENDS if is_later_stage or "cause" in rest else Point.HELPS
+    return ProcedureQuestion.HELP_ENDS if is_later_stage or "cause" in rest else ProcedureQuestion.HELPS
 
 
 def _engages_vendor(predicate: Sequence[str]) -> bool:
-    return "engage" in lists_in(predicate[:1]) and _names_vendor(predicate[1:])
+    return "engage" in categories_in(predicate[:1]) and _names_vendor(predicate[1:])
 
 
 def _names_vendor(words: Sequence[str]) -> bool:
     """Whether the object that begins here is a third party or its product."""
-    named = list(dropwhile(lambda word: word == "with" or lists_with(word) & {"filler", "ticket"}, words))
-    if "other-vendor" in lists_in(named[:4]):
+    named = list(dropwhile(lambda word: word == "with" or categories_of(word) & {"filler", "ticket"}, words))
+    if "other-vendor" in categories_in(named[:4]):
         return True
-    return any(components_named(" ".join(named[:length]).title()) for length in (1, 2) if named)
+    return any(find_components(" ".join(named[:length]).title()) for length in (1, 2) if named)

@@ -12,9 +12,16 @@ from enum import Enum, auto
 from itertools import dropwhile, pairwise, takewhile
 from re import Match
 
-from supportable.ask.demands.kinds import Demand, demand_in
-from supportable.ask.demands.support_words import find_teller, find_vendor_at, is_support_at, lists_in, lists_with, words_after_support
-from supportable.ask.text.posts import asks, sentences_of
+from supportable.ask.demands.kinds import Demand, guess_demand
+from supportable.ask.demands.support_words import (
+    categories_in,
+    categories_of,
+    find_speaker,
+    find_vendor_at,
+    is_support_at,
+    words_after_support,
+)
+from supportable.ask.text.posts import is_asking, sentences_of
 from supportable.search.query import words_of
 
 AUXILIARIES = frozenset(("may", "will", "must", "is"))
@@ -36,10 +43,10 @@ class Mood(Enum):
     MUST = auto()
 
 
-def mood_asked(text: str) -> Mood:
+def find_mood(text: str) -> Mood:
     """Return the mood of a question about support.
 
-    >>> [mood_asked(f"{words} refer us?").name for words in ("Can they", "Will they", "Must they", "Do they have to")]
+    >>> [find_mood(f"{words} refer us?").name for words in ("Can they", "Will they", "Must they", "Do they have to")]
     ['MAY', 'WILL', 'MUST', 'MUST']
     """
     question, _ = split_question(text)
@@ -47,11 +54,11 @@ def mood_asked(text: str) -> Mood:
     if predicate is None:
         # "Is that allowed?" and "Do we have to?" ask whether support may demand it.
         return Mood.MAY
-    modal_words = lists_in((question[0], *takewhile(_precedes_verb, predicate)))
+    modal_words = categories_in((question[0], *takewhile(_precedes_verb, predicate)))
     if "must" in modal_words or question[0] == "should":
         return Mood.MUST
     # "Can they do that?" and "Are they entitled to ...?"
-    is_permission = "may" in modal_words or "entitled" in lists_in(predicate)
+    is_permission = "may" in modal_words or "entitled" in categories_in(predicate)
     return Mood.MAY if is_permission else Mood.WILL
 
 
@@ -61,27 +68,27 @@ def skip_to_verb(words: Sequence[str]) -> list[str]:
 
 
 def _precedes_verb(word: str) -> bool:
-    return not lists_with(word).isdisjoint(("filler", "must"))
+    return not categories_of(word).isdisjoint(("filler", "must"))
 
 
-def demand_required(text: str) -> Demand | None:
+def find_required_demand(text: str) -> Demand | None:
     """If a text asks whether support has to make a demand, return that demand.
 
-    >>> str(demand_required("Is support obliged to refer us to the vendor?"))
+    >>> str(find_required_demand("Is support obliged to refer us to the vendor?"))
     'refer'
     """
     question, _ = split_question(text)
-    if lists_in(question[:1]).isdisjoint(AUXILIARIES) or "negation" in lists_in(question) or mood_asked(text) is not Mood.MUST:
+    if categories_in(question[:1]).isdisjoint(AUXILIARIES) or "negation" in categories_in(question) or find_mood(text) is not Mood.MUST:
         return None
     action = skip_to_verb(words_after_support(question[1:]) or ())
-    requests_removal = "tell" in lists_in(action[:1]) and "remove" in lists_in(action[1:3])
+    requests_removal = "tell" in categories_in(action[:1]) and "remove" in categories_in(action[1:3])
     return _find_demand(text) if requests_removal or _is_will_they(["will", "they", *action]) else None
 
 
-def demand_asked(text: str) -> Demand | None:
+def find_asked_demand(text: str) -> Demand | None:
     """If a text asks whether support may make a demand, return that demand.
 
-    >>> str(demand_asked("Can they refer us to the vendor if we refuse to remove it?"))
+    >>> str(find_asked_demand("Can they refer us to the vendor if we refuse to remove it?"))
     'refer'
     """
     return _find_demand(text) if asks_if_support_may(text) else None
@@ -89,46 +96,46 @@ def demand_asked(text: str) -> Demand | None:
 
 def _find_demand(text: str) -> Demand | None:
     question, circumstances = split_question(text)
-    demand = demand_in(" ".join(question))
+    demand = guess_demand(" ".join(question))
     if demand is Demand.REMOVE and _asks_for_precondition(question):
         return Demand.REMOVE_BEFORE_HELP
-    sends_us = any(verb == "send" and "us" in lists_with(whom) for verb, whom in pairwise(question))
+    sends_us = any(verb == "send" and "us" in categories_of(whom) for verb, whom in pairwise(question))
     if demand is None and sends_us:
         return Demand.REFER if {"to", "away", "elsewhere"}.intersection(question) else None
     # If support refuses help on a condition, that condition is the real demand.
     if circumstances and demand not in (None, Demand.REFUSE):
         return demand
-    return demand_in(without_own_test(text))
+    return guess_demand(remove_failed_reproduction(text))
 
 
-def demand_reported(text: str) -> Demand | None:
+def find_reported_demand(text: str) -> Demand | None:
     """Guess the demand that a text asks about, or says that support made. A reply needs the stricter `read_whole_demand`.
 
-    >>> [str(demand_reported(text)) for text in ("Fencing is disabled. They told us to update.", "Fencing is disabled.")]
+    >>> [str(find_reported_demand(text)) for text in ("Fencing is disabled. They told us to update.", "Fencing is disabled.")]
     ['update', 'None']
     """
     # What precedes the words of support describes the system.
     reported = dropwhile(lambda sentence: not reports_demand(sentence), sentences_of(text))
     report = " ".join(reported)
-    demand = demand_asked(text) or demand_in(without_own_test(report))
-    if demand is Demand.REFUSE and "liaison" in lists_in(words_of(report)):
+    demand = find_asked_demand(text) or guess_demand(remove_failed_reproduction(report))
+    if demand is Demand.REFUSE and "liaison" in categories_in(words_of(report)):
         return None  # To decline to be the contact for another vendor is no refusal of help.
-    if demand is None and without_own_test(report) != report:
+    if demand is None and remove_failed_reproduction(report) != report:
         return Demand.REFER  # That is what a failed reproduction leads to.
     return demand
 
 
-def without_own_test(text: str) -> str:
+def remove_failed_reproduction(text: str) -> str:
     """Return a text without support's own failed reproduction. That is no demand, and its lab is not the customer's system.
 
-    >>> without_own_test("They could not reproduce it on a DAG and sent us away.")
+    >>> remove_failed_reproduction("They could not reproduce it on a DAG and sent us away.")
     'They said it and sent us away.'
     """
 
     def shorten(match: Match[str]) -> str:
         subject = words_of(text[: match.start()])[-2:]
         is_support = any(is_support_at(subject, index) for index in range(len(subject))) or subject[-1:] == ["it"]
-        is_own = (is_support or match["passive"]) and "customer" not in lists_in(subject)
+        is_own = (is_support or match["passive"]) and "customer" not in categories_in(subject)
         return f"said{match['issue']}" if is_own else match[0]
 
     return _OWN_TEST.sub(shorten, text)
@@ -137,8 +144,8 @@ def without_own_test(text: str) -> str:
 def is_suggestion(text: str) -> bool:
     """Whether a text suggests a removal, as "they suggest that we remove it" does."""
     words = words_of(text)
-    verbs = [index for index, word in enumerate(words) if "remove" in lists_with(word)]
-    return bool(verbs) and "suggest" in lists_in(words[max(verbs[0] - 4, 0) : verbs[0]])
+    verbs = [index for index, word in enumerate(words) if "remove" in categories_of(word)]
+    return bool(verbs) and "suggest" in categories_in(words[max(verbs[0] - 4, 0) : verbs[0]])
 
 
 def reports_demand(sentence: str) -> bool:
@@ -146,11 +153,11 @@ def reports_demand(sentence: str) -> bool:
     words = words_of(sentence)
     if any(first in ("were", "been", "was") and verb in ("told", "asked", "referred") for first, verb in pairwise(words)):
         return True
-    categories = lists_in(words)
+    categories = categories_in(words)
     withholds_help = {"negation", "troubleshoot"} <= categories or {"negation", "help", "ticket", "precondition"} <= categories
     withholds_help |= {"negation", "help", "precondition", "remove"} <= categories
-    is_about_a_demand = withholds_help or is_suggestion(sentence) or without_own_test(sentence) != sentence
-    return find_teller(words) is not None or (is_about_a_demand and mentions_support(sentence))
+    is_about_a_demand = withholds_help or is_suggestion(sentence) or remove_failed_reproduction(sentence) != sentence
+    return find_speaker(words) is not None or (is_about_a_demand and mentions_support(sentence))
 
 
 def mentions_support(text: str) -> bool:
@@ -165,20 +172,20 @@ def asks_if_support_may(text: str) -> bool:
     >>> [asks_if_support_may(text) for text in ("Can support make us remove it?", "Can we remove it?", "Will support help?")]
     [True, False, False]
     """
-    if mood_asked(text) is Mood.MUST:
+    if find_mood(text) is Mood.MUST:
         return False
     question, _ = split_question(text)
-    opening, subject = lists_in(question[:1]), lists_in(question[1:2])
-    was_told = find_teller(words_of(text)) is not None or is_suggestion(text)
+    opening, subject = categories_in(question[:1]), categories_in(question[1:2])
+    was_told = find_speaker(words_of(text)) is not None or is_suggestion(text)
     if "may" in opening:
         return _is_can_they(question, was_told=was_told)
     if "will" in opening and is_support_at(question, 1):
         return _is_will_they(question)
-    if "customer" in subject and "must" in lists_in(question):
+    if "customer" in subject and "must" in categories_in(question):
         # "Do we have to?" points back to what support said.
         return _asks_for_precondition(question) or (was_told and len(question) <= 6)
-    rest = lists_in(question[1:])
-    if "is" in opening and "remove" in lists_in(question[1:3]) and "required" in rest:
+    rest = categories_in(question[1:])
+    if "is" in opening and "remove" in categories_in(question[1:3]) and "required" in rest:
         # "Is removal required before they help?"
         return _asks_for_precondition(question) and "negation" not in rest
     return _is_that_allowed(question, was_told=was_told)
@@ -188,14 +195,14 @@ def _is_can_they(question: Sequence[str], *, was_told: bool) -> bool:
     """Match "Can they make us ...?", and "Can they do that?" after a demand."""
     if not is_support_at(question, 1):
         return False
-    rest = lists_in(question[1:])
+    rest = categories_in(question[1:])
     means_the_demand = "that" in rest or len(question) <= 3
     return "tell" in rest or (was_told and means_the_demand)
 
 
 def _is_will_they(question: Sequence[str]) -> bool:
     """Match "Will they refuse ...?" and "Will they ask us to ...?"."""
-    beginning = lists_in(question[1:5])
+    beginning = categories_in(question[1:5])
     if beginning & {"refer", "refuse"}:
         return True
     if "tell" not in beginning:
@@ -203,28 +210,28 @@ def _is_will_they(question: Sequence[str]) -> bool:
     if _asks_for_precondition(question):
         return True
     # "Does Acme require us to ..." is mostly about a system, and so is a question about an update.
-    return "us" in beginning and question[0] != "does" and demand_in(" ".join(question)) is not Demand.UPDATE
+    return "us" in beginning and question[0] != "does" and guess_demand(" ".join(question)) is not Demand.UPDATE
 
 
 def _is_that_allowed(question: Sequence[str], *, was_told: bool) -> bool:
     """Match "Is that allowed?" after a demand, and "Are they entitled to ask ...?"."""
-    rest = lists_in(question[1:])
+    rest = categories_in(question[1:])
     if "entitled" not in rest or not (was_told or "tell" in rest):
         return False
     # A vendor's name may also be that of its product: "Is Acme allowed?"
     is_about_action = is_support_at(question, 1) and "to" in question
-    return is_about_action or "that" in lists_in(question[1:2])
+    return is_about_action or "that" in categories_in(question[1:2])
 
 
 def _asks_for_precondition(question: Sequence[str]) -> bool:
     """Whether a question speaks of a removal before help, or in order to get it."""
-    categories = lists_in(question)
+    categories = categories_in(question)
     # Full support is a status of the system, which may well need the removal.
     if not {"remove", "help"} <= categories or "status" in categories:
         return False
     for index, word in enumerate(question):
         following = question[index + 1 : index + 4]
-        if "get" in lists_with(word) and "help" in lists_in(following):
+        if "get" in categories_of(word) and "help" in categories_in(following):
             return True
     return "precondition" in categories
 
@@ -235,17 +242,17 @@ def split_question(text: str) -> tuple[list[str], list[str]]:
     >>> split_question("If it fails, will they help when we call?")
     (['will', 'they', 'help'], ['if', 'it', 'fails', 'when', 'we', 'call'])
     """
-    sentence = next((sentence for sentence in reversed(sentences_of(text)) if asks(sentence)), "")
+    sentence = next((sentence for sentence in reversed(sentences_of(text)) if is_asking(sentence)), "")
     others = words_of(text.replace(sentence, " ") if sentence else text)
     opening, comma, rest = sentence.rpartition(",")
-    if comma and lists_in(words_of(rest)[:1]) & AUXILIARIES:
+    if comma and categories_in(words_of(rest)[:1]) & AUXILIARIES:
         others += words_of(opening)
         sentence = rest
     words = words_of(sentence)
-    main = list(takewhile(lambda word: "if" not in lists_with(word), words))
+    main = list(takewhile(lambda word: "if" not in categories_of(word), words))
     return main, others + words[len(main) :]
 
 
-def vendor_asked(text: str) -> str:
+def find_asked_vendor(text: str) -> str:
     """Return the id of the vendor that is the subject of a question, or ""."""
     return find_vendor_at(split_question(text)[0], 1)

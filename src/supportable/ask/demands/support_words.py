@@ -18,12 +18,12 @@ from supportable.language.words import word_forms
 from supportable.search.query import words_of
 
 
-def lists_in(words: Iterable[str]) -> set[str]:
+def categories_in(words: Iterable[str]) -> set[str]:
     """Return the names of the word lists that have any of these words."""
-    return {name for word in words for name in lists_with(word)}
+    return {name for word in words for name in categories_of(word)}
 
 
-def lists_with(word: str) -> frozenset[str]:
+def categories_of(word: str) -> frozenset[str]:
     """Return the names of the word lists that have a form of this word."""
     return frozenset(name for form in word_forms(word) for name in _lists_by_word().get(form, ()))
 
@@ -37,23 +37,23 @@ def _lists_by_word() -> dict[str, list[str]]:
     return categories
 
 
-def vendor_in(text: str) -> str:
+def find_demanding_vendor(text: str) -> str:
     """Return the id of the vendor that a text names as making the demand, or "".
 
-    >>> vendor_in("Red Hat support told us to remove it"), vendor_in("They told us to remove it")
+    >>> find_demanding_vendor("Red Hat support told us to remove it"), find_demanding_vendor("They told us to remove it")
     ('red-hat', '')
     """
     # A product's name that ends a clause may contain its maker's. That maker is not the one who speaks in the next clause.
     last_names = [(name.start, name.end) for name in mentions_in(text).mentions if text.startswith((",", ";", "."), name.end)]
     products = [span for span in last_names if issuer_called(text[slice(*span)]) not in name_table()["issuer"]]
-    return find_teller(words_of(blank_spans(text, products))) or ""
+    return find_speaker(words_of(blank_spans(text, products))) or ""
 
 
-def find_teller(words: Sequence[str]) -> str | None:
+def find_speaker(words: Sequence[str]) -> str | None:
     """Return the vendor whose name stands before a word of telling: "" if it is only called support, `None` if nobody tells."""
     teller = None
     for index, word in enumerate(words):
-        if "tell" not in lists_with(word):
+        if "tell" not in categories_of(word):
             continue
         for start in reversed(range(max(index - 4, 0), index)):
             if vendor := find_vendor_at(words, start):
@@ -67,7 +67,7 @@ def is_support_at(words: Sequence[str], index: int) -> bool:
     """Whether a vendor's name or a word for its support begins at an index."""
     if words[index : index + 1] == ["the"]:
         index += 1
-    return bool(find_vendor_at(words, index)) or "support" in lists_in(words[index : index + 1])
+    return bool(find_vendor_at(words, index)) or "support" in categories_in(words[index : index + 1])
 
 
 def find_vendor_at(words: Sequence[str], index: int) -> str:
@@ -85,4 +85,4 @@ def words_after_support(words: Sequence[str]) -> list[str] | None:
         return None
     rest = words[1:] if words[0] == "the" else words
     length = next((length for length in (3, 2) if issuer_called(" ".join(rest[:length])) in name_table()["issuer"]), 1)
-    return list(dropwhile(lambda word: "support" in lists_with(word) or find_vendor_at([word], 0), rest[length:]))
+    return list(dropwhile(lambda word: "support" in categories_of(word) or find_vendor_at([word], 0), rest[length:]))

@@ -16,20 +16,20 @@ from collections.abc import Mapping
 from functools import cache
 from typing import NamedTuple
 
-from supportable.ask.demands.kinds import TAKE_OFF, Demand, demand_in
-from supportable.ask.demands.named_products import components_named, system_named
+from supportable.ask.demands.kinds import TAKE_OFF, Demand, guess_demand
+from supportable.ask.demands.named_products import find_components, list_system_names
 from supportable.ask.demands.questions import (
     asks_if_support_may,
-    demand_asked,
+    find_asked_demand,
     mentions_support,
+    remove_failed_reproduction,
     reports_demand,
     split_question,
-    without_own_test,
 )
-from supportable.ask.demands.support_words import lists_with, words_after_support
+from supportable.ask.demands.support_words import categories_of, words_after_support
 from supportable.ask.deployments.reading import deployment_of_words, parse
-from supportable.ask.statements.named_kinds import kinds_in
-from supportable.ask.text.posts import asks, sentences_of
+from supportable.ask.statements.named_kinds import find_named_kinds
+from supportable.ask.text.posts import is_asking, sentences_of
 from supportable.evidence.phrases.idioms import text_of
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.component_tables import products_in
@@ -88,14 +88,14 @@ _CLOSING_CATEGORIES = frozenset(("may", "must", "is", "support", "customer", "th
 _CLAUSE_END = re.compile(r"[,;:] (?:and |but )?| (?:and|but) ")
 
 
-class Report(NamedTuple):
+class SplitReport(NamedTuple):
     """The sentences of a text that describe the `system`, and those on what support `said`."""
 
     system: str
     said: str
 
 
-def split_report(text: str) -> Report:
+def split_report(text: str) -> SplitReport:
     """Separate the description of the system from what support said.
 
     >>> tuple(split_report("RHEL 9 with Veeam, and they told us to remove it."))
@@ -115,22 +115,22 @@ def split_report(text: str) -> Report:
             support_text.append(sentence)
         else:
             system.append(sentence)
-    return Report(" ".join(system), " ".join(support_text))
+    return SplitReport(" ".join(system), " ".join(support_text))
 
 
-def _split_opening(sentence: str) -> Report:
+def _split_opening(sentence: str) -> SplitReport:
     """Split a description of the system from the start of a sentence that goes on with what support said."""
     for end in _CLAUSE_END.finditer(sentence):
         opening, rest = sentence[: end.start()], sentence[end.end() :]
         if words_after_support(words_of(rest)) is not None:
             is_system = not reports_demand(opening) and _only_describes(opening)
-            return Report(opening, rest) if is_system else Report("", sentence)
-    return Report("", sentence)
+            return SplitReport(opening, rest) if is_system else SplitReport("", sentence)
+    return SplitReport("", sentence)
 
 
 def _only_describes(text: str) -> bool:
     parsed = parse(text)
-    return bool(parsed.deployment.parsed_phrases) and not parsed.quotations and not asks(text)
+    return bool(parsed.deployment.parsed_phrases) and not parsed.quotations and not is_asking(text)
 
 
 def read_whole_demand(text: str) -> Demand | None:
@@ -143,7 +143,7 @@ def read_whole_demand(text: str) -> Demand | None:
     sentences = sentences_of(_without_closing(support_text))
     if len(sentences) != 1 or not all(map(_only_describes, sentences_of(system)[1:])):
         return None
-    sentence = without_own_test(sentences[0])
+    sentence = remove_failed_reproduction(sentences[0])
     opening = _AUXILIARY if sentence == sentences[0] else _AFTER_OWN_TEST
     for pattern, replacement in _REWRITES:
         sentence = pattern.sub(replacement, sentence)
@@ -166,9 +166,9 @@ def read_whole_demand(text: str) -> Demand | None:
 def read_asked_demand(text: str) -> Demand | None:
     """Return the demand that a question names itself, or else one that is read completely."""
     question, _ = split_question(text)
-    if demand_in(" ".join(question)) or "send" in question:
-        demand = demand_asked(text)
-        if demand and demand in map(demand_asked, sentences_of(text)):
+    if guess_demand(" ".join(question)) or "send" in question:
+        demand = find_asked_demand(text)
+        if demand and demand in map(find_asked_demand, sentences_of(text)):
             return demand
     return read_whole_demand(text)
 
@@ -177,8 +177,8 @@ def _without_closing(support_text: str) -> str:
     """Return a text without a last question that only points back, such as "Is that allowed?"."""
     *earlier, last = sentences_of(support_text)
     before, _, question = last.rpartition(",")
-    points_back = all(lists_with(word) & _CLOSING_CATEGORIES or mentions_support(word) for word in words_of(question))
-    if points_back and asks_if_support_may(support_text) and not demand_in(question):
+    points_back = all(categories_of(word) & _CLOSING_CATEGORIES or mentions_support(word) for word in words_of(question))
+    if points_back and asks_if_support_may(support_text) and not guess_demand(question):
         return " ".join((*earlier, before)).strip()
     return support_text
 
@@ -194,23 +194,23 @@ def _find_names(system: str, sentence: str) -> dict[str, set[str]]:
     first_words = {words[0] for words in names}
     # Beside words that were not read, "it" may be anything.
     is_it_clear = not system or _only_describes(system)
-    nouns = {word for word in words_of(system) if "product" in lists_with(word)}
+    nouns = {word for word in words_of(system) if "product" in categories_of(word)}
     platforms = {word for hypervisor in hypervisors for word in words_of(hypervisor.name)}
     makers = {program.maker.lower() for program in programs}
-    name_starts = {word for word in first_words if not lists_with(word)}
+    name_starts = {word for word in first_words if not categories_of(word)}
     return {
         "NAME": name_starts,
         "NAME_PART": name_parts,
         "THIRD_PARTY_MAKER": makers,
         "NOUN": {"software", "product", *nouns},
         "PRONOUN_IT": {"it"} if is_it_clear else set(),
-        "SYSTEM": (set(words_of(system_named(text))) - name_parts) | platforms,
+        "SYSTEM": (set(words_of(list_system_names(text))) - name_parts) | platforms,
     }
 
 
 def _list_written_names(text: str, sentence: str, components: list[Component]) -> list[list[str]]:
     """Return the words of each name by which a third-party product may be called: as it is written, its own, and its maker's."""
-    written_names = [text[start:end] for start, end, _ in (*products_in(text), *kinds_in(text, text_of(text)))]
+    written_names = [text[start:end] for start, end, _ in (*products_in(text), *find_named_kinds(text, text_of(text)))]
     for word in words_of(sentence):
         if any(is_called(component, word) for component in components):
             written_names.append(word)
@@ -221,8 +221,8 @@ def _list_written_names(text: str, sentence: str, components: list[Component]) -
 
 def _list_third_parties(text: str) -> list[Component]:
     """Return the products in a text, without the operating system's own cluster software."""
-    service = deployment_of_words(system_named(text)).values.get(SERVICE, ABSENT)
-    components = components_named(text)
+    service = deployment_of_words(list_system_names(text)).values.get(SERVICE, ABSENT)
+    components = find_components(text)
     if service is not ABSENT and cluster_service(service).built_in:
         return [component for component in components if component.id != CLUSTER_SERVICE.id]
     return list(components)
@@ -230,7 +230,7 @@ def _list_third_parties(text: str) -> list[Component]:
 
 def _list_roles(word: str, names: Mapping[str, set[str]]) -> list[str]:
     """Return all that a word can stand for in a form: itself, its word lists in capitals, and its further roles."""
-    categories = lists_with(word)
+    categories = categories_of(word)
     # A past form reports what was done: "they insist that we removed it".
     ending = "_ED" if word.endswith("ed") and not word.endswith("eed") else ""
     roles = [word, *(name.upper().replace("-", "_") + ending for name in categories)]

@@ -21,7 +21,7 @@ _CLAUSES_MAX = 12
 """Each clause that is found costs another reading of the text."""
 
 
-class OwnWords(NamedTuple):
+class RepeatedCondition(NamedTuple):
     """A clause in our own wording that a question repeats, and the facts that it states. `start` includes the separator before it."""
 
     words: str
@@ -30,17 +30,17 @@ class OwnWords(NamedTuple):
     facts: Fields
 
 
-def find_own_words(text: str) -> list[OwnWords]:
+def find_repeated_conditions(text: str) -> list[RepeatedCondition]:
     """Return the clauses of a text that an answer could have printed."""
     conditions = []
     for clause in _CLAUSE.finditer(text):
         facts = _facts_by_words().get(_normalise(clause[1]))
         if facts is not None:
-            conditions.append(OwnWords(clause[1].strip(), clause.start(), clause.end(1), facts))
+            conditions.append(RepeatedCondition(clause[1].strip(), clause.start(), clause.end(1), facts))
     return conditions[:_CLAUSES_MAX]
 
 
-def without(text: str, clauses: Sequence[OwnWords]) -> str:
+def remove_conditions(text: str, clauses: Sequence[RepeatedCondition]) -> str:
     """Return a text without some of its clauses. The mark that ends the sentence before one stays."""
     for clause in reversed(clauses):
         mark = text[clause.start] if text[clause.start] in ".?" else ""

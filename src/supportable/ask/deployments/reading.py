@@ -18,21 +18,21 @@ from typing import NamedTuple
 
 from supportable.answer.parts import UnderstoodPhrase
 from supportable.ask.context.added_programs import separate_programs
-from supportable.ask.context.asked_programs import separate_subject
+from supportable.ask.context.asked_programs import separate_asked_programs
 from supportable.ask.context.conflicts import ConflictResolver, SystemStatements
 from supportable.ask.context.remarks import find_misleading
 from supportable.ask.context.single_nodes import separate_nodes
 from supportable.ask.context.unread_clauses import Quotation, find_quotations
-from supportable.ask.context.unstated import find_origins, set_rejected_aside, with_grammar
-from supportable.ask.deployments.confirmed_assumptions import OwnWords, find_own_words, without
+from supportable.ask.context.unstated import find_origins, remove_rejected_alternatives, remove_unstated_facts
+from supportable.ask.deployments.confirmed_assumptions import RepeatedCondition, find_repeated_conditions, remove_conditions
 from supportable.ask.deployments.node_count import count_nodes
-from supportable.ask.deployments.system_building import System, build_system
+from supportable.ask.deployments.system_building import AskedSystem, build_system
 from supportable.ask.statements.extracting import TextReading, read_statements
-from supportable.ask.text.asked_dates import DAY, find_open_dates, time_asked
+from supportable.ask.text.asked_dates import TIME_WITH_YEAR, find_asked_time, find_open_dates
 from supportable.ask.text.bare_releases import family_name
-from supportable.ask.text.posts import asks, clean_post, sentence_places, sentences_of
+from supportable.ask.text.posts import clean_post, is_asking, sentence_spans, sentences_of
 from supportable.ask.text.spelling import correct_typos, typos_in
-from supportable.ask.text.text_form import Form
+from supportable.ask.text.text_form import TextForm
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.phrases.choosing import Statement, is_clustered
 from supportable.evidence.phrases.idioms import blank_spans
@@ -52,7 +52,7 @@ from supportable.redaction.text import redact
 from supportable.search.query import TEXT_MAX
 
 
-class Parsed(NamedTuple):
+class ParsedQuestion(NamedTuple):
     """A parsed question, with one system for each alternative that it names.
 
     `cues` name the kinds of word that steer the reply but give no fact, such as `WHICH` or `END_OF_SUPPORT`. `ignored_words` were not
@@ -61,22 +61,22 @@ class Parsed(NamedTuple):
     """
 
     text: str
-    systems: tuple[System, ...]
+    systems: tuple[AskedSystem, ...]
     cues: frozenset[str]
-    passed_over: tuple[str, ...] = ()
-    left_out: tuple[str, ...] = ()
-    remarks: tuple[UnderstoodPhrase, ...] = ()
+    ignored_words: tuple[str, ...] = ()
+    other_system_words: tuple[str, ...] = ()
+    explanations: tuple[UnderstoodPhrase, ...] = ()
     day: str = ""
-    form: Form = Form.QUESTION
-    mixed: tuple[str, ...] = ()
+    form: TextForm = TextForm.QUESTION
+    mixed_node_words: tuple[str, ...] = ()
     """The words from which it was inferred that the nodes differ, because they give one field two values and name no move."""
     unreadable_dates: tuple[str, ...] = ()
     """Invalid or ambiguous dates. With one of them, nothing is known of the day that is asked about."""
-    repeated: tuple[OwnWords, ...] = ()
+    repeated: tuple[RepeatedCondition, ...] = ()
     """The words of an answer that the question repeats. They are not in `text`, and ask for nothing."""
     only_remarks_unread: bool = False
     """Whether all ignored words are in side remarks, which say nothing of the design."""
-    before_move: System | None = None
+    before_move: AskedSystem | None = None
     """The system that a pending move starts from, or the older of two releases that run side by side."""
     has_asides: bool = False
     """Whether clauses about a repair or another time were taken out of `text`."""
@@ -95,14 +95,14 @@ class Parsed(NamedTuple):
     @property
     def asking_sentences(self) -> list[str]:
         """The sentences of the text that ask something."""
-        return list(filter(asks, sentences_of(self.text)))
+        return list(filter(is_asking, sentences_of(self.text)))
 
     def dated_question(self, question: PolicyQuery) -> PolicyQuery:
         """Return the question with the date that the text asks about."""
         return question._replace(as_of=self.day, now="") if self.day else question
 
 
-def parse(words: str, today: str = "", *, unreleased: Collection[str] = (), known_facts: Fields | None = None) -> Parsed:
+def parse(words: str, today: str = "", *, unreleased: Collection[str] = (), known_facts: Fields | None = None) -> ParsedQuestion:
     """Parse a question; without `today`, dates in it are not recognised. Nothing is inferred from releases that are `unreleased`.
 
     `known_facts` are already known of the system, for example from files. They decide what the words mean, and are not part of the result.
@@ -112,41 +112,45 @@ def parse(words: str, today: str = "", *, unreleased: Collection[str] = (), know
     parsed = parse_cached(words)
     # The text may repeat a condition of an earlier answer. If ordinary parsing gets that wrong, take it out and add its facts directly.
     misread = []
-    for condition in find_own_words(words):
-        rest = parse_cached(without(words, [condition]))
+    for condition in find_repeated_conditions(words):
+        rest = parse_cached(remove_conditions(words, [condition]))
         if not _was_read_correctly(condition, parsed, rest):
             misread.append(condition)
     if not misread:
         return parsed
-    parsed = _parse(without(words, misread), misread, today=today, unreleased=unreleased, known_facts=known_facts)
+    parsed = _parse(remove_conditions(words, misread), misread, today=today, unreleased=unreleased, known_facts=known_facts)
     return parsed._replace(repeated=tuple(misread))
 
 
 @partial(per_catalogue, maxsize=8)
-def _parse_cached(words: str, *, today: str, unreleased: frozenset[str], known_facts: tuple[tuple[str, Value | Absence], ...]) -> Parsed:
+def _parse_cached(
+    words: str, *, today: str, unreleased: frozenset[str], known_facts: tuple[tuple[str, Value | Absence], ...]
+) -> ParsedQuestion:
     """Keep the latest results: a reply reads its question again for each addition that it suggests."""
     return _parse(words, (), today=today, unreleased=unreleased, known_facts=dict(known_facts))
 
 
-def _was_read_correctly(condition: OwnWords, parsed: Parsed, rest: Parsed) -> bool:
+def _was_read_correctly(condition: RepeatedCondition, parsed: ParsedQuestion, rest: ParsedQuestion) -> bool:
     """Return whether ordinary parsing read a repeated condition as its facts, and as nothing else. `rest` is the text without it."""
     stated = stated_facts(parsed.deployment)
     adds_facts = stated != stated_facts(rest.deployment) and condition.facts.keys() <= stated.keys()
     asks_more = not (parsed.cues - rest.cues).isdisjoint((END_OF_SUPPORT, WHICH))
-    return adds_facts and not asks_more and reads_as_well(parsed, rest)
+    return adds_facts and not asks_more and is_read_as_fully(parsed, rest)
 
 
-def reads_as_well(longer: Parsed, shorter: Parsed) -> bool:
+def is_read_as_fully(longer: ParsedQuestion, shorter: ParsedQuestion) -> bool:
     """Return whether a longer text is about as many systems as its beginning, and has no further word that was not recognised."""
 
-    def unread(parsed: Parsed) -> set[str]:
+    def unread(parsed: ParsedQuestion) -> set[str]:
         unknown = [phrase.typed for phrase in parsed.deployment.parsed_phrases if not phrase.meaning]
-        return {*parsed.passed_over, *parsed.left_out, *parsed.deployment.unread_clauses, *unknown}
+        return {*parsed.ignored_words, *parsed.other_system_words, *parsed.deployment.unread_clauses, *unknown}
 
     return len(longer.systems) <= len(shorter.systems) and unread(longer) <= unread(shorter)
 
 
-def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: Collection[str], known_facts: Fields | None) -> Parsed:
+def _parse(
+    words: str, repeated: Sequence[RepeatedCondition], *, today: str, unreleased: Collection[str], known_facts: Fields | None
+) -> ParsedQuestion:
     typed = clean_post(words[:TEXT_MAX])
     explanations = [UnderstoodPhrase(word, f"read as `{meant}`", {}) for word, meant in typos_in(typed).items()]
     explanations += [
@@ -155,7 +159,7 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
         if not condition.facts
     ]
     text = correct_typos(typed)
-    time = time_asked(text, today) if today else None
+    time = find_asked_time(text, today) if today else None
     if time:
         text = " ".join("".join(text.rsplit(time.words, 1)).split())
         explanations.append(UnderstoodPhrase(time.words, f"the date to check for, {day_in_words(time.day)}", {}))
@@ -167,11 +171,11 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
     unread = (*truncation_note, *unreadable, *dates_ahead)
 
     text, added = separate_programs(text, known_facts or {})
-    text, programs = separate_subject(text)
+    text, programs = separate_asked_programs(text)
     programs += added
     reading, asides = _read_without_asides(text, known_facts)
     resolver = _make_resolver(reading)
-    resolved = [with_grammar(reading, system) for system in resolver.systems()]
+    resolved = [remove_unstated_facts(reading, system) for system in resolver.systems()]
     systems = []
     for system in resolved:
         for narrowed, labelled in _split_by_family(reading, system):
@@ -181,7 +185,7 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
     first = resolved[0]
     _, unrecognised = systems[0]
     left_out = asides + [reading.written(*span) for span in (*reading.skipped, *first.left_out)]
-    passed_over = tuple(words for words in unrecognised.passed_over if words not in unread)
+    passed_over = tuple(words for words in unrecognised.ignored_words if words not in unread)
     mixed = tuple(reading.written(*statement.span) for statement in first.statements if _is_inferred_mix(statement, reading))
     explanations += _explain_reading(reading, first, left_out)
     as_typed = " ".join(words[:TEXT_MAX].split())
@@ -189,19 +193,19 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
     unchecked = [redact(quotation.words) for quotation in quotations if not quotation.is_stray]
     before_move = None
     if len(systems) == 1 and first.has_moved and not is_move_finished(reading.words):
-        before = with_grammar(reading, resolver.find_system_before(first))
+        before = remove_unstated_facts(reading, resolver.find_system_before(first))
         before_move, _ = build_system(reading, before, unread, unreleased, repeated, programs)
     day = time.day if time and time.day != today else ""
-    return Parsed(
+    return ParsedQuestion(
         text=reading.words,
         systems=tuple(system._replace(deployment=system.deployment.with_unread_clauses(unchecked)) for system, _ in systems),
         cues=frozenset(reading.cues),
-        passed_over=passed_over,
-        left_out=tuple(left_out),
-        remarks=tuple(explanations),
+        ignored_words=passed_over,
+        other_system_words=tuple(left_out),
+        explanations=tuple(explanations),
         day=day,
         form=reading.form,
-        mixed=mixed,
+        mixed_node_words=mixed,
         unreadable_dates=tuple(unreadable),
         only_remarks_unread=unrecognised.only_remarks,
         before_move=before_move,
@@ -220,12 +224,12 @@ def _remove_present_dates(text: str, *, this_year: str) -> str:
         has_begun = preposition in ("after", "since") and year < this_year
         return "" if has_begun or year == this_year else date[0]
 
-    return DAY.sub(replace, text)
+    return TIME_WITH_YEAR.sub(replace, text)
 
 
 def _make_resolver(reading: TextReading) -> ConflictResolver:
     """Return the resolver that sorts statements into systems. It needs to know what they imply, and which sentences are questions."""
-    asking = [(start, end) for start, end in sentence_places(reading.words) if asks(reading.words[start:end])]
+    asking = [(start, end) for start, end in sentence_spans(reading.words) if is_asking(reading.words[start:end])]
 
     def is_asked(position: int) -> bool:
         return any(start <= reading.text.tokens[position].start < end for start, end in asking)
@@ -256,7 +260,7 @@ def _read_without_asides(text: str, known_facts: Fields | None) -> tuple[TextRea
     asides = [reading.words[start:end] for start, end in spans]
     if spans:
         reading = read_statements(" ".join(blank_spans(reading.words, spans).split()), known_facts)
-    return separate_nodes(set_rejected_aside(reading)), asides
+    return separate_nodes(remove_rejected_alternatives(reading)), asides
 
 
 def deployment_of_words(words: str) -> Deployment:

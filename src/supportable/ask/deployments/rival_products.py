@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 
-from supportable.ask.deployments.reading import Parsed
+from supportable.ask.deployments.reading import ParsedQuestion
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.written import OTHER
 from supportable.facts.deployment import Deployment, deployment_of, derive
@@ -24,7 +24,7 @@ _ADDS = re.compile(
 """In "the second node runs RHEL 9", the word counts machines and not programs."""
 
 
-def find_rival_product(deployment: Deployment, parsed: Parsed) -> ParsedPhrase | None:
+def find_rival_product(deployment: Deployment, parsed: ParsedQuestion) -> ParsedPhrase | None:
     """Return the first phrase that names a rival, with a warning in place of its facts."""
     views = [_list_named_products(deployment, view) for view in deployment.member_views()]
     for phrase in parsed.deployment.typed_phrases:

@@ -14,13 +14,13 @@ from typing import NamedTuple
 from supportable.answer.coverage.topics import make_condition
 from supportable.answer.parts import Assumption
 from supportable.ask.context.conflicts import SystemStatements
-from supportable.ask.context.half_read import find_half_read
-from supportable.ask.context.unrecognised import Unrecognised, unrecognised_in
-from supportable.ask.deployments.confirmed_assumptions import OwnWords
+from supportable.ask.context.half_read import find_facts_in_doubt
+from supportable.ask.context.unrecognised import UnreadWords, sort_unread_words
+from supportable.ask.deployments.confirmed_assumptions import RepeatedCondition
 from supportable.ask.deployments.node_count import NodeCount, count_nodes
-from supportable.ask.deployments.unnamed_releases import choose_release
+from supportable.ask.deployments.unnamed_releases import make_release_condition
 from supportable.ask.statements.extracting import TextReading
-from supportable.ask.text.text_form import Form
+from supportable.ask.text.text_form import TextForm
 from supportable.evidence.names.descriptions import describe_choices, describe_values
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.secondary import is_secondary
@@ -41,7 +41,7 @@ from supportable.redaction.text import redact
 _ReadItem = Observation | NameList | ParsedPhrase | UnclearInput
 
 
-class System(NamedTuple):
+class AskedSystem(NamedTuple):
     """One system that a question is about. `label` tells it from the alternatives: "RHEL 8" in "SQL Server 2022 on RHEL 8 or RHEL 9".
 
     `candidates` are the values to try for unstated fields, and `conditions` the implied facts that a "supported" answer must name. With
@@ -52,7 +52,7 @@ class System(NamedTuple):
     label: str = ""
     candidates: Candidates = {}  # noqa: RUF012 - never changed
     conditions: tuple[Assumption, ...] = ()
-    alone: tuple[str, ...] | None = None
+    product_rule_ids: tuple[str, ...] | None = None
 
 
 class _SourcedFacts(NamedTuple):
@@ -74,9 +74,9 @@ def build_system(
     system: SystemStatements,
     unread: tuple[str, ...],
     unreleased: Collection[str],
-    repeated: Sequence[OwnWords],
+    repeated: Sequence[RepeatedCondition],
     programs: Sequence[Program],
-) -> tuple[System, Unrecognised]:
+) -> tuple[AskedSystem, UnreadWords]:
     """Return the system that some statements describe, and the words that they leave unrecognised.
 
     `reading` covers the whole text, and `system` has its statements about this system. `unread` are words that are already known to
@@ -93,7 +93,7 @@ def build_system(
     implied = _infer(reading, system, named_facts, count, unreleased)
     inferred = _list_implied_facts(implied, names_a_system=bool(any(named_facts) or implied.candidates or count.number))
     nodes = _name_nodes(count, mixes, named_facts + [entry.facts for entry in inferred])
-    if reading.form is not Form.QUESTION:
+    if reading.form is not TextForm.QUESTION:
         # In a description, as in a file, a program's facts follow from its being listed, and raise no question of their own.
         stated = [entry for entry in stated if not entry.statement.component]
     sourced_facts = [_SourcedFacts(reading.written(*statement.span), facts) for statement, facts in stated]
@@ -107,16 +107,16 @@ def build_system(
     read_items = _with_components(read_items, reading, system.statements)
 
     unrecognised = _find_unrecognised(reading, system, implied, count)
-    read_items += _record_unrecognised(reading, [*unread, *unrecognised.words], named_facts)
+    read_items += _record_unrecognised(reading, [*unread, *unrecognised.blocking_words], named_facts)
     read_items += _list_doubts(reading, system, sourced_facts, confirmed)
 
     clauses_alone = [entry.alone for entry, _ in implied.entries if entry.alone is not None]
-    built_system = System(
+    built_system = AskedSystem(
         deployment=assemble(QUESTION, [*read_items, *programs])._replace(from_question=True),
         label=_join_label(system.label),
         candidates=implied.candidates,
         conditions=(*_assume_implied_version(stated), *_assume_provisos(implied)),
-        alone=tuple(chain.from_iterable(clauses_alone)) if clauses_alone else None,
+        product_rule_ids=tuple(chain.from_iterable(clauses_alone)) if clauses_alone else None,
     )
     return built_system, unrecognised
 
@@ -234,11 +234,11 @@ def _with_components(read_items: Sequence[_ReadItem], reading: TextReading, stat
     return kept
 
 
-def _find_unrecognised(reading: TextReading, system: SystemStatements, implied: Implications, count: NodeCount) -> Unrecognised:
+def _find_unrecognised(reading: TextReading, system: SystemStatements, implied: Implications, count: NodeCount) -> UnreadWords:
     """Return the words that no statement or inference accounts for, and the node counts that were not used."""
     accounted = system.recognised.union(*(implied.context.accounted_for(entry) for entry, _ in implied.entries))
     doubtful = (*system.doubtful, *count.unused)
-    return unrecognised_in(reading, system._replace(recognised=accounted, doubtful=doubtful))
+    return sort_unread_words(reading, system._replace(recognised=accounted, doubtful=doubtful))
 
 
 def _record_unrecognised(reading: TextReading, unrecognised: Sequence[str], named_facts: Sequence[Fields]) -> list[ParsedPhrase]:
@@ -277,7 +277,7 @@ def _list_doubts(
 ) -> Iterator[UnclearInput]:
     """Yield a doubt for words that were only half read, with the facts that they might state, unless one of these is confirmed."""
     confirmed_fields = {field for entry in confirmed for field in entry.facts}
-    for span, possible_facts, reason in find_half_read(reading, system.statements):
+    for span, possible_facts, reason in find_facts_in_doubt(reading, system.statements):
         if confirmed_fields.isdisjoint(possible_facts):
             quoted = redact(reading.written(*span))
             # The doubt gets the same source as the fact that these words did give: a fact from any other source would settle it.
@@ -296,7 +296,7 @@ def _assume_implied_version(stated: Sequence[_StatementFacts]) -> Iterator[Assum
     for statement, facts in stated:
         if HYPERVISOR_VERSION in facts and HYPERVISOR_VERSION not in statement.fields:
             text = f"the hosts also run version {facts[HYPERVISOR_VERSION]}"
-            yield choose_release(HYPERVISOR_VERSION, text)
+            yield make_release_condition(HYPERVISOR_VERSION, text)
 
 
 def _assume_provisos(implied: Implications) -> Iterator[Assumption]:

@@ -23,7 +23,7 @@ from supportable.upgrades.releases import releases_for
 from supportable.upgrades.successors import is_in_support, successors_of
 
 
-def choose_release(field: str, text: str) -> Assumption:
+def make_release_condition(field: str, text: str) -> Assumption:
     """Return a condition on the release. It comes first in the headline, and the system does not count as "fine" while it is open."""
     return make_condition(text, why="The question does not say so.", fields=(field,))._replace(is_release_choice=True)
 
@@ -58,14 +58,14 @@ def assume_current_release(deployment: Deployment, as_of: str) -> Iterator[Assum
     product = str(known.get(WORKLOAD_PRODUCT))
     if releases := FIELDS[WORKLOAD_RELEASE].family(product):
         if WORKLOAD_RELEASE not in known and not is_in_support(WORKLOAD_RELEASE, releases[0], as_of):
-            yield choose_release(WORKLOAD_RELEASE, f"it is {describe_any_release(WORKLOAD_RELEASE, product)}")
+            yield make_release_condition(WORKLOAD_RELEASE, f"it is {describe_any_release(WORKLOAD_RELEASE, product)}")
         return
     has_guests = any(known.get(field, ABSENT) is not ABSENT for field in (WORKLOAD_PRODUCT, SERVICE))
     if has_guests or HYPERVISOR_VERSION in known:
         return
     names = _list_current_versions(known, as_of)
     if names:
-        yield choose_release(HYPERVISOR_VERSION, f"it is {join_releases(names)}")
+        yield make_release_condition(HYPERVISOR_VERSION, f"it is {join_releases(names)}")
 
 
 def _list_current_versions(known: KnownValues, as_of: str) -> list[str]:

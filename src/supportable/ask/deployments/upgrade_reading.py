@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from itertools import chain
 from typing import NamedTuple
 
-from supportable.ask.deployments.reading import Parsed, parse
+from supportable.ask.deployments.reading import ParsedQuestion, parse
 from supportable.facts.deployment import Values, derive
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import (
@@ -53,8 +53,8 @@ _TARGET_FIRST = re.compile(r"(?i)^(?P<start>.*?) to (?P<new>.+?) from (?P<old>.+
 class AskedUpgrade(NamedTuple):
     """The system before and after an upgrade. `change` has the new release first, and then its updates."""
 
-    before: Parsed
-    after: Parsed
+    before: ParsedQuestion
+    after: ParsedQuestion
     change: KnownValues
 
 
@@ -73,26 +73,26 @@ def read_upgrade(text: str, today: str) -> AskedUpgrade | None:
     for levels in _LEVELS:
         readings = (parse(words, today) for words in _propose_targets(before, levels, parts["new"]))
         for after in filter(_is_fully_read, readings):
-            if change := _find_change(view_of(before), view_of(after), levels):
+            if change := _find_change(node_view_of(before), node_view_of(after), levels):
                 upgrades.append(AskedUpgrade(before, after, change))
                 break
     # A bare number may be a release of two of the products.
     return upgrades[0] if len(upgrades) == 1 else None
 
 
-def _is_fully_read(parsed: Parsed) -> bool:
+def _is_fully_read(parsed: ParsedQuestion) -> bool:
     """Return whether a text is one system on the day of asking, and all its words gave facts."""
-    if parsed.day or parsed.left_out or parsed.passed_over or parsed.deployment.programs:
+    if parsed.day or parsed.other_system_words or parsed.ignored_words or parsed.deployment.programs:
         return False
     return len(parsed.systems) == 1 and all(phrase.values for phrase in parsed.deployment.parsed_phrases)
 
 
-def view_of(parsed: Parsed) -> Values:
+def node_view_of(parsed: ParsedQuestion) -> Values:
     """Return the values of the system that a text describes, as one node sees them."""
     return derive(parsed.deployment).node_views()[0]
 
 
-def _propose_targets(before: Parsed, levels: tuple[str, ...], target: str) -> Iterator[str]:
+def _propose_targets(before: ParsedQuestion, levels: tuple[str, ...], target: str) -> Iterator[str]:
     """Yield the old text with the target in place of one part's release.
 
     The target may lack the first words of the release, so more and more of them are kept: "SP7", "SLES SP7", "SLES 15 SP7".

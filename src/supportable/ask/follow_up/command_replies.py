@@ -26,7 +26,7 @@ from supportable.facts.vocabulary import table
 _VERSION = re.compile(r"(?<![\w.-])[0-9]{1,6}(?:\.[0-9]{1,12}){1,5}")
 
 
-class Shown(NamedTuple):
+class OutputFacts(NamedTuple):
     """The facts that some output shows, as answers by field.
 
     `has_more` is set if it also shows what answers cannot hold: nodes that differ, other software, or a doubt.
@@ -69,7 +69,7 @@ def _has_reader(command: str) -> bool:
     return program == "SELECT"
 
 
-def read_output(output: str, field: str, how: str) -> Shown:
+def read_output(output: str, field: str, how: str) -> OutputFacts:
     """Return all facts of some output as answers; none unless it shows the field.
 
     >>> read_output("x86_64", "nodes.os.architecture", "`uname -m`").answers
@@ -79,7 +79,7 @@ def read_output(output: str, field: str, how: str) -> Shown:
     # Short output is recognised by its file's name, which has the command as in a support archive.
     names = [command.replace(" ", "_").lstrip("/") for command in list_commands(how)]
     if not names:
-        return Shown({})
+        return OutputFacts({})
     for name in (*names, "output"):
         reading = read_files({name: f"{output.rstrip()}\n"})
         is_known_format = is_known_format or bool(reading.read)
@@ -89,12 +89,12 @@ def read_output(output: str, field: str, how: str) -> Shown:
             continue
         has_other_items = any(listing.items for name, listing in shown.listings.items() if name != NODES)
         nodes_differ = any(answers != by_node[0] for answers in by_node)
-        return Shown(by_node[0], has_more=has_other_items or nodes_differ or bool(list_unclear_inputs(shown)))
+        return OutputFacts(by_node[0], has_more=has_other_items or nodes_differ or bool(list_unclear_inputs(shown)))
     # No reader found the field. Output of an unknown format still answers a question about a version, if it has exactly one.
     versions = set(_VERSION.findall(output))
     if _is_version(field) and len(versions) == 1 and not is_known_format:
-        return Shown({field: versions.pop()})
-    return Shown({})
+        return OutputFacts({field: versions.pop()})
+    return OutputFacts({})
 
 
 def _is_version(field: str) -> bool:

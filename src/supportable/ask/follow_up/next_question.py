@@ -23,7 +23,7 @@ from supportable.answer.problems.sentences import question_of
 from supportable.answer.status import NOT_COVERED, OPEN, POINT, SUPPORTED, VERDICT
 from supportable.ask.follow_up.choices import choices_for, has_options
 from supportable.ask.follow_up.command_replies import read_output, takes_output
-from supportable.ask.follow_up.trap_choices import ANY_TRUE, deny_all, find_subject, has_fault_of_pairs, list_faults, pick_choices
+from supportable.ask.follow_up.trap_choices import ANY_TRUE, deny_all, find_fault_field, has_two_node_fault, list_faults, pick_choices
 from supportable.errors import UsageError
 from supportable.evidence.names import issuer_name, parse_names
 from supportable.evidence.names.acceptance import can_accept
@@ -183,7 +183,7 @@ def _read_sentence(text: str, known: Mapping[str, Value]) -> dict[str, Value | N
 
     parsed = parse(text, known_facts=known)
     deployment = parsed.deployment
-    if parsed.passed_over or parsed.left_out or len(parsed.systems) > 1 or deployment.programs:
+    if parsed.ignored_words or parsed.other_system_words or len(parsed.systems) > 1 or deployment.programs:
         return {}
     is_fully_read = all(phrase.values for phrase in deployment.parsed_phrases)
     are_alike = all(node.values == deployment.nodes[0].values for node in deployment.nodes)
@@ -222,7 +222,7 @@ def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> It
     if answer.status == OPEN and not answer.traps and needs_replies:
         return  # Which traps matter depends on the replies to the questions above.
     may_ask_for_count = bool(answers) and NODES not in answers
-    if may_ask_for_count and (_depends_on_node_count(answer, judgement) or has_fault_of_pairs(answer, judgement, answers)):
+    if may_ask_for_count and (_depends_on_node_count(answer, judgement) or has_two_node_fault(answer, judgement, answers)):
         yield _ask_for_field(NODES, known, answer, judgement)
     if is_whole_system and (faults := list_faults(answer, judgement, answers)):
         yield _ask_about_traps(faults)
@@ -241,7 +241,7 @@ def _ask_about_design(known: Mapping[str, Value | Absence], answer: Answer, judg
 
 
 def _ask_about_traps(faults: Sequence[Choice]) -> NextQuestion:
-    fields = tuple(map(find_subject, faults))
+    fields = tuple(map(find_fault_field, faults))
     why = "Each of these would end or limit support."
     return NextQuestion(ANY_TRUE, fields[0], fields, how="", kind="name", choices=(*faults, deny_all(faults)), why=why, takes_several=True)
 
@@ -287,7 +287,7 @@ def _depends_on_node_count(answer: Answer, judgement: Judgement) -> bool:
     return False
 
 
-def fields_left(answer: Answer, judgement: Judgement) -> list[OpenQuestion]:
+def list_open_fields(answer: Answer, judgement: Judgement) -> list[OpenQuestion]:
     """Return only the text and the field of the answer's own open questions. That takes far less work than `questions_left`."""
     return [
         OpenQuestion(_choose_text(question, field), (field,), "")
@@ -328,7 +328,7 @@ def _list_opening_questions(answer: Answer, known: Mapping[str, Value | Absence]
         yield from (OpenQuestion(entry.text, (entry.field,), "") for entry in first_questions() if fits(entry.when, known))
 
 
-def rule_waiting_for(judgement: Judgement, field: str, involved: Collection[str]) -> str:
+def find_waiting_rule(judgement: Judgement, field: str, involved: Collection[str]) -> str:
     """Return the vendor and text of the most severe rule of these vendors that needs a fact. It tells the user why we ask."""
     waiting = [finding for finding in _list_undecided_rules(judgement, involved) if field in _missing_fields(finding)]
     # A rule that requires the fact is more informative than one that reads it only in `applies`.
@@ -364,7 +364,7 @@ def _complete_question(
     fields = question.fields if has_options(field) else (field,)
     # Users need no hint to find out which application they run.
     how = "" if field == WORKLOAD_PRODUCT else how_to_find(field, judgement.deployment)
-    why = "" if answer.only_rule else rule_waiting_for(judgement, field, answer.involved)
+    why = "" if answer.only_rule else find_waiting_rule(judgement, field, answer.involved)
     return NextQuestion(
         text=_choose_text(question, field),
         field=field,

@@ -29,7 +29,7 @@ def list_faults(answer: Answer, judgement: Judgement, answers: Answers) -> list[
     cache = SharedCache()
     faults = []
     for fault in answer.pitfall_faults:
-        if find_subject(fault) in answers:
+        if find_fault_field(fault) in answers:
             continue
         supposed = derive(suppose_values(judgement.deployment, fault.as_values()))
         if assessment_of(judgement._replace(deployment=supposed), cache).failures:
@@ -37,7 +37,7 @@ def list_faults(answer: Answer, judgement: Judgement, answers: Answers) -> list[
     return faults
 
 
-def has_fault_of_pairs(answer: Answer, judgement: Judgement, answers: Answers) -> bool:
+def has_two_node_fault(answer: Answer, judgement: Judgement, answers: Answers) -> bool:
     """Return whether nobody has counted the nodes, and a further fault would be offered if there are only two."""
     deployment = judgement.deployment
     if not has_uncounted_nodes(deployment):
@@ -46,7 +46,7 @@ def has_fault_of_pairs(answer: Answer, judgement: Judgement, answers: Answers) -
     return len(list_faults(answer, pair, answers)) > len(list_faults(answer, judgement, answers))
 
 
-def find_subject(fault: Choice) -> str:
+def find_fault_field(fault: Choice) -> str:
     """Return the field that a fault is about."""
     return next(iter(fault.facts))
 
@@ -55,9 +55,9 @@ def deny_all(faults: Sequence[Choice]) -> Choice:
     """Return "none of these". It states only yes/no facts: that storage is not of one kind does not say which it is."""
     facts: dict[str, Value] = {}
     for fault in faults:
-        value = fault.facts[find_subject(fault)]
+        value = fault.facts[find_fault_field(fault)]
         if isinstance(value, bool):
-            facts[find_subject(fault)] = not value
+            facts[find_fault_field(fault)] = not value
     return Choice(NONE_OF_THESE, facts)
 
 

@@ -22,14 +22,14 @@ from supportable.policy.tables.defaults import defaults
 _PLATFORM_FIELDS = frozenset({"cluster.service", "nodes.hypervisor", "nodes.hypervisor_version", "nodes.cloud", "nodes.virtual"})
 
 
-def point_of(deployment: Deployment) -> set[str]:
+def point_fields_of(deployment: Deployment) -> set[str]:
     """Return the fields that a question states beyond the products and their releases."""
     return deployment.typed_facts.keys() - SUBJECT_FIELDS - _PLATFORM_FIELDS
 
 
 def put_point_first(decision: Decision, deployment: Deployment, packs: Sequence[Compiled]) -> Decision:
     """Mark an unmet recommendation about the point for the headline, or else a condition on it."""
-    point = point_of(deployment)
+    point = point_fields_of(deployment)
     if decision.status != SUPPORTED or decision.about == POINT or not point:
         return decision
     advice = _advice_about(point, decision, deployment, packs)

@@ -35,7 +35,7 @@ _PAIR_FIELD_ENDINGS = ("product", "release", "service_pack", "cumulative_update"
 _QUESTION_SOURCE = Source("(asked)")
 
 
-def compatible_releases(
+def decide_compatible_releases(
     deployment: Deployment, packs: Sequence[Compiled], *, as_of: str, systems: Sequence[tuple[str, ...]] = ()
 ) -> Decision | None:
     """Return the releases that are compatible with the one named; `None` if the question is not only about a pair.

@@ -32,8 +32,8 @@ from supportable.answer.stack_row import RowStatus
 from supportable.answer.status import OPEN, POINT, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.ask.context.asked_programs import is_only_programs
-from supportable.ask.deployments.reading import Parsed, stated_facts
-from supportable.ask.judging.systems import Engine
+from supportable.ask.deployments.reading import ParsedQuestion, stated_facts
+from supportable.ask.judging.systems import QuestionEngine
 from supportable.ask.text.text_form import asks_if_supported
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Values, derive
@@ -55,7 +55,7 @@ _VARIANTS = ("edition", "cumulative_update", "build", "server_core", "extended_s
 _WORD_FOR_FIXES = re.compile(r"(?i)\b(?:support|fix|patch|errata|until)")
 
 
-def asks_for_end(parsed: Parsed, engine: Engine) -> bool:
+def asks_for_end(parsed: ParsedQuestion, engine: QuestionEngine) -> bool:
     """Return whether words ask for an end of support. With paid update streams, only the dates say if a minor release is supported."""
     if END_OF_SUPPORT in parsed.cues:
         return True
@@ -64,7 +64,7 @@ def asks_for_end(parsed: Parsed, engine: Engine) -> bool:
     return streams is not None and bool(streams.minors.offers) and _WORD_FOR_FIXES.search(parsed.text) is not None
 
 
-def confirm_release(deployment: Deployment, engine: Engine) -> Decision | None:
+def confirm_release(deployment: Deployment, engine: QuestionEngine) -> Decision | None:
     """Return the yes to "Is ESXi 8 supported?": a plain release that is named alone and is certainly in support."""
     if OS_MINOR_RELEASE in stated_facts(deployment) or not _find_lone_release(deployment, _RELEASE_FIELD_ENDINGS):
         return None
@@ -81,12 +81,12 @@ def confirm_release(deployment: Deployment, engine: Engine) -> Decision | None:
     )
 
 
-def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> Decision | None:
+def decide_life_cycle(deployment: Deployment, question: str, engine: QuestionEngine) -> Decision | None:
     """Return the dates of the one named release; `None` if the question names more, or something else is wrong."""
     release_phrase = _find_lone_release(deployment, (*_RELEASE_FIELD_ENDINGS, *_VARIANTS))
     if release_phrase is None:
         return None
-    judgement = engine.judged(deployment)
+    judgement = engine.judge(deployment)
     assessment = engine.assess(judgement)
     full_decision = add_details(decide(assessment, as_of=judgement.as_of), assessment, judgement)
     rules = _find_life_cycles(assessment)
@@ -126,16 +126,16 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
     return decision._replace(headline_subject=cycle, supporting=decision.involved, passed_checks=(passed,))
 
 
-def decide_lone_program(deployment: Deployment, engine: Engine) -> Decision | None:
+def decide_lone_program(deployment: Deployment, engine: QuestionEngine) -> Decision | None:
     """Return the dates of a program that is named alone, as in "When does Node.js 22 end?"."""
     if len(deployment.programs) != 1 or not is_only_programs(deployment):
         return None
-    judgement = engine.judged(deployment)
+    judgement = engine.judge(deployment)
     assessment, condition = engine.assess(judgement), ""
     if assessment.sorted_programs.doubtful:
         # Without an operating system, the question is about the vendor's release.
         vendor_packages = [program._replace(name=f"{program.name} (vendor's package)") for program in deployment.programs]
-        assessment = engine.assess(engine.judged(deployment.with_programs(vendor_packages)))
+        assessment = engine.assess(engine.judge(deployment.with_programs(vendor_packages)))
         condition = "; a Linux distribution may maintain its own package for longer"
     if not assessment.dated_programs:
         return None

@@ -23,8 +23,8 @@ from supportable.answer.problems.recommendations import leaves_full_support
 from supportable.answer.stack_row import RowStatus
 from supportable.answer.status import NOT_COVERED, POINT, SUPPORTED
 from supportable.ask.deployments.reading import stated_facts
-from supportable.ask.deployments.system_building import System
-from supportable.ask.judging.systems import Engine
+from supportable.ask.deployments.system_building import AskedSystem
+from supportable.ask.judging.systems import QuestionEngine
 from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ABSENT, Known
@@ -39,14 +39,14 @@ _REST_IS_SUPPORTED = Assumption(
 _VERSION_FIELDS = ("workload.version", "cluster.version", "nodes.hypervisor_version", "workload.edition")
 
 
-def most_nodes(system: System, engine: Engine) -> Decision | None:
+def decide_node_limit(system: AskedSystem, engine: QuestionEngine) -> Decision | None:
     """Return the largest supported node count and the rule that limits it; `None` if no limit is found."""
     clauses = {clause.id: clause for compiled in engine.packs for clause in compiled.pack.clauses}
     bounds = _list_upper_bounds(clauses.values())
 
     @cache
     def decide_size(nodes: int) -> Decision:
-        return engine.decide_as_meant(_with_nodes(system.deployment, nodes), system.candidates)
+        return engine.decide_trying_values(_with_nodes(system.deployment, nodes), system.candidates)
 
     # Find the smallest bound at which one more node is no longer supported.
     index = bisect_left(bounds, True, key=lambda bound: decide_size(bound + 1).status != SUPPORTED)
@@ -86,18 +86,18 @@ def _with_nodes(deployment: Deployment, count: int) -> Deployment:
     return resized.with_facts({"workload.possible_owners": owners._replace(value=count)}) if isinstance(owners, Known) else resized
 
 
-def product_alone(system: System, initial: Decision, engine: Engine) -> Decision | None:
+def decide_product_alone(system: AskedSystem, initial: Decision, engine: QuestionEngine) -> Decision | None:
     """Return "supported" for a question about one product; `None` unless its clauses read and allow everything stated.
 
     `initial` is the ordinary decision, which is open because it lacks the platform.
     """
-    judgement = engine.judged(system.deployment)
+    judgement = engine.judge(system.deployment)
     context = context_of(judgement)
     with_defaults = apply_defaults(context)
     packs = tuple(pack for pack in judgement.packs if pack.skipped is None)
     outcomes = RuleContext(known=with_defaults.deployment, involved=(), packs=packs, waived={}).run(with_defaults.deployment)
     # A clause that is `part_of` another is the rule for one topic, such as BitLocker. These come first.
-    product_clauses = system.alone or ()
+    product_clauses = system.product_rule_ids or ()
     applicable = [outcome for outcome in outcomes if outcome.clause.part_of or outcome.clause.id in product_clauses]
     met_rules = [outcome for outcome in applicable if outcome.code == CODE_TRUE]
     met_rules.sort(key=lambda outcome: not outcome.clause.part_of)

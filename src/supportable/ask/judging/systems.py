@@ -51,7 +51,7 @@ from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.life_cycle_rules import life_cycle_parts
 from supportable.policy.question import PolicyQuery
 
-TRIED = Source(USER_INPUT, None, "not named")
+TRIED_SOURCE = Source(USER_INPUT, None, "not named")
 RELEASES_MAX = 5
 """This many releases of a family are tried, the newest first; older ones only if these decide nothing."""
 SIZES = (2, 3)
@@ -65,7 +65,7 @@ NO_APPLICATION = Assumption(
 )
 
 
-class Engine:
+class QuestionEngine:
     """Decides on deployments using the packs for one date."""
 
     def __init__(self, packs: Sequence[Compiled], question: PolicyQuery, *, counts_partners: bool = True) -> None:
@@ -73,7 +73,7 @@ class Engine:
         self._counts_partners = counts_partners
         self._memory = SharedCache()
 
-    def judged(self, deployment: Deployment) -> Judgement:
+    def judge(self, deployment: Deployment) -> Judgement:
         """Return each vendor's strict verdict, in which an unknown fact counts neither way."""
         return make_judgement(deployment, self.packs, as_of=self.question.as_of, known=self.question.known)
 
@@ -84,7 +84,7 @@ class Engine:
 
     def decide(self, deployment: Deployment) -> Decision:
         """Return what `check` decides."""
-        judgement = self.judged(deployment)
+        judgement = self.judge(deployment)
         assessment = self.assess(judgement)
         decision = decide(assessment, as_of=judgement.as_of)
         decision = add_details(decision, assessment, judgement)
@@ -105,7 +105,7 @@ class Engine:
             clauses.update(clause.id for clause in compiled.pack.clauses if can_answer(needed, clause, compiled.pack))
         return frozenset(clauses)
 
-    def decide_as_meant(self, deployment: Deployment, candidates: Candidates) -> Decision:
+    def decide_trying_values(self, deployment: Deployment, candidates: Candidates) -> Decision:
         """Return the decision for a deployment; if that is open, combine those for everything it may mean."""
         initial = self.decide(deployment)
         if initial.problems:
@@ -136,7 +136,7 @@ class Engine:
         return initial
 
     def _try_value(self, deployment: Deployment, field: str, value: str, candidates: Candidates) -> Decision:
-        return self.decide_as_meant(suppose_values(deployment, {field: value}, source=TRIED), candidates)
+        return self.decide_trying_values(suppose_values(deployment, {field: value}, source=TRIED_SOURCE), candidates)
 
     def _try_usual_values(self, deployment: Deployment, field: str, candidates: Candidates, initial: Decision) -> Decision:
         """Return one decision for the candidates of a field, each of which is one value or a family of releases."""
@@ -195,11 +195,11 @@ class Engine:
         Windows Server 2019", but not for "SQL Server on RHEL 9".
         """
         for release in reversed(releases):
-            supposed = suppose_values(deployment, {field: release}, source=TRIED)
+            supposed = suppose_values(deployment, {field: release}, source=TRIED_SOURCE)
             # An operating system's release counts only if the application ships with it, and so has the same release.
             if field != WORKLOAD_RELEASE and WORKLOAD_PRODUCT not in shipped_with_system(derive(supposed, for_answer=True)):
                 return False
-            problems = decide(self.assess(self.judged(supposed)), as_of=self.question.as_of).problems
+            problems = decide(self.assess(self.judge(supposed)), as_of=self.question.as_of).problems
             if any(field in self.life_cycles.get(problem.clause, ()) for problem in problems):
                 # A pairing that fails with a last day was listed until then, so it did fit.
                 return all(problem.last_day for problem in problems if problem.clause in self.pairings)
@@ -209,7 +209,7 @@ class Engine:
         self, deployment: Deployment, field: str, releases: Sequence[str], candidates: Candidates
     ) -> dict[str, Decision]:
         """Return the decisions for the releases that were available on the date and have not ended, the oldest first."""
-        unreleased = self.unreleased(deployment, field, releases)
+        unreleased = self.list_unreleased(deployment, field, releases)
         by_release: dict[str, Decision] = {}
         for release in reversed(releases):
             if release in unreleased:
@@ -224,11 +224,11 @@ class Engine:
                 break
         return by_release
 
-    def unreleased(self, deployment: Deployment, field: str, releases: Sequence[str]) -> list[str]:
+    def list_unreleased(self, deployment: Deployment, field: str, releases: Sequence[str]) -> list[str]:
         """Return the releases of a family that were not yet available on the date. The oldest is never among them."""
         unreleased_values = []
         for release in reversed(releases[1:]):
-            tried = try_value(deployment, field, release, lambda supposed: context_of(self.judged(supposed)))
+            tried = try_value(deployment, field, release, lambda supposed: context_of(self.judge(supposed)))
             if field not in find_early_fields(tried.strict):
                 break
             unreleased_values.append(release)
@@ -260,7 +260,7 @@ class Engine:
         """
         if not deployment.node_list.items or deployment.node_list.complete:
             return None
-        by_name = {counted(size, "node"): self.decide_as_meant(_with_size(deployment, size), candidates) for size in SIZES}
+        by_name = {counted(size, "node"): self.decide_trying_values(_with_size(deployment, size), candidates) for size in SIZES}
         statuses = {decision.status for decision in by_name.values()}
         return Comparison(tuple(by_name.items())) if SUPPORTED in statuses and statuses & REFUSED else None
 
@@ -279,8 +279,8 @@ def _with_size(deployment: Deployment, size: int) -> Deployment:
 
 def without_special_application(deployment: Deployment) -> Deployment:
     """Return the deployment with what `NO_APPLICATION` assumes, so that a check of its file finds the same."""
-    implied = ParsedPhrase("no application named", NO_APPLICATION.text, ((WORKLOAD_PRODUCT, ANY_APPLICATION),), TRIED, implied=True)
-    return suppose_values(deployment, {WORKLOAD_PRODUCT: ANY_APPLICATION}, source=TRIED)._replace(
+    implied = ParsedPhrase("no application named", NO_APPLICATION.text, ((WORKLOAD_PRODUCT, ANY_APPLICATION),), TRIED_SOURCE, implied=True)
+    return suppose_values(deployment, {WORKLOAD_PRODUCT: ANY_APPLICATION}, source=TRIED_SOURCE)._replace(
         parsed_phrases=(*deployment.parsed_phrases, implied)
     )
 

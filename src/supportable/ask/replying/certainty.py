@@ -33,10 +33,10 @@ from supportable.answer.points import LifeCycle
 from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_COVERED, ONE_SYSTEM, OPEN, POINT, SUPPORTED
 from supportable.ask.context.asked_programs import is_only_programs
-from supportable.ask.deployments.reading import Parsed, stated_facts
-from supportable.ask.judging.asked_point import point_of
-from supportable.ask.text.posts import asks, sentences_of
-from supportable.ask.text.text_form import Form, asks_if_supported, asks_something_else, opens_a_question
+from supportable.ask.deployments.reading import ParsedQuestion, stated_facts
+from supportable.ask.judging.asked_point import point_fields_of
+from supportable.ask.text.posts import is_asking, sentences_of
+from supportable.ask.text.text_form import TextForm, asks_if_supported, asks_something_else, opens_a_question
 from supportable.evidence.phrases.idioms import text_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, ParsedPhrase
@@ -59,19 +59,19 @@ UNREAD_SHARE = 0.4
 _CLAUSE_END = re.compile(r"[,;:.?!] ")
 
 
-class Asked(NamedTuple):
+class JudgedQuestion(NamedTuple):
     """A question with what the engine decided and what search found."""
 
-    parsed: Parsed
+    parsed: ParsedQuestion
     judgement: Judgement
     decision: Decision
-    found: SearchResult
+    search_result: SearchResult
     compiled: Sequence[Compiled]
     rule_index: Index
     question: PolicyQuery
 
 
-class Doubt(Enum):
+class WithholdReason(Enum):
     """Why the engine's answer may not be about what a text asks."""
 
     UNREAD_WORDS = auto()
@@ -86,43 +86,43 @@ class Doubt(Enum):
     """The answer is "supported" for a day before the closest rule was published."""
 
 
-def doubt_about(asked: Asked) -> Doubt | None:
+def find_reason_to_withhold(asked: JudgedQuestion) -> WithholdReason | None:
     """Return the first reason to withhold the engine's answer; `None` if it addresses the whole question."""
     decision = asked.decision
     if asked.parsed.unreadable_dates:
-        return Doubt.UNREAD_WORDS
+        return WithholdReason.UNREAD_WORDS
     if is_only_programs(asked.parsed.deployment):
         return None
     # A program without dates counts as not understood, but its words were read.
     unread = set(decision.typed_words.not_understood).difference(program.name for program in asked.parsed.deployment.programs)
     if unread and not _names_an_uncovered_system(decision, asked.parsed):
-        return Doubt.UNREAD_WORDS
+        return WithholdReason.UNREAD_WORDS
     if _has_other_point(asked):
-        return Doubt.OTHER_POINT
-    if asked.parsed.form is not Form.INVENTORY and _ignores_part_of_question(decision, asked.judgement):
-        return Doubt.NOT_JUDGED
+        return WithholdReason.OTHER_POINT
+    if asked.parsed.form is not TextForm.INVENTORY and _ignores_part_of_question(decision, asked.judgement):
+        return WithholdReason.NOT_JUDGED
     if decision.status == NOT_COVERED and asks_for_identity(decision.questions):
-        return Doubt.UNASKED_GAP
+        return WithholdReason.UNASKED_GAP
     if decision.status == NOT_COVERED and _is_ruled_out_by_closest_rule(asked):
-        return Doubt.OTHER_POINT
+        return WithholdReason.OTHER_POINT
     if decision.status == SUPPORTED and _rests_on_later_source(asked):
-        return Doubt.LATER_SOURCE
+        return WithholdReason.LATER_SOURCE
     return None
 
 
-def has_valid_rows(asked: Asked, doubt: Doubt | None, failures: Sequence[Problem]) -> bool:
+def has_valid_rows(asked: JudgedQuestion, doubt: WithholdReason | None, failures: Sequence[Problem]) -> bool:
     """Return whether the rows and dates of a short text's system hold although its verdict is withheld."""
-    if doubt not in (None, Doubt.UNREAD_WORDS, Doubt.NOT_JUDGED):
+    if doubt not in (None, WithholdReason.UNREAD_WORDS, WithholdReason.NOT_JUDGED):
         return False
-    names_a_document = bool(asked.found.documents)
-    if asked.found.query.is_long_post or names_a_document:
+    names_a_document = bool(asked.search_result.documents)
+    if asked.search_result.query.is_long_post or names_a_document:
         return False
     if asked.parsed.unreadable_dates or asked.parsed.is_cut or asked.decision.newer:
         return False
     return bool(asked.decision.stack) and failures == asked.decision.problems
 
 
-def is_about_system(asked: Asked) -> bool:
+def is_about_system(asked: JudgedQuestion) -> bool:
     """Return whether a text asks about its system as a whole, and not about its unread words."""
     parsed = asked.parsed
     if _has_other_point(asked) or _yes_misses_the_question(asked.decision, parsed):
@@ -138,9 +138,9 @@ def is_about_system(asked: Asked) -> bool:
     return all(map(asks_if_supported, questions_asked)) and not _is_unread_the_point(asked)
 
 
-def _is_unread_the_point(asked: Asked) -> bool:
+def _is_unread_the_point(asked: JudgedQuestion) -> bool:
     """Return whether the closest rule for the system's products may be about the unread words."""
-    closest = [hit for hit in asked.found.hits[:CLOSEST] if hit.rule.applies is not False]
+    closest = [hit for hit in asked.search_result.hits[:CLOSEST] if hit.rule.applies is not False]
     if not closest:
         return False
     if asked.decision.typed_words.ambiguous:
@@ -149,9 +149,9 @@ def _is_unread_the_point(asked: Asked) -> bool:
     return _has_most_terms(closest[0], asked.decision.typed_words.not_understood, asked)
 
 
-def _has_most_terms(hit: Hit, unread: Sequence[str], asked: Asked) -> bool:
+def _has_most_terms(hit: Hit, unread: Sequence[str], asked: JudgedQuestion) -> bool:
     """Return whether a rule has most of those unread words that occur in any rule."""
-    searched_words = (*asked.found.query.words, *asked.found.query.name_words)
+    searched_words = (*asked.search_result.query.words, *asked.search_result.query.name_words)
     unread_words = [word for word in words_of(" ".join(unread)) if word in searched_words]
     rules_by_term = []
     for word in unread_words:
@@ -164,10 +164,10 @@ def _has_most_terms(hit: Hit, unread: Sequence[str], asked: Asked) -> bool:
     return 2 * matching > len(rules_by_term)
 
 
-def _has_other_point(asked: Asked) -> bool:
+def _has_other_point(asked: JudgedQuestion) -> bool:
     """Return whether a text asks something else than the engine answered. The first test that decides counts."""
     decision, parsed = asked.decision, asked.parsed
-    is_long_post = asked.found.query.is_long_post
+    is_long_post = asked.search_result.query.is_long_post
     if not is_long_post and _asks_for_end_without_release(decision, parsed):
         return False
 
@@ -185,12 +185,12 @@ def _has_other_point(asked: Asked) -> bool:
 
     # In a long post, "Is that supported?" may refer to any word of the surrounding text, so none may have been ignored.
     # A question that itself names a part of the system is safe.
-    has_ignored_words = is_long_post and bool(parsed.passed_over) and not parsed.only_remarks_unread
+    has_ignored_words = is_long_post and bool(parsed.ignored_words) and not parsed.only_remarks_unread
     questions_asked = parsed.asking_sentences
     return has_ignored_words and not any(_occurs_in(phrase, questions_asked) for phrase in typed_phrases)
 
 
-def _asks_for_end_without_release(decision: Decision, parsed: Parsed) -> bool:
+def _asks_for_end_without_release(decision: Decision, parsed: ParsedQuestion) -> bool:
     """Return whether a text asks how long an operating system is supported, but names it too vaguely.
 
     "AIX 7.2" alone does. It gives no fact, yet the engine's reply fits: "support for `AIX 7.2` depends on the exact version".
@@ -201,31 +201,31 @@ def _asks_for_end_without_release(decision: Decision, parsed: Parsed) -> bool:
     return is_about_end and bool(find_system_without_release(parsed.deployment))
 
 
-def _is_identity_beside_the_point(asked: Asked) -> bool:
+def _is_identity_beside_the_point(asked: JudgedQuestion) -> bool:
     """Return whether "Which operating system?" would be a poor reply. It suits a bare description, but rarely a question."""
     decision, parsed = asked.decision, asked.parsed
-    if asked.found.query.is_long_post or (parsed.passed_over and not decision.stack):
+    if asked.search_result.query.is_long_post or (parsed.ignored_words and not decision.stack):
         return True
     questions_asked = parsed.asking_sentences
     # An end of support answers a question that names nothing but the release.
     asks_for_support = END_OF_SUPPORT in parsed.cues or all(map(asks_if_supported, questions_asked))
-    is_answered = asks_for_support and decision.depends_on_purchase and not point_of(parsed.deployment)
+    is_answered = asks_for_support and decision.depends_on_purchase and not point_fields_of(parsed.deployment)
     return bool(questions_asked) and not is_answered
 
 
-def _yes_misses_the_question(decision: Decision, parsed: Parsed) -> bool:
+def _yes_misses_the_question(decision: Decision, parsed: ParsedQuestion) -> bool:
     """Return whether a text asks something that "supported" does not answer, or asks about another system."""
     questions_asked = parsed.asking_sentences
     questions = questions_asked or list(filter(opens_a_question, sentences_of(parsed.text)))
     if questions and decision.about != POINT:
-        has_point = bool(point_of(parsed.deployment))
+        has_point = bool(point_fields_of(parsed.deployment))
         if all(asks_something_else(sentence, has_point=has_point) for sentence in questions):
             return True
     is_one_sentence = questions_asked == [parsed.text]
     if is_one_sentence:
         return False
     # In a text of several sentences, what was set aside as another system may be the very one that is asked about.
-    return any(_occurs_in(part, questions_asked) for part in parsed.left_out)
+    return any(_occurs_in(part, questions_asked) for part in parsed.other_system_words)
 
 
 def _occurs_in(words: str, sentences: Sequence[str]) -> bool:
@@ -237,9 +237,9 @@ def _clauses_of(packs: Sequence[Compiled]) -> Iterator[Clause]:
         yield from compiled.pack.clauses
 
 
-def _is_ruled_out_by_closest_rule(asked: Asked) -> bool:
+def _is_ruled_out_by_closest_rule(asked: JudgedQuestion) -> bool:
     """Return whether the closest rule forbids a topic that the question states, so that "no document covers it" would be untrue."""
-    best = _best_for_the_products(asked.found)
+    best = _best_for_the_products(asked.search_result)
     if best is None or best.rule.stance != "not-allowed":
         return False
     topics = topics_of(asked.parsed.deployment)
@@ -249,9 +249,9 @@ def _is_ruled_out_by_closest_rule(asked: Asked) -> bool:
     return any(rule.caps and topics.issuperset(rule.required_topics) for rule in parts_of_best)
 
 
-def _rests_on_later_source(asked: Asked) -> bool:
+def _rests_on_later_source(asked: JudgedQuestion) -> bool:
     """Return whether a question is about an unchecked rule that is newer than the date asked about; it may have said no then."""
-    best = _best_for_the_products(asked.found)
+    best = _best_for_the_products(asked.search_result)
     if best is None or best.rule.clause in _rules_used(asked.decision) or not asked.parsed.asking_sentences:
         return False
     has_condition_to_check = any(clause.id == best.rule.clause and clause.judged for clause in _clauses_of(asked.compiled))
@@ -260,11 +260,11 @@ def _rests_on_later_source(asked: Asked) -> bool:
     deployment = asked.parsed.deployment
     counts_nodes = deployment.node_list.complete and deployment.values.get("cluster.service") is not ABSENT
     # Life cycles have dates of their own, so a question about a release alone is safe.
-    has_point = counts_nodes or bool(point_of(deployment))
+    has_point = counts_nodes or bool(point_fields_of(deployment))
     return has_point and best.rule.published is not None and best.rule.published > asked.question.as_of
 
 
-def _names_an_uncovered_system(decision: Decision, parsed: Parsed) -> bool:
+def _names_an_uncovered_system(decision: Decision, parsed: ParsedQuestion) -> bool:
     """Whether the only words that gave no fact are the name of a system that has no rules, or lacks its release."""
     without_fact = [phrase for phrase in parsed.deployment.parsed_phrases if not phrase.values]
     if len(without_fact) == 1 and find_system_without_release(parsed.deployment):
@@ -312,9 +312,9 @@ def _checked_fields(decision: Decision, judgement: Judgement) -> set[str]:
     return {field for rule in passed for field in rule.fields}.difference(IDENTIFYING_FIELDS)
 
 
-def unused_rule_asked(asked: Asked) -> Rule | None:
+def find_unused_rule_asked(asked: JudgedQuestion) -> Rule | None:
     """Return the closest rule if the engine did not use it, and it was found mostly through words that gave no fact."""
-    decision, parsed, search_result, index = asked.decision, asked.parsed, asked.found, asked.rule_index
+    decision, parsed, search_result, index = asked.decision, asked.parsed, asked.search_result, asked.rule_index
     if isinstance(decision.headline_subject, LifeCycle):
         # The words that gave no fact asked for the date.
         return None
@@ -356,16 +356,16 @@ def _best_for_the_products(found: SearchResult) -> Hit | None:
     return best if best.rule.applies and not best.entry.features else None
 
 
-def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
+def list_trusted_problems(asked: JudgedQuestion) -> tuple[Problem, ...]:
     """Return the problems that remain valid although the text was only partly recognised.
 
     In a short text they do, unless a noun was misread. A long post must state their facts about the writer's own system.
     """
-    parsed, search_result = asked.parsed, asked.found
+    parsed, search_result = asked.parsed, asked.search_result
     if any(_occurs_in(day, parsed.asking_sentences) for day in parsed.unreadable_dates):
         return ()
     clauses = {clause.id: (clause, pack.pack) for pack in asked.compiled for clause in pack.pack.clauses}
-    unread = set(words_of(" ".join((*asked.decision.typed_words.not_understood, *parsed.passed_over))))
+    unread = set(words_of(" ".join((*asked.decision.typed_words.not_understood, *parsed.ignored_words))))
     trusted = []
     for problem in asked.decision.problems:
         if problem.clause not in clauses or _may_be_of_two_things(problem, asked):
@@ -382,12 +382,12 @@ def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
     return tuple(trusted)
 
 
-def _may_be_of_two_things(problem: Problem, asked: Asked) -> bool:
+def _may_be_of_two_things(problem: Problem, asked: JudgedQuestion) -> bool:
     """Return whether a problem rests on nodes that differ, although one of the two values may belong to words that were not read."""
     text = asked.parsed.text
     for cited in _list_cited_words(problem):
         # Only phrases that give one field two values count: from them, it was inferred that the nodes differ.
-        if cited not in asked.parsed.mixed:
+        if cited not in asked.parsed.mixed_node_words:
             continue
         text_before = text.partition(cited)[0]
         start_of_clause = _CLAUSE_END.split(text_before)[-1]
@@ -401,7 +401,9 @@ def _list_cited_words(problem: Problem) -> list[str]:
     return [location.words for location in problem.where if location.words]
 
 
-def _is_stated_of_own_system(problem: Problem, clause: Clause, pack: Pack, parsed: Parsed, query: SearchQuery, unread: set[str]) -> bool:
+def _is_stated_of_own_system(
+    problem: Problem, clause: Clause, pack: Pack, parsed: ParsedQuestion, query: SearchQuery, unread: set[str]
+) -> bool:
     """Return whether a long post states the failing facts about the writer's own system. A mentioned topic is not a fact."""
     decisive_fields = fields_required(clause, pack) or fields_in(clause.applies, pack.matrices)
     is_about_topic = bool(clause.part_of)
@@ -410,7 +412,7 @@ def _is_stated_of_own_system(problem: Problem, clause: Clause, pack: Pack, parse
     # Every phrase behind the problem must be in a sentence that describes the system. A question does so only for an end of support.
     describing_sentences = []
     for sentence in sentences_of(parsed.text):
-        if asks(sentence) and not clause.life_cycle:
+        if is_asking(sentence) and not clause.life_cycle:
             continue
         is_fully_read = unread.isdisjoint(words_of(sentence))
         is_about_own_system = not search_word_list("own").isdisjoint(words_of(sentence))
@@ -420,12 +422,12 @@ def _is_stated_of_own_system(problem: Problem, clause: Clause, pack: Pack, parse
     return bool(cited_words) and all(_occurs_in(words, describing_sentences) for words in cited_words)
 
 
-def _is_misread(problem: Problem, asked: Asked) -> bool:
+def _is_misread(problem: Problem, asked: JudgedQuestion) -> bool:
     """Return whether a problem depends on a noun that refers to something else: a NAS for the witness holds no databases.
 
     This is assumed if the closest rules all share a subject that the problem's rule lacks, and one of the top two also contains that noun.
     """
-    query, closest = asked.found.query, asked.found.hits[:CLOSEST]
+    query, closest = asked.search_result.query, asked.search_result.hits[:CLOSEST]
     noun = _find_only_cause(problem, asked.parsed)
     if noun is None or noun not in (*query.words, *query.name_words):
         return False
@@ -443,7 +445,7 @@ def _is_misread(problem: Problem, asked: Asked) -> bool:
     return any(hit.rule.applies and hit.number in rules_with_noun for hit in closest[:2])
 
 
-def _find_only_cause(problem: Problem, parsed: Parsed) -> str | None:
+def _find_only_cause(problem: Problem, parsed: ParsedQuestion) -> str | None:
     """Return the word on which a problem rests, if there is only one besides the names of products."""
     product_names = {
         phrase.typed for phrase in parsed.deployment.parsed_phrases if not dict(phrase.values).keys().isdisjoint(IDENTIFYING_FIELDS)

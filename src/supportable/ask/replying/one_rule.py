@@ -26,8 +26,8 @@ from supportable.answer.problems.findings import describe_failure, make_failures
 from supportable.answer.problems.sentences import question_of
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED, VERDICT, ReplyKind
 from supportable.answer.steps.put_into_words import ReplyFrame
-from supportable.ask.deployments.reading import Parsed
-from supportable.ask.replying.certainty import Asked
+from supportable.ask.deployments.reading import ParsedQuestion
+from supportable.ask.replying.certainty import JudgedQuestion
 from supportable.ask.replying.replies import Reply
 from supportable.errors import UsageError, nearest
 from supportable.evidence.names import issuer_name
@@ -48,14 +48,14 @@ _IDENTICAL_NODES = Assumption("all nodes are configured alike", ("nodes",), None
 _QUESTIONS = {question.field: question.question for question in IDENTITY_QUESTIONS if not written_question(question.field)}
 
 
-def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple[Rule, ...], given: Answers) -> Reply:
+def judge_rule(clause_id: str, asked: JudgedQuestion, kind: ReplyKind, *, passages: tuple[Rule, ...], given: Answers) -> Reply:
     """Return the reply on one rule, for the facts that the text states and those `given`.
 
     `kind` is that of the reply to the text alone, and `passages` has the rule if search knows it.
     """
     question = asked.question
     pack, clause = _find_clause(clause_id, asked.compiled, passages, question.as_of)
-    query = asked.found.query if kind != VERDICT else None
+    query = asked.search_result.query if kind != VERDICT else None
     stated = with_answers(_keep_stated_facts(asked.parsed, query), given)
     counts_nodes = any(isinstance(part, Count) and part.listing == NODES for part in conditions_read(clause, pack.pack.matrices))
     deployment = stated if counts_nodes else _with_all_nodes(stated)
@@ -77,7 +77,7 @@ def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple
     return Reply(judgement, decision, ReplyFrame(headline, passages=passages, only_rule=clause.id))
 
 
-def with_asked_rule(verdict: Reply) -> Reply:
+def put_asked_rule_first(verdict: Reply) -> Reply:
     """List the closest rule first among the passed checks, if a fact stated in the question meets it."""
     judgement, decision, frame = verdict
     if isinstance(decision.headline_subject, LifeCycle):
@@ -126,7 +126,7 @@ def _find_clause(clause_id: str, compiled: Sequence[Compiled], passages: Sequenc
     raise UsageError(f"unknown rule `{clause_id}`", hint=f"did you mean `{near}`?" if near else "give its number in the reply, or its id")
 
 
-def _keep_stated_facts(parsed: Parsed, query: SearchQuery | None) -> Deployment:
+def _keep_stated_facts(parsed: ParsedQuestion, query: SearchQuery | None) -> Deployment:
     """Return the facts that the text states, and the products that follow from them.
 
     With a query, the facts for which it names several values are left out.

@@ -15,8 +15,8 @@ from supportable.answer.output.notes import describe_newer_releases, describe_un
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN
 from supportable.answer.steps.put_into_words import ReplyFrame, put_into_words
-from supportable.ask.deployments.reading import Parsed
-from supportable.ask.replying.certainty import Doubt
+from supportable.ask.deployments.reading import ParsedQuestion
+from supportable.ask.replying.certainty import WithholdReason
 from supportable.ask.replying.shorter_question import must_stay
 from supportable.facts.written_dates import is_ambiguous, iso_date
 from supportable.language.phrases import UNDOES_NEXT, UNDOES_PREVIOUS
@@ -28,9 +28,9 @@ WORDS_MAX = 3
 """This many unrecognised words are named below the headline."""
 
 _REASONS = {
-    Doubt.NOT_JUDGED: "No verdict: no rule judges what you asked about.",
-    Doubt.UNASKED_GAP: "No verdict: no known document lists an operating system for this release, and you named none.",
-    Doubt.LATER_SOURCE: "No verdict: the closest rule was published after the date you asked about.",
+    WithholdReason.NOT_JUDGED: "No verdict: no rule judges what you asked about.",
+    WithholdReason.UNASKED_GAP: "No verdict: no known document lists an operating system for this release, and you named none.",
+    WithholdReason.LATER_SOURCE: "No verdict: the closest rule was published after the date you asked about.",
 }
 
 
@@ -59,7 +59,7 @@ def withhold_verdict(decision: Decision, failures: Sequence[Problem]) -> Decisio
     )
 
 
-def head_closest_rules(withheld: Decision, shown: Decision, *, has_rules: bool) -> str:
+def write_rules_headline(withheld: Decision, shown: Decision, *, has_rules: bool) -> str:
     """Return the headline above the rules closest to a question."""
     if shown.status == OPEN and withheld.newer:
         return withheld.newer[0].sentence
@@ -74,12 +74,12 @@ def head_closest_rules(withheld: Decision, shown: Decision, *, has_rules: bool) 
     return f"Closest rules (not a verdict); the system you named {result}"
 
 
-def explain_missing_verdict(withheld: Decision, shown: Decision, doubt: Doubt | None, parsed: Parsed) -> tuple[str, ...]:
+def explain_missing_verdict(withheld: Decision, shown: Decision, doubt: WithholdReason | None, parsed: ParsedQuestion) -> tuple[str, ...]:
     """Return the sentences that say why a question gets no verdict."""
     if newer := describe_newer_releases(withheld):
         first_is_headline = shown.status == OPEN
         return newer[1:] if first_is_headline else newer
-    if doubt is not Doubt.UNREAD_WORDS:
+    if doubt is not WithholdReason.UNREAD_WORDS:
         return (_REASONS[doubt],) if doubt in _REASONS else ()
     if parsed.is_cut:
         return (f"No verdict: the question is too long. Shorten it to {TEXT_MAX:,} characters.",)
@@ -95,7 +95,7 @@ def explain_missing_verdict(withheld: Decision, shown: Decision, doubt: Doubt | 
     return (f"No verdict: {'; '.join(reasons)}. {_advise(unknown, parsed)}".rstrip(), *describe_unknown_cluster(withheld))
 
 
-def _advise(unknown: Sequence[str], parsed: Parsed) -> str:
+def _advise(unknown: Sequence[str], parsed: ParsedQuestion) -> str:
     """Say how to ask again. Leaving out a word that negates would turn the question around."""
     if not unknown:
         return ""

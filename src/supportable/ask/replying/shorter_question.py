@@ -11,8 +11,8 @@ import re
 from supportable.answer.coverage.other_systems import list_uncovered_systems
 from supportable.ask.context.relevance import may_tell_of_fault
 from supportable.ask.context.unread_clauses import Quotation
-from supportable.ask.deployments.reading import Parsed, parse, stated_facts
-from supportable.ask.statements.feature_names import is_known
+from supportable.ask.deployments.reading import ParsedQuestion, parse, stated_facts
+from supportable.ask.statements.feature_names import is_known_name
 from supportable.evidence.names.acceptance import PARTS_OF_SAFEGUARDS
 from supportable.language.words import is_filler_word
 
@@ -32,7 +32,7 @@ _ENDS_PHRASE = re.compile(r"$|[,;:.?!)]| (?:[-(]|(?:on|with|in|and|but|so|for|ru
 """What follows a complete phrase: " supported" after "our ERP"."""
 
 
-def leave_out_unread(parsed: Parsed, today: str) -> str:
+def leave_out_unread(parsed: ParsedQuestion, today: str) -> str:
     """Return the shorter question; empty unless it states the same facts and nothing in it withholds the verdict.
 
     >>> leave_out_unread(parse("Is RHEL 9 for our ERP supported?"), "")
@@ -58,7 +58,7 @@ def must_stay(words: str) -> bool:
     """Return whether some words have a negation, a count, a safeguard or a known product."""
     if may_tell_of_fault(words) or _COUNT.search(words) or _SAFEGUARD.search(words):
         return True
-    return any(is_known(name) for name in (words, *words.split()) if not is_filler_word(name))
+    return any(is_known_name(name) for name in (words, *words.split()) if not is_filler_word(name))
 
 
 def _is_needed(quotation: Quotation, text: str) -> bool:
@@ -82,6 +82,6 @@ def _cut(text: str, quotation: Quotation) -> str:
     return before.rstrip(" ,;:-") + after
 
 
-def _summarise_meaning(parsed: Parsed) -> object:
+def _summarise_meaning(parsed: ParsedQuestion) -> object:
     """Return what must be the same in both questions: the day, and each system's facts and number of nodes."""
     return parsed.day, [(stated_facts(system.deployment), len(system.deployment.nodes)) for system in parsed.systems]

@@ -12,12 +12,12 @@ from supportable.answer.points import Route, Upgrade
 from supportable.answer.status import NOT_COVERED, OPEN, POINT, SUPPORTED
 from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.deployments.reading import parse
-from supportable.ask.deployments.upgrade_reading import AskedUpgrade, view_of
+from supportable.ask.deployments.upgrade_reading import AskedUpgrade, node_view_of
 from supportable.ask.judging.life_cycle import confirm_release
-from supportable.ask.judging.systems import Engine
+from supportable.ask.judging.systems import QuestionEngine
 from supportable.ask.replying.replies import Reply
 from supportable.ask.replying.verdicts import judge_question
-from supportable.ask.replying.yes_no import Asks, find_what_is_asked
+from supportable.ask.replying.yes_no import YesMeans, find_what_is_asked
 from supportable.evidence.names import name_of
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
@@ -28,16 +28,16 @@ from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name
 from supportable.upgrades.way import find_upgrade_path, may_skip_too_much, view_after
 
 
-def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
+def judge_upgrade(asked: AskedUpgrade, text: str, engine: QuestionEngine) -> Reply:
     """Return the reply to the question `text`. It is "supported" only if the new system is, and its vendor describes the path."""
     verdict = judge_question(asked.after, engine, {})
     decision = confirm_release(asked.after.deployment, engine) or verdict.decision
     if decision.newer:
         # No procedure was written with that release in mind.
         return verdict
-    old = view_of(asked.before)
+    old = node_view_of(asked.before)
     route = find_route(old, asked.change)
-    upgrade = Upgrade(_name_release(old, asked.change), _name_release(view_of(asked.after), asked.change), route)
+    upgrade = Upgrade(_name_release(old, asked.change), _name_release(node_view_of(asked.after), asked.change), route)
     if route.way.method is Method.UNKNOWN and not route.is_cluster:
         upgrade = upgrade._replace(in_cluster=_find_route_of_cluster(asked))
 
@@ -47,7 +47,7 @@ def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
         is_yes = None  # "patroni 3 to 4" leads through 3.3, which the user may already run.
     elif is_yes and decision.status != SUPPORTED:
         is_yes = None  # "postgres 12 to 13" can be done in place, but 13 has ended.
-    first_word = say_yes_or_no(is_yes if find_what_is_asked(text) is Asks.ALLOWED else None)
+    first_word = say_yes_or_no(is_yes if find_what_is_asked(text) is YesMeans.ALLOWED else None)
     summary, notes = summarise_upgrade(upgrade), tuple(list_upgrade_notes(upgrade))
     if is_yes or decision.problems or decision.status == NOT_COVERED:
         frame = ReplyFrame(opening=f"{first_word}{summary}. Afterwards: ", notes=notes)
@@ -71,7 +71,7 @@ def find_route(node: KnownValues, change: KnownValues) -> Route:
 
 def _find_route_of_cluster(asked: AskedUpgrade) -> tuple[str, Route] | None:
     """Return the upgrade path of the product's usual cluster, or else of a named kind. Many packs have procedures only for clusters."""
-    cluster = view_of(parse(f"{asked.before.text} cluster"))
+    cluster = node_view_of(parse(f"{asked.before.text} cluster"))
     kinds = {name_of(TOPOLOGY, topology): {**cluster, TOPOLOGY: topology} for topology in FIELDS[TOPOLOGY].values}
     for kind, node in {"": cluster, **kinds}.items():
         route = find_route(node, asked.change)

@@ -29,19 +29,19 @@ from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import NOT_COVERED, ONE_SYSTEM, OPEN, POINT, SEVERAL, SUPPORTED
 from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.answer.steps.unchecked import add_clauses
-from supportable.ask.deployments.reading import Parsed
-from supportable.ask.deployments.system_building import System
+from supportable.ask.deployments.reading import ParsedQuestion
+from supportable.ask.deployments.system_building import AskedSystem
 from supportable.ask.deployments.unnamed_releases import assume_current_release
-from supportable.ask.follow_up.next_question import rule_waiting_for
-from supportable.ask.judging.asked_point import point_of, put_point_first
+from supportable.ask.follow_up.next_question import find_waiting_rule
+from supportable.ask.judging.asked_point import point_fields_of, put_point_first
 from supportable.ask.judging.candidates import name_families
-from supportable.ask.judging.compatible_releases import compatible_releases
+from supportable.ask.judging.compatible_releases import decide_compatible_releases
 from supportable.ask.judging.life_cycle import asks_for_end, confirm_release, decide_life_cycle, decide_lone_program
-from supportable.ask.judging.lookups import most_nodes, product_alone
-from supportable.ask.judging.systems import NO_APPLICATION, TRIED, Engine, without_special_application
+from supportable.ask.judging.lookups import decide_node_limit, decide_product_alone
+from supportable.ask.judging.systems import NO_APPLICATION, TRIED_SOURCE, QuestionEngine, without_special_application
 from supportable.ask.replying.replies import Reply
 from supportable.ask.statements.extracting import read_statements
-from supportable.ask.statements.feature_names import is_known
+from supportable.ask.statements.feature_names import is_known_name
 from supportable.ask.statements.vendors import vendors_addressed
 from supportable.ask.text.text_form import opens_a_question
 from supportable.evidence.names import issuer_name
@@ -58,7 +58,7 @@ ASIDE_MAX = 50
 """The maximum length at which an ignored part of the question is quoted."""
 
 
-def judge_question(parsed: Parsed, engine: Engine, given: Answers) -> Reply:
+def judge_question(parsed: ParsedQuestion, engine: QuestionEngine, given: Answers) -> Reply:
     """Return the engine's reply to a question, without next steps. `given` facts override the text."""
     systems = _list_systems(parsed, given)
     decision = put_point_first(_decide_systems(systems, parsed, engine), systems[0].deployment, engine.packs)
@@ -74,15 +74,15 @@ def judge_question(parsed: Parsed, engine: Engine, given: Answers) -> Reply:
     if NO_APPLICATION in decision.assumed:
         deployment = without_special_application(deployment)
     # These gave no fact, although they name a known product or feature.
-    ambiguous = tuple(text for text in decision.typed_words.not_understood if text in decision.typed_words.ambiguous or is_known(text))
-    understood = (*decision.typed_words.understood, *parsed.remarks)
+    ambiguous = tuple(text for text in decision.typed_words.not_understood if text in decision.typed_words.ambiguous or is_known_name(text))
+    understood = (*decision.typed_words.understood, *parsed.explanations)
     # A decision on a single point has no record of the unread parts of sentences, so they are taken from the deployment.
     words = add_clauses(decision.typed_words, deployment)._replace(understood=understood, ambiguous=ambiguous)
     opening = f"As of {day_in_words(parsed.day)}: " if parsed.day else ""
-    return Reply(engine.judged(deployment), decision._replace(typed_words=words), ReplyFrame(opening=opening, notes=tuple(notes)))
+    return Reply(engine.judge(deployment), decision._replace(typed_words=words), ReplyFrame(opening=opening, notes=tuple(notes)))
 
 
-def _describe_unread(parsed: Parsed) -> Iterator[str]:
+def _describe_unread(parsed: ParsedQuestion) -> Iterator[str]:
     """Name the safeguards, such as fencing, that "supported" took to be in place, if the text also has unread words."""
     safeguards = [phrase.typed for phrase in parsed.deployment.typed_phrases if find_absence(dict(phrase.values))]
     if parsed.deployment.unread_clauses and safeguards:
@@ -90,7 +90,7 @@ def _describe_unread(parsed: Parsed) -> Iterator[str]:
         yield f"Read as in place today: {joined(quoted)}."
 
 
-def add_next_steps(verdict: Reply, parsed: Parsed, engine: Engine, given: Answers) -> Decision:
+def add_next_steps(verdict: Reply, parsed: ParsedQuestion, engine: QuestionEngine, given: Answers) -> Decision:
     """Add the next steps for the releases that a question names. No system that was only tried limits their targets."""
     decision = verdict.decision
     if not may_have_next_steps(decision):
@@ -99,7 +99,7 @@ def add_next_steps(verdict: Reply, parsed: Parsed, engine: Engine, given: Answer
         return add_outlook(decision, engine.assess(verdict.judgement), verdict.judgement)
     by_release: dict[str, NextStep] = {}
     for system in _list_systems(parsed, given):
-        judgement = engine.judged(system.deployment)
+        judgement = engine.judge(system.deployment)
         for step in find_next_steps(decision, engine.assess(judgement), judgement.waivers):
             # The problems of several systems keep their general fixes.
             if not step.ended or isinstance(decision.headline_subject, LifeCycle):
@@ -107,15 +107,17 @@ def add_next_steps(verdict: Reply, parsed: Parsed, engine: Engine, given: Answer
     return decision._replace(next_steps=tuple(by_release.values()))
 
 
-def _list_systems(parsed: Parsed, given: Answers) -> list[System]:
+def _list_systems(parsed: ParsedQuestion, given: Answers) -> list[AskedSystem]:
     return [system._replace(deployment=with_answers(system.deployment, given)) for system in parsed.systems]
 
 
-def _ask_the_named_vendor(overall: Decision, systems: Sequence[System], parsed: Parsed, engine: Engine) -> tuple[Decision, list[str]]:
+def _ask_the_named_vendor(
+    overall: Decision, systems: Sequence[AskedSystem], parsed: ParsedQuestion, engine: QuestionEngine
+) -> tuple[Decision, list[str]]:
     """Return the decision of the vendor that a question addresses, with a note, where that of all vendors would mislead."""
 
     def decide_for(vendor: str) -> Decision:
-        return _decide_systems(systems, parsed, Engine(select_issuers(engine.packs, (vendor,)), engine.question))
+        return _decide_systems(systems, parsed, QuestionEngine(select_issuers(engine.packs, (vendor,)), engine.question))
 
     has_shared_gap = overall.status == NOT_COVERED and len(overall.involved) > 1
     if has_shared_gap and (vendor := _find_addressed_vendor(parsed.text, overall.involved)):
@@ -145,13 +147,13 @@ def _affirms_the_software(decision: Decision) -> bool:
     return all(row.layer is not Layer.APPLICATION and row.vendor in os_vendors for row in unchecked)
 
 
-def unreleased_systems(parsed: Parsed, packs: Sequence[Compiled], question: PolicyQuery) -> set[str]:
+def find_unreleased_systems(parsed: ParsedQuestion, packs: Sequence[Compiled], question: PolicyQuery) -> set[str]:
     """Return the operating systems to try that did not exist on the date, if a condition may have been inferred from one."""
-    engine = Engine(packs, question)
+    engine = QuestionEngine(packs, question)
     unreleased: set[str] = set()
     for system in (system for system in parsed.systems if system.conditions):
         for family in system.candidates.get(OS_RELEASE, ()):
-            unreleased.update(engine.unreleased(system.deployment, OS_RELEASE, family))
+            unreleased.update(engine.list_unreleased(system.deployment, OS_RELEASE, family))
     return unreleased
 
 
@@ -161,7 +163,7 @@ def _find_addressed_vendor(text: str, vendors: Iterable[str]) -> str | None:
     return addressed.pop() if len(addressed) == 1 else None
 
 
-def _decide_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -> Decision:
+def _decide_systems(systems: Sequence[AskedSystem], parsed: ParsedQuestion, engine: QuestionEngine) -> Decision:
     by_label = {system.label: _decide_system(system, parsed, engine) for system in systems}
     if len(by_label) == 1:
         return by_label[systems[0].label]
@@ -175,17 +177,17 @@ def _decide_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -
     return name_families(combined, list(dict.fromkeys(newest)))
 
 
-def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
+def _decide_system(system: AskedSystem, parsed: ParsedQuestion, engine: QuestionEngine) -> Decision:
     if program_decision := decide_lone_program(system.deployment, engine):
         return program_decision
     if looked_up := _look_up(system, parsed, engine):
         return looked_up
-    decision = engine.decide_as_meant(system.deployment, system.candidates)
+    decision = engine.decide_trying_values(system.deployment, system.candidates)
     if decision.status == OPEN and not decision.problems and asks_for_identity(decision.questions):
         decision = _decide_without_platform(decision, system, parsed, engine)
     is_undecided = decision.status == OPEN and not decision.problems and decision.headline_subject is None
     waits_for_size = is_undecided and any(question.fields == (NODES,) for question in decision.questions[:1])
-    if waits_for_size and point_of(system.deployment) and opens_a_question(parsed.text):
+    if waits_for_size and point_fields_of(system.deployment) and opens_a_question(parsed.text):
         # "Do I need a witness on Windows 2022?" gets the results for two and three nodes, instead of "How many nodes?".
         decision = decision._replace(headline_subject=engine.compare_sizes(system.deployment, system.candidates))
     if decision.status != SUPPORTED or not system.conditions:
@@ -198,9 +200,9 @@ def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
     return decision._replace(assumed=(*system.conditions, *decision.assumed), headline_subject=None)
 
 
-def _decide_without_platform(initial: Decision, system: System, parsed: Parsed, engine: Engine) -> Decision:
+def _decide_without_platform(initial: Decision, system: AskedSystem, parsed: ParsedQuestion, engine: QuestionEngine) -> Decision:
     """Decide on the product alone, or on its life cycle: "Is ESXi 8 supported?". If neither works, the decision stays open."""
-    if system.alone is not None and (product_decision := product_alone(system, initial, engine)):
+    if system.product_rule_ids is not None and (product_decision := decide_product_alone(system, initial, engine)):
         release_conditions = assume_current_release(system.deployment, engine.question.as_of)
         return product_decision._replace(assumed=(*release_conditions, *product_decision.assumed))
     if "?" in parsed.text or opens_a_question(parsed.text):
@@ -208,18 +210,18 @@ def _decide_without_platform(initial: Decision, system: System, parsed: Parsed, 
     return initial
 
 
-def _look_up(system: System, parsed: Parsed, engine: Engine) -> Decision | None:
+def _look_up(system: AskedSystem, parsed: ParsedQuestion, engine: QuestionEngine) -> Decision | None:
     """Return the decision on the single point that the words ask for, if there is one."""
     if WHICH in parsed.cues:
         os_families = read_statements(parsed.text).families.get(OS_RELEASE, ())
-        if decision := compatible_releases(system.deployment, engine.packs, as_of=engine.question.as_of, systems=os_families):
+        if decision := decide_compatible_releases(system.deployment, engine.packs, as_of=engine.question.as_of, systems=os_families):
             return decision
     if asks_for_end(parsed, engine) and (decision := decide_life_cycle(system.deployment, parsed.typed, engine)):
         return decision
-    return most_nodes(system, engine) if MOST_NODES in parsed.cues else None
+    return decide_node_limit(system, engine) if MOST_NODES in parsed.cues else None
 
 
-def _add_reason(decision: Decision, system: System, engine: Engine) -> Decision:
+def _add_reason(decision: Decision, system: AskedSystem, engine: QuestionEngine) -> Decision:
     """Add to an open decision the rule behind its first question, which is often all that the user wants to know."""
     if decision.status != OPEN or not decision.questions:
         return decision
@@ -241,10 +243,10 @@ def _add_reason(decision: Decision, system: System, engine: Engine) -> Decision:
     # of its operating system. The newest comes last: products often do not run on it yet.
     families = system.candidates.get(OS_RELEASE, ())
     releases = families[0][-2:] if families else ()
-    on_releases = (suppose_values(system.deployment, {OS_RELEASE: release}, source=TRIED) for release in releases)
+    on_releases = (suppose_values(system.deployment, {OS_RELEASE: release}, source=TRIED_SOURCE) for release in releases)
     assumes_application = any(WORKLOAD_PRODUCT in assumption.fields for assumption in decision.assumed)
     without_application = [without_special_application(system.deployment)] if assumes_application else []
     for deployment in chain([system.deployment], on_releases, without_application):
-        if rule := rule_waiting_for(engine.judged(deployment), field, decision.involved):
+        if rule := find_waiting_rule(engine.judge(deployment), field, decision.involved):
             return decision._replace(waiting_rule=rule)
     return decision

@@ -24,11 +24,11 @@ from supportable.answer.points import DirectAnswer, LifeCycle, Opposite
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import RowStatus
 from supportable.answer.status import NOT_SUPPORTED, POINT, SUPPORTED
-from supportable.ask.judging.asked_point import point_of
-from supportable.ask.replying.certainty import Asked, is_end_of_support
+from supportable.ask.judging.asked_point import point_fields_of
+from supportable.ask.replying.certainty import JudgedQuestion, is_end_of_support
 from supportable.ask.replying.replies import Reply
 from supportable.ask.statements.extracting import read_statements
-from supportable.ask.text.posts import asks, sentences_of
+from supportable.ask.text.posts import is_asking, sentences_of
 from supportable.ask.text.text_form import opens_a_question
 from supportable.evidence.phrases.choosing import Statement
 from supportable.facts.field_names import OS_PREFIX
@@ -36,7 +36,7 @@ from supportable.policy.engine.clauses import Basis
 from supportable.policy.engine.compile import CODE_TRUE, CODE_UNKNOWN
 
 
-class Asks(Enum):
+class YesMeans(Enum):
     """What a yes would say about the thing that a question names."""
 
     ALLOWED = auto()
@@ -44,7 +44,7 @@ class Asks(Enum):
     OPTIONAL = auto()
 
 
-class Need(NamedTuple):
+class AskedNeed(NamedTuple):
     """The `words` that ask whether something is required, such as "do i need a witness".
 
     Because of them, the system was read as its `opposite` in these `fields`.
@@ -64,18 +64,18 @@ _DOES = rf"{_START}(?:do|does|will|would) .*\b"
 _WORDS_FOR_ALLOWED = r"(?:supported|allowed|permitted|possible|ok|okay|fine|compatible|certified|in support)"
 _FORMS = (
     # "is fencing optional on rhel 9"
-    (Asks.OPTIONAL, re.compile(rf"{_IS}optional\b")),
+    (YesMeans.OPTIONAL, re.compile(rf"{_IS}optional\b")),
     # "is sbd required on sles 15", "must i use fencing on rhel 9"
-    (Asks.REQUIRED, re.compile(rf"{_IS}(?:required|mandatory|necessary|needed)\b")),
-    (Asks.REQUIRED, re.compile(rf"{_START}must\b")),
+    (YesMeans.REQUIRED, re.compile(rf"{_IS}(?:required|mandatory|necessary|needed)\b")),
+    (YesMeans.REQUIRED, re.compile(rf"{_START}must\b")),
     # "do i need fencing"
-    (Asks.REQUIRED, re.compile(rf"{_DOES}(?:need|require|have to)\b")),
+    (YesMeans.REQUIRED, re.compile(rf"{_DOES}(?:need|require|have to)\b")),
     # "can i use gfs2 without fencing", but not "can you help"
-    (Asks.ALLOWED, re.compile(rf"{_START}(?:can|could|may) (?!you\b)")),
+    (YesMeans.ALLOWED, re.compile(rf"{_START}(?:can|could|may) (?!you\b)")),
     # "is esxi 8 supported", "esxi 8 supported?"
-    (Asks.ALLOWED, re.compile(rf"{_START}(?:is|are|am) .*\b{_WORDS_FOR_ALLOWED}\b|\b{_WORDS_FOR_ALLOWED} ?\?$")),
+    (YesMeans.ALLOWED, re.compile(rf"{_START}(?:is|are|am) .*\b{_WORDS_FOR_ALLOWED}\b|\b{_WORDS_FOR_ALLOWED} ?\?$")),
     # "does exchange 2019 support windows server 2025"
-    (Asks.ALLOWED, re.compile(rf"{_DOES}(?:support|supported|allow|run|work)\b")),
+    (YesMeans.ALLOWED, re.compile(rf"{_DOES}(?:support|supported|allow|run|work)\b")),
 )
 """The forms of a question in lower case. The first that matches counts."""
 
@@ -88,7 +88,7 @@ _NO_PLAIN_ANSWER = re.compile(
 """The words after which a yes would be ambiguous."""
 
 
-def find_what_is_asked(text: str) -> Asks | None:
+def find_what_is_asked(text: str) -> YesMeans | None:
     """Return what a yes would mean, if a text has one question and that takes a yes or no.
 
     >>> find_what_is_asked("Is fencing required?").name
@@ -97,7 +97,7 @@ def find_what_is_asked(text: str) -> Asks | None:
     True
     """
     text = text.casefold()
-    questions = [part for part in sentences_of(text) if asks(part) or opens_a_question(part)]
+    questions = [part for part in sentences_of(text) if is_asking(part) or opens_a_question(part)]
     if len(questions) > 1:
         return None
     question = questions[0] if questions else text
@@ -113,7 +113,7 @@ def find_what_is_asked(text: str) -> Asks | None:
     return None
 
 
-def add_yes_or_no(verdict: Reply, asked: Asked) -> Reply:
+def add_yes_or_no(verdict: Reply, asked: JudgedQuestion) -> Reply:
     """Return a verdict that begins with its direct answer, if the question takes one."""
     judgement, decision, frame = verdict
     direct_answer = _decide_directly(verdict, asked)
@@ -135,16 +135,16 @@ def add_yes_or_no(verdict: Reply, asked: Asked) -> Reply:
     return Reply(judgement, decision, frame)
 
 
-def _decide_directly(verdict: Reply, asked: Asked) -> DirectAnswer:
+def _decide_directly(verdict: Reply, asked: JudgedQuestion) -> DirectAnswer:
     """Return yes, no, or the empty answer that says neither."""
     decision = verdict.decision
     meaning = find_what_is_asked(asked.parsed.text)
-    if meaning is None or asked.found.query.is_long_post or decision.typed_words.not_understood:
+    if meaning is None or asked.search_result.query.is_long_post or decision.typed_words.not_understood:
         return DirectAnswer()
 
     # The words must have been read as what the question's form says.
     need = _find_need(asked.parsed.text)
-    asks_for_need = meaning is not Asks.ALLOWED
+    asks_for_need = meaning is not YesMeans.ALLOWED
     was_read_as_need = need is not None
     if asks_for_need != was_read_as_need:
         return DirectAnswer()
@@ -158,7 +158,7 @@ def _decide_directly(verdict: Reply, asked: Asked) -> DirectAnswer:
     return DirectAnswer()
 
 
-def _find_need(text: str) -> Need | None:
+def _find_need(text: str) -> AskedNeed | None:
     """Return the one statement in which an idiom such as "do I need" was read as its opposite."""
     reading = read_statements(text)
     needs = []
@@ -173,17 +173,17 @@ def _find_need(text: str) -> Need | None:
         statement = around[0] if around else Statement(index, index + 1, {})
         words = reading.written(statement.first, statement.last)
         fields = frozenset(statement.fields).union(*statement.node_variants)
-        needs.append(Need(_OPPOSITES[token.text], words, fields))
+        needs.append(AskedNeed(_OPPOSITES[token.text], words, fields))
     return needs[0] if len(needs) == 1 else None
 
 
-def _decide_need(verdict: Reply, need: Need, meaning: Asks) -> DirectAnswer:
+def _decide_need(verdict: Reply, need: AskedNeed, meaning: YesMeans) -> DirectAnswer:
     """Answer "Is it required?" from the decision on the system that lacks it."""
     decision = verdict.decision
     refusals = _list_refusals(decision.problems)
     problems = tuple(problem for problem in refusals if _is_about(problem, need))
     if problems and decision.status in REFUSED:
-        is_yes = meaning is Asks.REQUIRED
+        is_yes = meaning is YesMeans.REQUIRED
         return DirectAnswer(is_yes=is_yes, opposite=need.opposite, problems=problems)
 
     # "do i need a witness on windows 2022" compares 2 nodes with 3, and still gets "Without it:".
@@ -194,7 +194,7 @@ def _decide_need(verdict: Reply, need: Need, meaning: Asks) -> DirectAnswer:
     if decision.asks_about_condition:
         return DirectAnswer(opposite=need.opposite)
     if _is_confirmed(verdict) and _is_judged(need, verdict):
-        return DirectAnswer(is_yes=meaning is Asks.OPTIONAL, opposite=need.opposite)
+        return DirectAnswer(is_yes=meaning is YesMeans.OPTIONAL, opposite=need.opposite)
     return DirectAnswer(opposite=need.opposite)
 
 
@@ -209,7 +209,7 @@ def _list_refusals(problems: Sequence[Problem]) -> list[Problem]:
     return refusals
 
 
-def _is_about(problem: Problem, need: Need) -> bool:
+def _is_about(problem: Problem, need: AskedNeed) -> bool:
     shares_field = not need.fields.isdisjoint(problem.fields)
     return shares_field or any(location.words == need.words for location in problem.where)
 
@@ -237,7 +237,7 @@ def _is_confirmed(verdict: Reply) -> bool:
     return all(row.status is not RowStatus.NOT_CHECKED for row in decision.stack)
 
 
-def _is_judged(need: Need, verdict: Reply) -> bool:
+def _is_judged(need: AskedNeed, verdict: Reply) -> bool:
     """Return whether a rule that may apply reads the thing. If no document mentions it, that does not make it optional."""
     context = context_of(verdict.judgement)
     for rule, fields in list_fields_by_rule(context, apply_defaults(context).outcomes):
@@ -247,7 +247,7 @@ def _is_judged(need: Need, verdict: Reply) -> bool:
     return False
 
 
-def _is_refused(decision: Decision, asked: Asked) -> bool:
+def _is_refused(decision: Decision, asked: JudgedQuestion) -> bool:
     """Return whether a rule forbids what the question names."""
     refusals = _list_refusals(decision.problems)
     if decision.status not in REFUSED or not refusals:
@@ -256,5 +256,5 @@ def _is_refused(decision: Decision, asked: Asked) -> bool:
         return True
     # An end of support says no only to a question about that release: to "is exchange 2019
     # supported", but not to "does exchange 2019 support windows server 2025".
-    asks_only_about_releases = not point_of(asked.parsed.deployment)
+    asks_only_about_releases = not point_fields_of(asked.parsed.deployment)
     return asks_only_about_releases and all(row.ended for row in decision.stack)

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from supportable.answer.evaluation.context import are_hosts
 from supportable.answer.parts import OpenQuestion
 from supportable.ask.deployments.reading import parse
-from supportable.ask.deployments.system_building import System
+from supportable.ask.deployments.system_building import AskedSystem
 from supportable.ask.follow_up.next_question import AS_HOSTS
 from supportable.ask.starter_file.writing import ALWAYS_WRITTEN
 from supportable.evidence.plain_values import with_answers
@@ -28,7 +28,7 @@ _FIELDS_OF_SOME_CLUSTERS = ("workload.topology", "cluster.witness.kind", "cluste
 """Each is offered where the packs have choices of it for this kind of cluster."""
 
 
-def system_to_start_from(words: str) -> System:
+def system_to_start_from(words: str) -> AskedSystem:
     """Return the system that the words name. It is a cluster unless they say otherwise, and a hypervisor alone means its hosts."""
     system = parse(words).systems[0]
     inferred = (dict(phrase.values) for phrase in system.deployment.parsed_phrases if phrase.implied)
@@ -52,7 +52,7 @@ def _without_guesses(deployment: Deployment) -> Deployment:
     return deployment.filter_facts(lambda field, _: field not in guessed)._replace(parsed_phrases=words)
 
 
-def stated_first(deployment: Deployment, examples: Mapping[str, Value]) -> Iterator[OpenQuestion]:
+def list_usual_questions(deployment: Deployment, examples: Mapping[str, Value]) -> Iterator[OpenQuestion]:
     """Yield a question for each fact that people give about such a cluster, although the answer may not need it."""
     if deployment.values.get("cluster.service") is ABSENT:
         return

@@ -22,7 +22,7 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.output.unchecked_words import find_clauses
 from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.ask.follow_up.choices import choices_for
-from supportable.ask.follow_up.next_question import fields_left
+from supportable.ask.follow_up.next_question import list_open_fields
 from supportable.ask.follow_up.trap_choices import ANY_TRUE
 from supportable.ask.starter_file.field_lines import (
     NO_PROMPTS,
@@ -60,7 +60,7 @@ COMMANDS_HINT = """\
 HEAD = "# An omitted field is unknown; `none` means known to be absent. Use the usual names of products and releases.\n" + COMMANDS_HINT
 
 
-def start_file(
+def write_starter_file(
     deployment: Deployment,
     questions: Sequence[OpenQuestion],
     file: str,
@@ -339,7 +339,7 @@ def questions_for_file(judgement: Judgement) -> list[OpenQuestion]:
     assert judgement.answer is not None, "the judgement must have an answer"
     deployment = _assign_facts_to_nodes(judgement.deployment).deployment
     first = [OpenQuestion(identity.question, (identity.field,), "") for identity in list_missing_identity(deployment)]
-    return [*first, *fields_left(judgement.answer, judgement)]
+    return [*first, *list_open_fields(judgement.answer, judgement)]
 
 
 def _choose_sample(field: str, known: Mapping[str, Value | Absence]) -> Value | None:

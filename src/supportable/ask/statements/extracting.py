@@ -14,15 +14,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from supportable.ask.statements.feature_names import features_in, find_topics
-from supportable.ask.statements.labelled import Reply, labelled_values, replies_in
+from supportable.ask.statements.feature_names import find_features, find_topics
+from supportable.ask.statements.labelled import LabelReply, find_label_replies, labelled_values
 from supportable.ask.statements.neighbours import doubt_bare_roles, find_bare_makers
 from supportable.ask.statements.ordinary_parts import find_parts
 from supportable.ask.statements.printed_names import find_printed_facts
 from supportable.ask.statements.remaining_names import read_remaining_names
 from supportable.ask.statements.software import find_products
 from supportable.ask.text.bare_releases import with_family_names
-from supportable.ask.text.text_form import Form, form_of
+from supportable.ask.text.text_form import TextForm, classify_text
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.phrases.choosing import Cues, Span, Statement, choose_phrases, is_clustered, places_in, statement_of
@@ -75,7 +75,7 @@ class TextReading(NamedTuple):
     """The character offsets of the words that are not names."""
     explained: frozenset[int]
     """The tokens that were given a meaning. Small talk counts as recognised, but is not among them."""
-    form: Form
+    form: TextForm
     known_facts: Fields
     """What was known of the system beforehand."""
     rejected: tuple[Statement, ...] = ()
@@ -98,7 +98,7 @@ def read_statements(typed: str, known_facts: Fields | None = None) -> TextReadin
         renamed = _read_in_passes(with_usual_name(best.words, best.text, usual, aliases), best.known_facts)
         if _is_read_better(renamed, best):
             best = renamed
-    if best.form is Form.QUESTION:
+    if best.form is TextForm.QUESTION:
         return best
     best = _with_features(best)
     best = _read_as_hosts(best)
@@ -212,7 +212,7 @@ def _read_in_passes(typed: str, known_facts: Fields) -> TextReading:
     """Read a text in passes. The tokens that one pass takes are `hidden` from the later ones."""
     words, tokenised, phrases, makers, replaced = _prepare(typed, known_facts)
     phrase_matches, cues, context = choose_phrases(tokenised, phrases, known_facts)
-    form = form_of(words, tokenised, is_system_known=bool(known_facts))
+    form = classify_text(words, tokenised, is_system_known=bool(known_facts))
 
     # 1. Clauses about something else.
     skipped = [_clause_from(tokenised, first) for first, _ in cues.get(SKIPS_CLAUSE, ())]
@@ -238,9 +238,9 @@ def _read_in_passes(typed: str, known_facts: Fields) -> TextReading:
     cues = turn_final_denials(words, tokenised, cues, hidden)
 
     # 5. Values after a label: "replication mode asynchronous", or a reply to one of our questions, "label: value".
-    replies = list(replies_in(words, tokenised))
+    replies = list(find_label_replies(words, tokenised))
     labelled = list(labelled_values(words, tokenised, hidden))
-    labelled += [Statement(reply.first, reply.value, reply.fields) for reply in replies if reply.fields]
+    labelled += [Statement(reply.first, reply.value_first, reply.fields) for reply in replies if reply.fields]
     hidden |= _positions_of(labelled)
 
     # 6. Names of products and releases: "RHEL 9".
@@ -316,9 +316,9 @@ def _keep_replication(statements: list[Statement]) -> list[Statement]:
     return kept
 
 
-def _is_unread(reply: Reply, statements: Sequence[Statement], names: Sequence[TokenName], taken: set[int]) -> bool:
+def _is_unread(reply: LabelReply, statements: Sequence[Statement], names: Sequence[TokenName], taken: set[int]) -> bool:
     """Return whether neither the label of a reply nor its value gave a fact. Such words are never background."""
-    is_label_read = not taken.isdisjoint(range(reply.first, reply.value))
+    is_label_read = not taken.isdisjoint(range(reply.first, reply.value_first))
     if is_label_read:
         return False
     for statement in _overlapping(statements, reply.first, reply.last):
@@ -345,7 +345,7 @@ def _cues_outside(cues: Cues, positions: set[int]) -> Cues:
 def _with_features(reading: TextReading) -> TextReading:
     """Add the features that a description names as a file would. Such a name replaces what was read from a part of it."""
     in_doubt = places_in((*reading.doubtful, *reading.skipped))
-    for first, last, value in features_in(reading.words, reading.text, _unrecognised_positions(reading)):
+    for first, last, value in find_features(reading.words, reading.text, _unrecognised_positions(reading)):
         positions = range(first, last)
         inside = _overlapping(reading.statements, first, last)
         with_facts = [statement for statement in inside if statement.fields]

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Sequence, Set
 from typing import NamedTuple
 
-from supportable.ask.text.text_form import Form
+from supportable.ask.text.text_form import TextForm
 from supportable.evidence.names import parse_names
 from supportable.evidence.names.features import feature_named
 from supportable.evidence.names.secondary import is_secondary
@@ -41,7 +41,7 @@ class Feature(NamedTuple):
     value: WrittenValue
 
 
-def features_in(typed: str, tokenised: TokenText, unread: Set[int]) -> Iterator[Feature]:
+def find_features(typed: str, tokenised: TokenText, unread: Set[int]) -> Iterator[Feature]:
     """Yield the longest names of features that are items of a list and contain an `unread` token."""
     end_of_previous = 0
     for first in range(1, len(tokenised.tokens)):
@@ -70,12 +70,12 @@ def _find_feature_at(first: int, typed: str, tokenised: TokenText, unread: Set[i
     return None
 
 
-def find_topics(typed: str, tokenised: TokenText, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+def find_topics(typed: str, tokenised: TokenText, form: TextForm, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield the topics that a description lists by their ids, such as `replica-on-fci`, whose words would mean something else one by one.
 
     A phrase for that very name is preferred, because it may imply more.
     """
-    if form is Form.QUESTION:
+    if form is TextForm.QUESTION:
         return
     for item in _HYPHENATED_ITEM.finditer(typed):
         topic, span = TOPICS.get(TOPIC_PREFIX + item[1]), tokenised.span(*item.span(1))
@@ -87,7 +87,7 @@ def find_topics(typed: str, tokenised: TokenText, form: Form, chosen: Sequence[t
             yield Statement(*span, {topic.name: True})
 
 
-def is_known(name: str) -> bool:
+def is_known_name(name: str) -> bool:
     """Return whether some words name a product or a feature, whatever they mean for a particular system."""
     parsed = parse_names(name)
     is_exact = not (parsed.unread_spans or parsed.corrections)

@@ -52,18 +52,18 @@ def labelled_values(typed: str, tokenised: TokenText, taken: Collection[int]) ->
         first = first + 1 if statement is None else statement.last
 
 
-class Reply(NamedTuple):
+class LabelReply(NamedTuple):
     """An item written as printed replies are, `label: value`. Its value is the tokens from `value_first` up to `last`."""
 
     field: str
     first: int
-    value: int
+    value_first: int
     last: int
     fields: Fields
     """The facts that follow if the value is a product's name."""
 
 
-def replies_in(typed: str, tokenised: TokenText) -> Iterator[Reply]:
+def find_label_replies(typed: str, tokenised: TokenText) -> Iterator[LabelReply]:
     """Yield the items of a text that are a field's label, a colon and a value, whether or not the value is known."""
     tokens = [token.text for token in tokenised.tokens]
     for end, token in enumerate(tokenised.tokens, start=1):
@@ -74,7 +74,7 @@ def replies_in(typed: str, tokenised: TokenText) -> Iterator[Reply]:
         for first in range(max(end - _LABEL_MAX, 0), end):
             field = _fields_by_label().get(tuple(tokens[first:end]))
             if field and _STARTS_AN_ITEM.search(typed, 0, tokenised.tokens[first].start):
-                yield Reply(field, first, *span, _stated_by_product(value[1], field))
+                yield LabelReply(field, first, *span, _stated_by_product(value[1], field))
                 break
 
 

@@ -21,7 +21,7 @@ _WORD = re.compile(r"(\w+)(?:'s)?")
 _WORDS_MAX = 4
 
 
-def products_named(typed: str, tokenised: TokenText) -> Iterator[tuple[int, int, Product]]:
+def find_product_mentions(typed: str, tokenised: TokenText) -> Iterator[tuple[int, int, Product]]:
     """Yield the products with their offsets. A maker's name before an unknown name gives a product of that whole name."""
     mentions = products_in(typed)
     # A name ends before the next one begins, at the latest.

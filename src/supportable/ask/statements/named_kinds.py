@@ -23,7 +23,7 @@ _NAME_IN_SENTENCE = re.compile(rf"(?<=[a-z]) (?:the |your )?({_NAME})")
 _ARTICLE = re.compile(r"(?i)(?:\b(?:an?|the|our|your|with|and)|,) $")
 
 
-def kinds_in(typed: str, tokenised: TokenText) -> Iterator[tuple[int, int, ResolvedComponent]]:
+def find_named_kinds(typed: str, tokenised: TokenText) -> Iterator[tuple[int, int, ResolvedComponent]]:
     """Yield the offsets and the component of each kind that is named, unless it only describes a known product."""
     for match in _kind_names().finditer(typed):
         kind = kind_named(match["kind"])

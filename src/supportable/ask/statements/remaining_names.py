@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.ask.statements.vendors import vendors_addressed
-from supportable.ask.text.text_form import Form
+from supportable.ask.text.text_form import TextForm
 from supportable.evidence.names.parsing import ParsedText, mentions_in
 from supportable.evidence.names.secondary import is_secondary
 from supportable.evidence.phrases.choosing import RELEASES, Span, Statement
@@ -39,14 +39,14 @@ class RemainingNames(NamedTuple):
 
 
 def read_remaining_names(
-    typed: str, tokenised: TokenText, form: Form, *, hidden: Sequence[Span], earlier: Sequence[Statement]
+    typed: str, tokenised: TokenText, form: TextForm, *, hidden: Sequence[Span], earlier: Sequence[Statement]
 ) -> RemainingNames:
     """Read the names outside the `hidden` character offsets. `earlier` are the statements that were found so far."""
     parsed = _find_names_outside(typed, hidden)
     all_names = TokenText(tokenised.tokens, parsed).names
     other_machine_names = [name for name in all_names if _continues_another_list(name, tokenised, earlier)]
     names = [name for name in all_names if name not in other_machine_names]
-    if form is Form.INVENTORY:
+    if form is TextForm.INVENTORY:
         # The two meanings "not virtual" and "no hypervisor" say the same.
         physical = {VIRTUAL: False}
         names = [name._replace(meanings=(physical,)) if physical in name.meanings else name for name in names]

@@ -1,6 +1,6 @@
 """Finds the third-party software in a text, under the same names as in the list `third_party` of a file.
 
-The more a text looks like a list of what is installed (its `Form`), the more is taken for software. In this order:
+The more a text looks like a list of what is installed (its `TextForm`), the more is taken for software. In this order:
 
 1. In any text, the products of the catalogue: "Veeam".
 2. In an inventory, the names of their packages.
@@ -18,10 +18,10 @@ import re
 from collections.abc import Iterator, Sequence, Set
 from typing import NamedTuple
 
-from supportable.ask.statements.feature_names import is_known
-from supportable.ask.statements.maker_names import products_named
-from supportable.ask.statements.named_kinds import kinds_in
-from supportable.ask.text.text_form import Form
+from supportable.ask.statements.feature_names import is_known_name
+from supportable.ask.statements.maker_names import find_product_mentions
+from supportable.ask.statements.named_kinds import find_named_kinds
+from supportable.ask.text.text_form import TextForm
 from supportable.evidence.phrases.choosing import Statement
 from supportable.evidence.phrases.matching import Match, TokenText
 from supportable.facts.component_tables import NameKind, product_by_trace
@@ -54,14 +54,14 @@ class Software(NamedTuple):
     name: InstalledName
 
 
-def find_products(typed: str, tokenised: TokenText, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+def find_products(typed: str, tokenised: TokenText, form: TextForm, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield a statement for each program. A product that is the value of a field is left to the `chosen` phrase for that field."""
     fact_tokens: set[int] = set()
     for phrase, match in chosen:
         if phrase.sets or phrase.differ or phrase.unknown:
             fact_tokens.update(match.taken)
     phrase_tokens = {index for _, match in chosen for index in match.taken}
-    for software in software_in(typed, tokenised, form, fact_tokens):
+    for software in find_software(typed, tokenised, form, fact_tokens):
         span, identified = tokenised.span(software.start, software.end), software.name.resolved
         if span is None:
             continue
@@ -69,7 +69,7 @@ def find_products(typed: str, tokenised: TokenText, form: Form, chosen: Sequence
         read_by_phrases = phrase_tokens.intersection(range(*span))
         # Such a product is the value of a field, as Veritas Cluster Server is of `cluster.service`.
         has_own_fact = identified.product and identified.product.fact
-        is_left_to_phrases = has_own_fact and (read_by_phrases or form is Form.QUESTION)
+        is_left_to_phrases = has_own_fact and (read_by_phrases or form is TextForm.QUESTION)
         if not is_left_to_phrases:
             yield Statement(*span, identified.implies, component=software.name)
         elif read_by_phrases and max(read_by_phrases) + 1 < last:
@@ -82,13 +82,13 @@ def find_products(typed: str, tokenised: TokenText, form: Form, chosen: Sequence
                 yield Statement(*purpose, {})
 
 
-def software_in(typed: str, tokenised: TokenText, form: Form, fact_tokens: Set[int]) -> list[Software]:
+def find_software(typed: str, tokenised: TokenText, form: TextForm, fact_tokens: Set[int]) -> list[Software]:
     """Return the programs that a text names, in its order."""
-    finder = _Finder(typed, tokenised, form, fact_tokens)
+    finder = _SoftwareFinder(typed, tokenised, form, fact_tokens)
     programs = list(finder.find_known())
-    if form is Form.INVENTORY:
+    if form is TextForm.INVENTORY:
         programs += list(finder.find_packages(programs))
-    if form is not Form.QUESTION:
+    if form is not TextForm.QUESTION:
         programs += list(finder.find_kinds(programs))
         programs += finder.find_unknown(programs)
     return sorted(programs, key=lambda software: software.start)
@@ -104,15 +104,15 @@ def _ends_as_program(name: str) -> bool:
     return len(parts) > 1 and parts[-1].casefold() in (*word_list("software"), "service", "module")
 
 
-class _Finder:
+class _SoftwareFinder:
     """The four searches for programs. Each skips the words of the programs that `earlier` ones found."""
 
-    def __init__(self, typed: str, tokenised: TokenText, form: Form, fact_tokens: Set[int]) -> None:
+    def __init__(self, typed: str, tokenised: TokenText, form: TextForm, fact_tokens: Set[int]) -> None:
         self.typed, self.tokenised, self.form, self.fact_tokens = typed, tokenised, form, fact_tokens
 
     def find_known(self) -> Iterator[Software]:
         """Yield the known products, each with the rest of its name and its version."""
-        mentions = list(products_named(self.typed, self.tokenised))
+        mentions = list(find_product_mentions(self.typed, self.tokenised))
         # A name ends before the next one begins, at the latest.
         limits = [*(start for start, _, _ in mentions), len(self.typed)][1:]
         for (start, end, product), limit in zip(mentions, limits, strict=True):
@@ -122,7 +122,7 @@ class _Finder:
 
     def find_kinds(self, earlier: Sequence[Software]) -> Iterator[Software]:
         """Yield the programs that are named by their kind, unless a phrase says as much."""
-        for start, end, identified in kinds_in(self.typed, self.tokenised):
+        for start, end, identified in find_named_kinds(self.typed, self.tokenised):
             if _overlaps(start, end, earlier):
                 continue
             is_read = identified.kind.single or not self.fact_tokens.isdisjoint(self.tokenised.places(start, end))
@@ -166,7 +166,7 @@ class _Finder:
         if nouns:
             # "Acme Agent" is a program, but "Pacemaker Agent" is a part of Pacemaker.
             looks_like_program = self.fact_tokens.isdisjoint(nouns) and not self._is_part_of_product(indexes[0], nouns[0])
-        elif self.form is Form.INVENTORY and _ends_as_program(name):
+        elif self.form is TextForm.INVENTORY and _ends_as_program(name):
             # "AcmeLinuxAgent"
             looks_like_program = indexes[-1] not in self.fact_tokens and self._has_own_word(indexes)
         elif _PURPOSE_BEFORE.search(self.typed, 0, start) or _PURPOSE_AFTER.match(self.typed, end):
@@ -174,9 +174,9 @@ class _Finder:
             looks_like_program = self.fact_tokens.isdisjoint(indexes)
         else:
             # "..., Veeam, Frobnix", but not "RHEL 9 with Frobnix".
-            is_listed = self.form is Form.INVENTORY and self._is_listed_beside(start, end, programs)
+            is_listed = self.form is TextForm.INVENTORY and self._is_listed_beside(start, end, programs)
             looks_like_program = is_listed and self.fact_tokens.isdisjoint(indexes) and self._has_own_word(indexes)
-        return looks_like_program and not is_known(name) and find_misspelt_product(name) is None
+        return looks_like_program and not is_known_name(name) and find_misspelt_product(name) is None
 
     def _is_listed_beside(self, start: int, end: int, programs: Sequence[Software]) -> bool:
         for program in programs:
@@ -208,7 +208,7 @@ class _Finder:
         """Return where a name ends, with the further words and the version that belong to it."""
         while (word := _NEXT_WORD.match(self.typed, end, limit)) and self._continues_name(word):
             end = word.end()
-        if self.form is not Form.INVENTORY:
+        if self.form is not TextForm.INVENTORY:
             return end
         # In an inventory the name fills its item, even with the name of what it serves: `Plug-in for ...`.
         rest = _REST_OF_ITEM.match(self.typed, end)
@@ -240,7 +240,7 @@ class _Finder:
         # In a question, a capitalised word may be the feature that is asked about.
         rest = _PROPER_NAME.match(self.typed, word.start(1))
         ends_as_program = rest is not None and rest[0].split()[-1].casefold() in (*word_list("software"), "service")
-        is_proper = self.form is not Form.QUESTION and rest is not None
+        is_proper = self.form is not TextForm.QUESTION and rest is not None
         return (is_proper or ends_as_program) and self._is_free(*word.span(1))
 
     def _is_free(self, start: int, end: int) -> bool:

@@ -18,13 +18,13 @@ from contextlib import suppress
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from supportable.ask.text.posts import asks, sentences_of
+from supportable.ask.text.posts import is_asking, sentences_of
 from supportable.evidence.names.parsing import mentions_in
 from supportable.facts.dates import MONTHS
 from supportable.facts.written_dates import MONTH_NAME, WRITTEN_DATE, iso_date
 from supportable.language.tokens import NUMBERS
 
-DAY = re.compile(rf"(?i)\b(in|after|since|until|through|as of) (?:(?:{MONTH_NAME}) )?((?:19|20)\d\d)\b")
+TIME_WITH_YEAR = re.compile(rf"(?i)\b(in|after|since|until|through|as of) (?:(?:{MONTH_NAME}) )?((?:19|20)\d\d)\b")
 """Matches any time given by its year, whatever it refers to."""
 
 _LEADING = (
@@ -72,21 +72,21 @@ _OF_MIXED_RELEASES = re.compile(r"(?i)\bmix|\bdifferent|\brolling")
 _AFTER_THE_PERIOD = ("after", "beyond", "past")
 
 
-class Time(NamedTuple):
+class AskedTime(NamedTuple):
     """The words that name a time, and the date to check for."""
 
     words: str
     day: str
 
 
-def time_asked(text: str, today: str) -> Time | None:
+def find_asked_time(text: str, today: str) -> AskedTime | None:
     """Return the time that the asking sentence is about.
 
-    >>> [time_asked(f"Is it supported {when}?", "2026-12-18").day for when in ("in 2028", "after January 2027", "in two years", "in 2026")]
+    >>> [find_asked_time(f"Is it supported {when}?", "2026-12-18").day for when in ("in 2028", "after January 2027", "in two years", "in 2026")]
     ['2028-12-31', '2027-02-01', '2028-12-18', '2026-12-18']
     """
     sentences = sentences_of(text)
-    asking = [sentence for sentence in sentences if asks(sentence)]
+    asking = [sentence for sentence in sentences if is_asking(sentence)]
     for sentence in asking or sentences[-1:]:
         if time := _find_time_in(sentence, today):
             return time
@@ -96,7 +96,7 @@ def time_asked(text: str, today: str) -> Time | None:
     return None
 
 
-def _find_time_in(sentence: str, today: str) -> Time | None:
+def _find_time_in(sentence: str, today: str) -> AskedTime | None:
     for pattern, read_time in ((_NAMED_TIME, _read_named_time), (_RELATIVE_TIME, _read_relative_time)):
         for match in pattern.finditer(sentence):
             if _is_version(match):
@@ -108,7 +108,7 @@ def _find_time_in(sentence: str, today: str) -> Time | None:
                 # "Is SQL 2019 installed in March 2027 okay?" dates the system, but "Was SQL 2016 used in March 2024?" asks.
                 is_event = _DATES_AN_EVENT.search(before) and not _PAST_TENSE.match(before)
                 if day is not None and not is_event:
-                    return Time(match[0], day.isoformat())
+                    return AskedTime(match[0], day.isoformat())
     return None
 
 
@@ -147,7 +147,7 @@ def find_open_dates(text: str, today: str) -> tuple[list[str], list[str]]:
     return unreadable, ahead
 
 
-def _find_past_time(sentences: Sequence[str], today: str) -> Time | None:
+def _find_past_time(sentences: Sequence[str], today: str) -> AskedTime | None:
     """Return the only past date or month that is mentioned, if the question asks whether something was supported."""
     mentions: list[re.Match[str]] = []
     for sentence in sentences:
@@ -159,7 +159,7 @@ def _find_past_time(sentences: Sequence[str], today: str) -> Time | None:
     with suppress(ValueError):
         _, last = _read_period(mentions[0], date.fromisoformat(today))
         if last.isoformat() <= today:
-            return Time(mentions[0][0], last.isoformat())
+            return AskedTime(mentions[0][0], last.isoformat())
     return None
 
 

@@ -87,12 +87,12 @@ def sentences_of(text: str) -> list[str]:
     return _SENTENCE_END.split(text)
 
 
-def sentence_places(text: str) -> list[tuple[int, int]]:
+def sentence_spans(text: str) -> list[tuple[int, int]]:
     """Return the start and end offset of each sentence."""
     ends = [match.start() for match in _SENTENCE_END.finditer(text)]
     return list(zip([0, *(end + 1 for end in ends)], [*ends, len(text)], strict=True))
 
 
-def asks(sentence: str) -> bool:
+def is_asking(sentence: str) -> bool:
     """Return whether a sentence asks something, with a question mark or without."""
     return _ASKING.search(sentence) is not None

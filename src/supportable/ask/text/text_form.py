@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from enum import Enum, auto
 
-from supportable.ask.text.posts import asks, sentences_of
+from supportable.ask.text.posts import is_asking, sentences_of
 from supportable.evidence.phrases.matching import TokenText
 
 _SENTENCES_MAX = 3
@@ -30,7 +30,7 @@ _SEPARATOR = re.compile(r"(?:,? (?:and|plus|with)|[,;]) ")
 _SEPARATORS_MIN = 3
 
 
-class Form(Enum):
+class TextForm(Enum):
     """What a text does with the things that it names."""
 
     QUESTION = auto()
@@ -62,13 +62,13 @@ def asks_something_else(sentence: str, *, has_point: bool) -> bool:
     return not has_point and bool(_ABOUT_A_PROPERTY.match(sentence)) and not _ABOUT_SUPPORT.search(sentence)
 
 
-def form_of(words: str, text: TokenText, *, is_system_known: bool = False) -> Form:
+def classify_text(words: str, text: TokenText, *, is_system_known: bool = False) -> TextForm:
     """Return the form of a text."""
     sentences = sentences_of(words)
-    asking = [sentence for sentence in sentences if asks(sentence) or opens_a_question(sentence)]
+    asking = [sentence for sentence in sentences if is_asking(sentence) or opens_a_question(sentence)]
     has_release = is_system_known or any(name.has_release for name in text.names)
     if not has_release or len(sentences) > _SENTENCES_MAX or not all(map(asks_if_supported, asking)):
-        return Form.QUESTION
+        return TextForm.QUESTION
     if any(len(_SEPARATOR.findall(sentence)) >= _SEPARATORS_MIN for sentence in sentences):
-        return Form.INVENTORY
-    return Form.QUESTION if asking else Form.DESCRIPTION
+        return TextForm.INVENTORY
+    return TextForm.QUESTION if asking else TextForm.DESCRIPTION

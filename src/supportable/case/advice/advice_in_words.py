@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.ask.demands.kinds import Demand
-from supportable.ask.system_description import reading_of_words
+from supportable.ask.system_description import read_description
 from supportable.case.advice.choices import HYPERVISOR, Doubts
 from supportable.case.duties.case_policy import select_policy
 from supportable.case.duties.new_facts import with_components
@@ -26,7 +26,7 @@ from supportable.policy.question import PolicyQuery
 def reading_of_mail(mail: MailFacts, question: PolicyQuery) -> Reading:
     """Return the system that a mail names. Raise `UsageError` if it names none."""
     try:
-        return reading_of_words(mail.system, question)
+        return read_description(mail.system, question)
     except UsageError:
         raise UsageError("the mail does not name the system", hint="also give the system, as evidence or in words") from None
 

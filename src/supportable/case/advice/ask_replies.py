@@ -19,10 +19,10 @@ from supportable.answer.parts import AskedDemand, Rule
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, PROCESS, VERDICT
 from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.demands.kinds import DEMAND_WORDS, SUGGESTION, Demand
-from supportable.ask.demands.named_products import components_named, system_named
-from supportable.ask.demands.procedure_points import Point
-from supportable.ask.demands.questions import is_suggestion, mood_asked, vendor_asked
-from supportable.ask.demands.support_words import vendor_in
+from supportable.ask.demands.named_products import find_components, list_system_names
+from supportable.ask.demands.procedure_points import ProcedureQuestion
+from supportable.ask.demands.questions import find_asked_vendor, find_mood, is_suggestion
+from supportable.ask.demands.support_words import find_demanding_vendor
 from supportable.ask.demands.whole_text import split_report
 from supportable.ask.replying.replies import Reply, withhold_verdict
 from supportable.case.advice.advice import DemandAdvice, advise
@@ -42,7 +42,7 @@ from supportable.policy.question import PolicyQuery
 
 def with_advice(reply: Reply, typed_text: str, demand: Demand, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
     """Put the advice first in the reply to a question. The reply stays as it is if the words do not name enough for advice."""
-    issuer = vendor_in(typed_text)
+    issuer = find_demanding_vendor(typed_text)
     try:
         system = read_system(reply, typed_text, question, packs)
         component = component_meant(system.named, system.reading, question, packs, issuer)
@@ -54,7 +54,7 @@ def with_advice(reply: Reply, typed_text: str, demand: Demand, question: PolicyQ
             component=component,
             issuer=issuer,
             only_suggested=is_suggestion(typed_text),
-            asked=mood_asked(typed_text),
+            asked=find_mood(typed_text),
         )
     except SupportableError:
         return reply
@@ -78,9 +78,9 @@ def point_to_table(reply: Reply, typed_text: str, question: PolicyQuery, packs: 
         names = read_system(reply, typed_text, question, packs).description
     except SupportableError:
         names = ""
-    has_all_products = set(components_named(typed_text)) <= set(components_named(description))
-    is_all_described = has_all_products and bool(system_named(description))
-    system = description.rstrip(".") if is_all_described else system_named(names)
+    has_all_products = set(find_components(typed_text)) <= set(find_components(description))
+    is_all_described = has_all_products and bool(list_system_names(description))
+    system = description.rstrip(".") if is_all_described else list_system_names(names)
     note = f"Find support's demand among what it may and may not do: `{case_command('advise', system or 'SYSTEM')}`"
     # A "Yes" or "No" about the system would pass for a ruling.
     return reply._replace(
@@ -88,20 +88,20 @@ def point_to_table(reply: Reply, typed_text: str, question: PolicyQuery, packs: 
     )
 
 
-def with_point_answer(reply: Reply, typed_text: str, point: Point, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
+def with_point_answer(reply: Reply, typed_text: str, point: ProcedureQuestion, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
     """Head a vendor's procedure with the answer on one of its steps, and put that step first."""
     frame = reply.frame
     if frame.kind == VERDICT:
         return reply
-    issuer = vendor_asked(typed_text)
+    issuer = find_asked_vendor(typed_text)
     try:
         system = read_system(reply, typed_text, question, packs)
         component = component_meant(system.named, system.reading, question, packs, issuer)
         situation = situation_of(system.reading, question, packs, component=component, issuer=issuer)
     except SupportableError:
         return reply
-    answer = answer_point(point, mood_asked(typed_text), situation)
-    is_ambiguous = bool(situation.other_components) and point is not Point.HELPS
+    answer = answer_point(point, find_mood(typed_text), situation)
+    is_ambiguous = bool(situation.other_components) and point is not ProcedureQuestion.HELPS
     if answer is None or is_ambiguous:
         return reply
     # The rule behind the answer moves to the top. If the search did not find it, the reply stays as it is.

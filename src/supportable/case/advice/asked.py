@@ -1,6 +1,6 @@
 """Lets the reply of `supportable ask` begin with advice, if the question is about what a vendor's support may do.
 
-That is a demand ("Can Microsoft make us remove LifeKeeper from Exchange 2019?"), or one step of the vendor's procedure, a `Point` ("Will
+That is a demand ("Can Microsoft make us remove LifeKeeper from Exchange 2019?"), or one step of the vendor's procedure, a `ProcedureQuestion` ("Will
 Microsoft try to reproduce an Exchange issue on LifeKeeper?"). The reply to any other question stays as it is.
 """
 
@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from supportable.ask.demands.procedure_points import Point, point_asked
-from supportable.ask.demands.questions import demand_asked, demand_required
+from supportable.ask.demands.procedure_points import ProcedureQuestion, find_procedure_question
+from supportable.ask.demands.questions import find_asked_demand, find_required_demand
 from supportable.ask.replying.replies import Reply
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.policy.engine.compile import Compiled
@@ -20,7 +20,7 @@ from supportable.search.query import TEXT_MAX
 def with_demand_advice(reply: Reply, typed_text: str, question: PolicyQuery, packs: Callable[[PolicyQuery], Sequence[Compiled]]) -> Reply:
     """Return the reply of `ask` to the words, led by the advice where there is any. `packs` returns all packs for a date."""
     text = " ".join(redact_typed(typed_text)[:TEXT_MAX].split())
-    asked = point_asked(text) or demand_required(text) or demand_asked(text)
+    asked = find_procedure_question(text) or find_required_demand(text) or find_asked_demand(text)
     if asked is None:
         return reply
     # The rules of a case take long to load, and other questions do not need them.
@@ -28,8 +28,8 @@ def with_demand_advice(reply: Reply, typed_text: str, question: PolicyQuery, pac
     from supportable.case.advice.ask_replies import point_to_table, with_advice, with_point_answer
 
     dated_question = question._replace(as_of=reply.decision.as_of)
-    if isinstance(asked, Point):
+    if isinstance(asked, ProcedureQuestion):
         return with_point_answer(reply, text, asked, dated_question, packs(dated_question))
-    if demand := demand_required(text) or read_asked_demand(text):
+    if demand := find_required_demand(text) or read_asked_demand(text):
         return with_advice(reply, text, demand, dated_question, packs(dated_question))
     return point_to_table(reply, text, dated_question, packs(dated_question))

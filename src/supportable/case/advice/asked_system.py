@@ -11,13 +11,13 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.answer.status import PROCESS
-from supportable.ask.demands.kinds import demand_in, is_about_demands, may_mean_cluster_vendor, takes_product, without_demand
-from supportable.ask.demands.named_products import components_named, system_named
-from supportable.ask.demands.questions import without_own_test
-from supportable.ask.demands.support_words import lists_in
+from supportable.ask.demands.kinds import guess_demand, is_about_demands, may_mean_cluster_vendor, remove_demand_verbs, takes_product
+from supportable.ask.demands.named_products import find_components, list_system_names
+from supportable.ask.demands.questions import remove_failed_reproduction
+from supportable.ask.demands.support_words import categories_in
 from supportable.ask.deployments.reading import deployment_of_words, parse, stated_facts
 from supportable.ask.replying.replies import Reply
-from supportable.ask.system_description import reading_of_words
+from supportable.ask.system_description import read_description
 from supportable.evidence.names import name_of
 from supportable.evidence.read import Reading
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -30,7 +30,7 @@ from supportable.search.query import words_of
 from supportable.search.scope import scope_of
 
 _DEMAND_WORD_LISTS = frozenset({"refuse", "refer", "reproduce", "tell", "help", "troubleshoot"})
-"""The names of the word lists (see `lists_in`) whose words show that a part of a sentence is about what support does."""
+"""The names of the word lists (see `categories_in`) whose words show that a part of a sentence is about what support does."""
 
 
 class AskedSystem(NamedTuple):
@@ -54,27 +54,27 @@ class AskedSystem(NamedTuple):
 
 def read_system(reply: Reply, text: str, question: PolicyQuery, packs: Sequence[Compiled]) -> AskedSystem:
     """Return the system in a question. Raise `UsageError` if it names none, or several."""
-    components, description = components_named(text), system_named(text)
+    components, description = find_components(text), list_system_names(text)
     assumed = " with ".join(_list_assumptions(reply, text, components, packs))
     if assumed:
         description = ", ".join(filter(None, (description, assumed)))
-        return AskedSystem(reading_of_words(description, question), description, components, is_read_whole=False, assumed=assumed)
+        return AskedSystem(read_description(description, question), description, components, is_read_whole=False, assumed=assumed)
     return read_beside_demand(text, question)
 
 
 def read_beside_demand(text: str, question: PolicyQuery) -> AskedSystem:
     """Return the system in a text that also has a demand, whose words state no fact."""
-    text = without_own_test(text)
-    components, description = components_named(text), system_named(text)
-    reading = reading_of_words(without_demand(text), question)
-    reading_by_names = reading_of_words(description, question)
+    text = remove_failed_reproduction(text)
+    components, description = find_components(text), list_system_names(text)
+    reading = read_description(remove_demand_verbs(text), question)
+    reading_by_names = read_description(description, question)
     # "Disable the CrowdStrike agent" would be read as a system without that agent. If a product gets lost so, only the names count.
     present = {component.id for component in components_of(reading.deployment)}
     is_read_whole = all(component.id in present for component in components)
     if not is_read_whole:
         reading = reading_by_names
     elif stated_facts(reading.deployment) != stated_facts(reading_by_names.deployment):
-        description = without_demand(text)
+        description = remove_demand_verbs(text)
     # Words that gave no fact are reported as not understood, unless they belong to the demand.
     phrases = reading.deployment.parsed_phrases
     kept_phrases = tuple(phrase for phrase in phrases if phrase.values or not _is_demand_on(components, phrase.typed))
@@ -88,8 +88,8 @@ def _list_remarks(text: str) -> list[str]:
     for quotation in parse(text).quotations:
         if quotation.is_asked or quotation.is_stray:
             continue
-        has_demand_word = not _DEMAND_WORD_LISTS.isdisjoint(lists_in(words_of(quotation.words)))
-        if not has_demand_word and not demand_in(quotation.words):
+        has_demand_word = not _DEMAND_WORD_LISTS.isdisjoint(categories_in(words_of(quotation.words)))
+        if not has_demand_word and not guess_demand(quotation.words):
             remarks.append(quotation.words)
     return remarks
 
@@ -111,7 +111,7 @@ def _list_assumptions(reply: Reply, text: str, components: Sequence[Component], 
     application = _find_application(reply, packs)
     if not application or any(component.id != CLUSTER_SERVICE.id for component in components):
         return []
-    stated_values = deployment_of_words(system_named(text)).values
+    stated_values = deployment_of_words(list_system_names(text)).values
     missing = [] if WORKLOAD_PRODUCT in stated_values else [name_of(WORKLOAD_PRODUCT, application)]
     if components:
         return missing

@@ -1,14 +1,14 @@
 """Answers a question about one step (a "point") of a vendor's support procedure with yes, no or "it depends".
 
 The answer cites one duty, a rule of the vendor on what a party must or may do. For Exchange on third-party cluster software,
-`Point.IS_LIAISON` gives "No: Microsoft should not be considered the primary liaison between customer and vendor".
+`ProcedureQuestion.IS_LIAISON` gives "No: Microsoft should not be considered the primary liaison between customer and vendor".
 """
 
 from __future__ import annotations
 
 from typing import NamedTuple
 
-from supportable.ask.demands.procedure_points import Point
+from supportable.ask.demands.procedure_points import ProcedureQuestion
 from supportable.ask.demands.questions import Mood
 from supportable.case.advice.advice_words import cited_rule, deny_obligation, qualify_by_end
 from supportable.case.advice.related import NEW_CASE, WITH_VENDOR
@@ -21,10 +21,10 @@ from supportable.evidence.names import issuer_name
 from supportable.facts.truth import TRUE
 
 _ACT_AND_STATE = {
-    Point.REPRODUCES: ("reproduce-issue", NEW_CASE),
-    Point.SUGGESTS_REMOVAL: ("suggest-removal", NEW_CASE),
-    Point.ASSISTS_WITH_VENDOR: ("assist-customer-with-vendor", WITH_VENDOR),
-    Point.IS_LIAISON: ("act-as-primary-liaison", WITH_VENDOR),
+    ProcedureQuestion.REPRODUCES: ("reproduce-issue", NEW_CASE),
+    ProcedureQuestion.SUGGESTS_REMOVAL: ("suggest-removal", NEW_CASE),
+    ProcedureQuestion.ASSISTS_WITH_VENDOR: ("assist-customer-with-vendor", WITH_VENDOR),
+    ProcedureQuestion.IS_LIAISON: ("act-as-primary-liaison", WITH_VENDOR),
 }
 """The action of support that a point asks about, and the state of the case in which it is judged."""
 _RESULTS = {Allowed.YES: "Yes", Allowed.NO: "No", Allowed.DEPENDS: "It depends"}
@@ -37,11 +37,11 @@ class PointAnswer(NamedTuple):
     rule: str
 
 
-def answer_point(point: Point, asked: Mood, situation: Situation) -> PointAnswer | None:
+def answer_point(point: ProcedureQuestion, asked: Mood, situation: Situation) -> PointAnswer | None:
     """Return the answer, or `None` if the vendor's own current words give none."""
-    if point in (Point.HELPS, Point.HELP_ENDS):
+    if point in (ProcedureQuestion.HELPS, ProcedureQuestion.HELP_ENDS):
         return _answer_on_help(point, situation)
-    if point in (Point.CUSTOMER_ENGAGES_VENDOR, Point.SUPPORT_ENGAGES_VENDOR):
+    if point in (ProcedureQuestion.CUSTOMER_ENGAGES_VENDOR, ProcedureQuestion.SUPPORT_ENGAGES_VENDOR):
         return _answer_on_engaging(point, situation)
     act, state = _ACT_AND_STATE[point]
     ruling = ruling_on(situation.duties, state, act, situation.about)
@@ -56,7 +56,7 @@ def answer_point(point: Point, asked: Mood, situation: Situation) -> PointAnswer
     return _cite(_RESULTS[ruling.allowed], rule, situation)
 
 
-def _answer_on_help(point: Point, situation: Situation) -> PointAnswer | None:
+def _answer_on_help(point: ProcedureQuestion, situation: Situation) -> PointAnswer | None:
     """Answer whether support helps, or whether its help ends, by whether it may refuse to help."""
     refusal = ruling_on(situation.duties, NEW_CASE, "refuse-help", situation.about)
     if refusal.allowed is Allowed.YES and situation.ended:
@@ -66,19 +66,19 @@ def _answer_on_help(point: Point, situation: Situation) -> PointAnswer | None:
         return PointAnswer(f"{headline} If so, it {promise.says.rstrip('.')}", promise.id)
     if refusal.allowed is not Allowed.NO or refusal.deciding[0].clause.act != HELP:
         return None
-    result = "Yes, within the limits of this rule" if point is Point.HELPS else "It depends"
+    result = "Yes, within the limits of this rule" if point is ProcedureQuestion.HELPS else "It depends"
     return _cite(result, refusal.deciding[0], situation)
 
 
-def _answer_on_engaging(point: Point, situation: Situation) -> PointAnswer | None:
+def _answer_on_engaging(point: ProcedureQuestion, situation: Situation) -> PointAnswer | None:
     """Answer who contacts the product's maker, by a rule that the customer must do so."""
     for duty in duty_statuses(situation.duties, WITH_VENDOR):
         clause = duty.clause
         if (clause.party, clause.modality, clause.act) != (CUSTOMER, "must", "engage-vendor"):
             continue
         # Only a complete procedure shows that support does not also contact the vendor.
-        if duty.truth is TRUE and (duty.complete or point is Point.CUSTOMER_ENGAGES_VENDOR):
-            return _cite("Yes" if point is Point.CUSTOMER_ENGAGES_VENDOR else "No", duty, situation)
+        if duty.truth is TRUE and (duty.complete or point is ProcedureQuestion.CUSTOMER_ENGAGES_VENDOR):
+            return _cite("Yes" if point is ProcedureQuestion.CUSTOMER_ENGAGES_VENDOR else "No", duty, situation)
     return None
 
 

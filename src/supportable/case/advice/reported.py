@@ -17,11 +17,11 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-from supportable.ask.demands.named_products import components_named
-from supportable.ask.demands.questions import demand_reported, without_own_test
-from supportable.ask.demands.support_words import vendor_in
+from supportable.ask.demands.named_products import find_components
+from supportable.ask.demands.questions import find_reported_demand, remove_failed_reproduction
+from supportable.ask.demands.support_words import find_demanding_vendor
 from supportable.ask.demands.whole_text import read_whole_demand, split_report
-from supportable.ask.system_description import reading_of_words
+from supportable.ask.system_description import read_description
 from supportable.case.advice.advice_in_words import component_meant
 from supportable.case.advice.asked_system import AskedSystem, read_beside_demand
 from supportable.case.duties.case_policy import select_policy
@@ -55,22 +55,24 @@ def read_report(text: str, question: PolicyQuery, packs: Sequence[Compiled], iss
     """
     description, support_words = split_report(text)
     if not support_words:
-        return Reported(reading_of_words(text, question), text, issuer)
+        return Reported(read_description(text, question), text, issuer)
     system = _read_system(_without_other_design(text, description), description, question)
     reading = system.reading
-    needs_reply = not for_table and bool(demand_reported(text) or read_whole_demand(text))
+    needs_reply = not for_table and bool(find_reported_demand(text) or read_whole_demand(text))
     if not issuer:
         # A reply must go to whoever made the demand, so that vendor counts even if it has no policy for the system.
-        issuer = vendor_in(support_words) if needs_reply else _find_speaker(support_words, reading, question, packs)
+        issuer = find_demanding_vendor(support_words) if needs_reply else _find_speaker(support_words, reading, question, packs)
     component = component_meant(system.named, reading, question, packs, issuer)
     if for_table:
         reading = _keep_unread_of(description, reading)
         # "... with CrowdStrike and Veeam. Microsoft told us to uninstall Veeam." gives the table for Veeam.
-        component = component or component_meant(components_named(without_own_test(support_words)), reading, question, packs, issuer)
+        component = component or component_meant(
+            find_components(remove_failed_reproduction(support_words)), reading, question, packs, issuer
+        )
     elif not needs_reply and not component:
         # With neither a demand nor its product, the whole text may be a description after all.
         with suppress(UsageError):
-            return Reported(reading_of_words(text, question), text, issuer)
+            return Reported(read_description(text, question), text, issuer)
     return Reported(reading, system.description, issuer, component)
 
 
@@ -98,7 +100,7 @@ def _read_system(text: str, description: str, question: PolicyQuery) -> AskedSys
     """
     by_description = None
     with suppress(UsageError):
-        by_description = AskedSystem(reading_of_words(description, question), description, components_named(text), is_read_whole=False)
+        by_description = AskedSystem(read_description(description, question), description, find_components(text), is_read_whole=False)
     try:
         by_whole_text = read_beside_demand(text, question)
     except UsageError as error:
@@ -121,7 +123,7 @@ def _collect_stated_facts(reading: Reading) -> set[object]:
 
 def _find_speaker(support_words: str, reading: Reading, question: PolicyQuery, packs: Sequence[Compiled]) -> str:
     """Return the vendor that speaks, unless it makes the third-party cluster software or has no policy for the system."""
-    vendor = vendor_in(support_words)
+    vendor = find_demanding_vendor(support_words)
     makers = [issuer_called(other.maker) for other in components_of(reading.deployment) if other.id == CLUSTER_SERVICE.id]
     # "Exchange 2019 on LifeKeeper. SIOS says that it is not their problem." does not make it a case with SIOS.
     if vendor in makers and is_third_party_cluster(reading.deployment):

@@ -1,14 +1,14 @@
 """Finds what a mail from support asks of the customer, such as removing a product or turning to another vendor.
 
-`demand_in` goes by key words, so the clauses that only sound like a demand are dropped first. `_may_demand` drops:
+`guess_demand` goes by key words, so the clauses that only sound like a demand are dropped first. `_may_demand` drops:
 
 1. a promise of help: "we will help you in the meantime";
 2. a report of support's own test: "we tried to reproduce it";
 3. an aside: "refer to this article";
 4. a waiver: "you need not uninstall it".
 
-Words are looked up in the named lists of `support_words`: `lists_with(word)` gives the names of the lists that have a word, such as
-"remove" or "negation", and `lists_in(words)` those of several words.
+Words are looked up in the named lists of `support_words`: `categories_of(word)` gives the names of the lists that have a word, such as
+"remove" or "negation", and `categories_in(words)` those of several words.
 """
 
 from __future__ import annotations
@@ -17,9 +17,9 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import dropwhile, pairwise, takewhile
 
-from supportable.ask.demands.kinds import Demand, demand_in, takes_product
-from supportable.ask.demands.named_products import components_named
-from supportable.ask.demands.support_words import lists_in, lists_with
+from supportable.ask.demands.kinds import Demand, guess_demand, takes_product
+from supportable.ask.demands.named_products import find_components
+from supportable.ask.demands.support_words import categories_in, categories_of
 from supportable.ask.text.posts import sentences_of
 from supportable.evidence.phrases.idioms import text_of
 from supportable.search.query import words_of
@@ -46,7 +46,7 @@ def demand_made(text: str) -> Demand | None:
     'remove'
     """
     demand_text = asked_part(text)
-    demand = demand_in(demand_text)
+    demand = guess_demand(demand_text)
     if demand in (None, Demand.REFUSE, Demand.UPDATE) and any(map(_sends_to_maker, sentences_of(demand_text))):
         return Demand.REFER
     return demand
@@ -76,7 +76,7 @@ def leaves_product_open(demands: str) -> bool:
             if words[position].endswith("ed"):
                 product_words += words[:position]  # "The agent must be removed."
             # A word that is in no list is taken to describe a particular product.
-            if not all(map(lists_with, product_words)):
+            if not all(map(categories_of, product_words)):
                 return False
     return True
 
@@ -105,7 +105,7 @@ def _words_of_clause(clause: str) -> list[str]:
 
 def _may_demand(clause: str) -> bool:
     words = _words_of_clause(clause)
-    lists = lists_in(words)
+    lists = categories_in(words)
     promises_help = "help" in lists and lists.isdisjoint({"negation", *_DEMAND_LISTS}) and not _AT_THE_SAME_TIME.isdisjoint(words)
     if promises_help or _reports_test(words) or _is_aside(words):
         return False
@@ -115,7 +115,7 @@ def _may_demand(clause: str) -> bool:
 
 def _is_aside(words: Sequence[str]) -> bool:
     """Whether a clause only sounds like a demand: "if it reproduces", "if that does not help", "refer to this article"."""
-    lists = lists_in(words)
+    lists = categories_in(words)
     demands = lists & _DEMAND_LISTS
     if demands == {"refer"}:
         return ("refer", "to") in pairwise(words) and not _DOCUMENTS.isdisjoint(words)
@@ -136,30 +136,32 @@ def _split_at_listed_words(words: Sequence[str], lists: frozenset[str]) -> Itera
     for position, word in enumerate(words):
         if word in ("if", "unless", "until", "why"):
             return
-        if lists_with(word) & lists:
+        if categories_of(word) & lists:
             yield words[:position], words[position + 1 :]
 
 
 def _is_waived(before: Sequence[str], after: Sequence[str]) -> bool:
     """Whether a verb is negated, as in "no need to remove it" and "removing it is not required"."""
-    nearest_first = list(dropwhile(lambda word: word in _LINKING_WORDS or lists_with(word) & _LINKING_LISTS, reversed(before)))
+    nearest_first = list(dropwhile(lambda word: word in _LINKING_WORDS or categories_of(word) & _LINKING_LISTS, reversed(before)))
     if nearest_first and _negates(nearest_first[0]):
         # "You have not removed it" is a reminder.
         return {"have", "has", "did"}.isdisjoint(nearest_first[1:2])
     # Otherwise the verb must be the subject of a later "not required".
     from_negation = list(dropwhile(lambda word: not _negates(word), after))
-    is_subject = all("filler" in lists_with(word) for word in before if word not in ("and", "but", "so"))
-    return is_subject and "required" in lists_in(from_negation[1:3]) and {"if", "that", "which"}.isdisjoint(after[: -len(from_negation)])
+    is_subject = all("filler" in categories_of(word) for word in before if word not in ("and", "but", "so"))
+    return (
+        is_subject and "required" in categories_in(from_negation[1:3]) and {"if", "that", "which"}.isdisjoint(after[: -len(from_negation)])
+    )
 
 
 def _negates(word: str) -> bool:
-    return word in ("never", "nothing", "nichts") or "negation" in lists_with(word)
+    return word in ("never", "nothing", "nichts") or "negation" in categories_of(word)
 
 
 def _reports_test(words: Sequence[str]) -> bool:
     """Whether support speaks of its own reproduction, as in "we tried to reproduce it" and "it could not be reproduced"."""
     for before, _ in _split_at_listed_words(words, frozenset(("reproduce",))):
-        unlisted = (word for word in reversed(before) if not lists_with(word) & {"filler", "negation", "may", "will"})
+        unlisted = (word for word in reversed(before) if not categories_of(word) & {"filler", "negation", "may", "will"})
         subject = next((word for word in unlisted if word not in _BEFORE_OWN_TEST), "")
         is_passive = "be" in before[-1:] and any(map(_negates, before[-2:]))
         return subject in ("we", "i", "team") or is_passive
@@ -167,14 +169,14 @@ def _reports_test(words: Sequence[str]) -> bool:
 
 
 def _sends_to_maker(sentence: str) -> bool:
-    """Whether a sentence sends the customer to the maker of a cluster service or a hypervisor, which `demand_in` does not know."""
+    """Whether a sentence sends the customer to the maker of a cluster service or a hypervisor, which `guess_demand` does not know."""
     words = sentence.split()
-    if "turn-to" not in lists_in(words_of(sentence)):
+    if "turn-to" not in categories_in(words_of(sentence)):
         return False
     for position, word in enumerate(words[:-1]):
-        if word.lower() in ("to", "with") or {"turn-to", "engage"} <= lists_with(word):
+        if word.lower() in ("to", "with") or {"turn-to", "engage"} <= categories_of(word):
             name = words[position + 1].rstrip(".,;?!")
-            makers = [component.maker for component in components_named(name)] if name[:1].isupper() else []
+            makers = [component.maker for component in find_components(name)] if name[:1].isupper() else []
             if any(makers):
                 return True
     return False

@@ -16,10 +16,10 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any, NamedTuple
 
-from supportable.ask.demands.kinds import Demand, demand_in, denies, is_only_about_disabling, points_back, takes_product
-from supportable.ask.demands.named_products import components_named, owners_of_drivers, system_named
+from supportable.ask.demands.kinds import Demand, guess_demand, has_denial, is_only_about_disabling, points_back, takes_product
+from supportable.ask.demands.named_products import find_components, list_system_names, owners_of_drivers
 from supportable.ask.demands.questions import is_suggestion
-from supportable.ask.statements.named_kinds import kinds_in, unknown_names
+from supportable.ask.statements.named_kinds import find_named_kinds, unknown_names
 from supportable.ask.text.posts import sentences_of
 from supportable.case.mail.mail_demands import asked_part, demand_made, join_as_sentences, leaves_product_open, without_lab_platform
 from supportable.case.mail.mail_text import Mail
@@ -127,9 +127,9 @@ def facts_of(mail: Mail, confirmed_demand: str = "") -> MailFacts:
     text_and_subject = " ".join(f"{without_lab_platform(_as_sentences(text))} {redact_typed(mail.subject)}".split())
     demand_text = _extract_demands(newest_sentences, confirmed_demand)
     ticket = _TICKET.search(f"{mail.subject}\n{text}")
-    components = components_named(text_and_subject)
+    components = find_components(text_and_subject)
 
-    demanded = _resolve_makers(components, components_named(demand_text))
+    demanded = _resolve_makers(components, find_components(demand_text))
     has_only_old_demand = not demand_text and bool(_extract_demands(text_and_subject, confirmed_demand))
     if not (demanded or has_only_old_demand):
         demanded = owners_of_drivers(newest_message)
@@ -146,7 +146,7 @@ def facts_of(mail: Mail, confirmed_demand: str = "") -> MailFacts:
         sent=sent,
         ticket=ticket[1] if ticket else "",
         issuer=_issuer_of(mail.sender),
-        system=one_line(system_named(text_and_subject)),
+        system=one_line(list_system_names(text_and_subject)),
         components=tuple(dict.fromkeys((*demanded, *components))),
         proposed_demand=proposed_demand,
         is_cut=len(mail.text) > READ_MAX,
@@ -162,7 +162,7 @@ def facts_of(mail: Mail, confirmed_demand: str = "") -> MailFacts:
 def _earlier_demand(text: str, newest: str) -> Demand | None:
     """Return the demand of a thread, unless its newest message speaks of that demand without making it."""
     demand = demand_made(_as_sentences(text))
-    mentioned = demand_in(newest)
+    mentioned = guess_demand(newest)
     is_waived = mentioned is demand or {mentioned, demand} == {Demand.REMOVE, Demand.REMOVE_BEFORE_HELP}
     return None if is_waived else demand
 
@@ -190,11 +190,11 @@ def _find_product_pointed_to(in_mail: tuple[Component, ...], newest: str, confir
         return ()
     (product,) = installed
     for previous_sentence, sentence in pairwise(sentences_of(newest)):
-        if not _makes_demand(sentence, confirmed_demand) or product not in components_named(previous_sentence):
+        if not _makes_demand(sentence, confirmed_demand) or product not in find_components(previous_sentence):
             continue
-        if denies(previous_sentence) or any(unknown_names(previous_sentence, text_of(previous_sentence))):
+        if has_denial(previous_sentence) or any(unknown_names(previous_sentence, text_of(previous_sentence))):
             continue
-        kinds = {kind_mention.kind.id for _, _, kind_mention in kinds_in(sentence, text_of(sentence))}
+        kinds = {kind_mention.kind.id for _, _, kind_mention in find_named_kinds(sentence, text_of(sentence))}
         if kinds <= set(product.kinds) and (kinds or points_back(sentence)):
             return (product,)
     return ()

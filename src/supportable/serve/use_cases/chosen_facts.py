@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from supportable.ask.added_facts import context_in
+from supportable.ask.added_facts import context_facts
 from supportable.errors import ErrorDetail, Place
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.main_application import read_program
@@ -162,7 +162,7 @@ def _agrees_with_choice(chosen: Value | Absence, value: Value | Absence) -> bool
 
 def _infer_software(deployment: Deployment) -> Deployment:
     """Add what a deployment file infers from a number of nodes. It comes last, because the text may name the software."""
-    described = deployment_from({**context_in(deployment), NODES: len(deployment.nodes)})
+    described = deployment_from({**context_facts(deployment), NODES: len(deployment.nodes)})
     inferred = {field: fact for field, fact in described.facts.items() if fact.sources == (INFERRED,)}
     facts = {field: fact for field, fact in inferred.items() if field not in deployment.facts}
     inferred_phrases = [phrase for phrase in described.parsed_phrases if phrase.source == INFERRED]

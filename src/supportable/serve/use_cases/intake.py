@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.advisor import Advice
 from supportable.ask.deployments.reading import parse
-from supportable.ask.follow_up.command_replies import Shown
+from supportable.ask.follow_up.command_replies import OutputFacts
 from supportable.errors import ErrorDetail, Place, SupportableError
 from supportable.evidence import typed_lines
 from supportable.evidence.names.typed_secrets import redact_typed
@@ -113,7 +113,7 @@ def _read_pasted_description(call: Call, pasted: str) -> Deployment | None:
     return described if has_facts(described) else None
 
 
-def read_sent_output(call: Call, advice: Advice) -> Shown:
+def read_sent_output(call: Call, advice: Advice) -> OutputFacts:
     """Return the facts in the output that was pasted below a question."""
     return read_pasted_output(call.given, advice, lambda read: call.console.readers.start(read, reuse=True).result())
 

@@ -16,9 +16,9 @@ from supportable.advisor import Advice
 from supportable.answer.evaluation.questions import is_known
 from supportable.answer.notes.hints import how_to_find
 from supportable.ask.follow_up.choices import choices_for
-from supportable.ask.follow_up.command_replies import Shown, read_output
+from supportable.ask.follow_up.command_replies import OutputFacts, read_output
 from supportable.ask.follow_up.next_question import DONT_KNOW, NextQuestion
-from supportable.ask.follow_up.trap_choices import find_subject
+from supportable.ask.follow_up.trap_choices import find_fault_field
 from supportable.errors import UsageError, nearest
 from supportable.evidence.names import name_of
 from supportable.evidence.plain_values import Answers
@@ -140,7 +140,7 @@ def typed_answer(given: Mapping[str, Any], advice: Advice) -> Answers:
     return _check_node_count({field: int(text) if is_number else text})
 
 
-def read_pasted_output(given: Mapping[str, Any], advice: Advice, run: Callable[[Callable[[], Shown]], Shown]) -> Shown:
+def read_pasted_output(given: Mapping[str, Any], advice: Advice, run: Callable[[Callable[[], OutputFacts]], OutputFacts]) -> OutputFacts:
     """Return the facts in the output that was pasted for a field. The server must `run` the readers in a worker."""
     field = _find_question(given["field"], advice).field
     shown = run(partial(read_output, given["output"], field, how_to_find(field, advice.judgement.deployment)))
@@ -173,7 +173,7 @@ def _without_unknown(answers: Answers) -> dict[str, Value]:
 def answers_to_undo(answers: Answers) -> Iterator[tuple[str, Answers]]:
     """Yield each answer as text, with the answers that remain without it. Facts set by one choice count as one answer."""
     remaining_fields = list(answers)
-    trap_fields = {find_subject(trap.fault) for trap in traps() if trap.fault}
+    trap_fields = {find_fault_field(trap.fault) for trap in traps() if trap.fault}
     while remaining_fields:
         first = remaining_fields[0]
         together = {first}

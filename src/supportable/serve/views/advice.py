@@ -16,7 +16,7 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.ask.demands.kinds import DEMAND_WORDS
-from supportable.ask.system_description import reading_of_words
+from supportable.ask.system_description import read_description
 from supportable.case.advice import advice_forms, table_forms
 from supportable.case.advice.advice import DemandAdvice, advise
 from supportable.case.advice.advice_in_words import meant_in_mail
@@ -93,7 +93,7 @@ def _values_from_mail(call: Call, mail: MailFacts) -> dict[str, Any]:
     """Return the values that a mail suggests for the form, and what it leaves open."""
     question = call.console.question()
     try:
-        reading = reading_of_words(mail.system, question)
+        reading = read_description(mail.system, question)
         meant, _ = meant_in_mail(mail, reading, question, call.console.advisor.packs(question), mail.issuer)
     except SupportableError:
         # The mail does not describe the system well enough. Take the product only if the mail leaves no doubt.
@@ -139,7 +139,7 @@ def _read_system(call: Call) -> Reading:
         return deployments.load(call, call["deployment"]).known.reading
     if not call["words"]:
         raise Refusal(422, "no system was given", "describe it, or choose a saved deployment")
-    return reading_of_words(call["words"], call.console.question())
+    return read_description(call["words"], call.console.question())
 
 
 def _make_advice(call: Call, reading: Reading) -> DemandAdvice:
@@ -172,7 +172,7 @@ def _read_mail(call: Call) -> Response:
     table = None
     # If the mail does not describe the system well enough, there is no table until the user does.
     with suppress(SupportableError):
-        reading = reading_of_words(facts.system, question)
+        reading = read_description(facts.system, question)
         table = make_table(reading, question, call.console.advisor.packs(question), component=found["component"], issuer=facts.issuer)
     return _show_page(call, found, table=table, mail=facts)
 

@@ -16,8 +16,8 @@ from starlette.responses import Response
 
 from supportable.advisor import Advice
 from supportable.answer.status import VERDICT
-from supportable.ask.demands.questions import demand_asked
-from supportable.ask.system_description import reading_of_words
+from supportable.ask.demands.questions import find_asked_demand
+from supportable.ask.system_description import read_description
 from supportable.case.advice import advice_forms
 from supportable.case.advice.advice import advise
 from supportable.errors import SupportableError
@@ -101,7 +101,7 @@ def _values_of_answer(call: Call) -> dict[str, Any]:
         **answer_values(call.console.advisor, advice, target),
         "undo_links": undo_links,
         "can_save": can_save,
-        "asks_about_demand": demand_asked(call["words"]) is not None,
+        "asks_about_demand": find_asked_demand(call["words"]) is not None,
         **_advise_on_demand(call, advice),
     }
 
@@ -118,7 +118,7 @@ def _advise_on_demand(call: Call, advice: Advice) -> dict[str, Any]:
     packs = call.console.advisor.packs(question)
     try:
         demand_advice = advise(
-            reading_of_words(asked_demand.words, question),
+            read_description(asked_demand.words, question),
             asked_demand.demand,
             question,
             packs,

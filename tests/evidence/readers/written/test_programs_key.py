@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from supportable import deployment_from
-from supportable.ask.starter_file.writing import start_file
+from supportable.ask.starter_file.writing import write_starter_file
 from supportable.evidence.exported_values import values_from
 from supportable.evidence.output.facts_report import render, render_json
 from supportable.evidence.read import read_files
@@ -32,14 +32,14 @@ def described(deployment):
 
 def test_every_program_is_written_so_that_it_is_read_again():
     deployment = read(SERVER + LISTED)
-    for again in (deployment, deployment_from(values_from(deployment)), read(start_file(deployment, (), "a.yaml"))):
+    for again in (deployment, deployment_from(values_from(deployment)), read(write_starter_file(deployment, (), "a.yaml"))):
         assert described(again) == DESCRIBED
         assert again.values["workload.release"] == "sql-server-2022" and not any(phrase.is_unread for phrase in again.parsed_phrases)
 
 
 def test_a_starter_file_omits_installed_programs_without_dates():
     deployment = read(f"{SERVER}programs: [{{name: Acme 9, presence: installed}}, {{name: Tomcat 9, presence: installed}}]\n")
-    assert described(read(start_file(deployment, (), "a.yaml"))) == ["Tomcat 9 is installed"]
+    assert described(read(write_starter_file(deployment, (), "a.yaml"))) == ["Tomcat 9 is installed"]
 
 
 def test_the_facts_list_each_with_its_source():

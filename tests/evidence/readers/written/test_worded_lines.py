@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from supportable import Advisor, read_files
-from supportable.ask.starter_file.writing import start_file
+from supportable.ask.starter_file.writing import write_starter_file
 from supportable.case.packets.pseudonyms import names_of
 from supportable.case.packets.redaction import Redaction, redact_deployment
 from supportable.errors import DeploymentFileError
@@ -129,7 +129,7 @@ def test_the_printed_reply_settles_a_half_read_line(advisor, line):
 @pytest.mark.parametrize("line", HALF_READ)
 def test_a_doubt_survives_as_plain_values_and_in_a_written_file(advisor, line):
     advice = advisor.check(yaml.safe_load(DAG + line), as_of=DAY)
-    again = check(advisor, start_file(advice.judgement.deployment, [], "a.yaml"))
+    again = check(advisor, write_starter_file(advice.judgement.deployment, [], "a.yaml"))
     assert (advice.answer.status, again.answer.status) == ("open", "open")
 
 
