@@ -53,16 +53,16 @@ _MAJORITY_SHARE = 0.6
 """The share of bare versions that a product name must fit."""
 
 
-class Reading(NamedTuple):
+class NameStrategy(NamedTuple):
     """A way to get the name of some software from each row, and how well it works."""
 
     column: str
-    more: Mapping[str, str] = {}
+    options: Mapping[str, str] = {}
     """Further keys for the mapping. `with`: a column to append; `or`: a column to read where this one is empty;
     `exact`: a column to prefer where it names a release; `of`: the product whose bare versions this column holds."""
     unrecognised: tuple[tuple[str, int], ...] = ()
     """The texts that the table of names does not know, with their numbers of rows."""
-    releases: int = 0
+    release_rows: int = 0
     """The number of rows for which it yields a release."""
     minor: str | None = None
     """The column with the minor version, if `with` holds the major one."""
@@ -73,22 +73,24 @@ class Reading(NamedTuple):
 
     @property
     def columns(self) -> list[str]:
-        return [name for name in (self.column, self.more.get("or"), self.more.get("with"), self.more.get("exact"), self.minor) if name]
+        return [
+            name for name in (self.column, self.options.get("or"), self.options.get("with"), self.options.get("exact"), self.minor) if name
+        ]
 
     def text(self, row: Row) -> str | None:
         """Return the text that is read in a row.
 
-        >>> Reading("OS", {"with": "Major"}, minor="Minor").text({"OS": "RHEL", "Major": "8.0", "Minor": "6"})
+        >>> NameStrategy("OS", {"with": "Major"}, minor="Minor").text({"OS": "RHEL", "Major": "8.0", "Minor": "6"})
         'RHEL 8.6'
         """
-        name = row[self.column] or row.get(self.more.get("or", ""))
+        name = row[self.column] or row.get(self.options.get("or", ""))
         if not name:
             return None
-        version = row.get(self.more.get("with", "")) or ""
+        version = row.get(self.options.get("with", "")) or ""
         minor = row.get(self.minor or "")
         if version and minor:
             version = f"{without_point(version)}.{without_point(minor)}"
-        return with_subject(self.more.get("of"), f"{name} {version}".strip())
+        return with_subject(self.options.get("of"), f"{name} {version}".strip())
 
     def count_texts(self, rows: Sequence[Row]) -> Counter[str]:
         """Return the number of rows that have each text. Equal cells are put together once, since a scanner's list has many."""
@@ -100,16 +102,16 @@ class Reading(NamedTuple):
         return texts
 
 
-def best_readings(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> dict[str, Reading]:
+def choose_strategies(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> dict[str, NameStrategy]:
     """Return the best strategy for each role that has one. No column is used for two roles."""
-    strategies: dict[str, Reading] = {}
+    strategies: dict[str, NameStrategy] = {}
     for role in TABLES:
         strategy = _best_strategy(role, roles, rows, headers)
         if strategy is None:
             continue
         if role == "system":
             if roles.get("exact system"):
-                strategy = strategy._replace(more={**strategy.more, "exact": roles["exact system"][0]})
+                strategy = strategy._replace(options={**strategy.options, "exact": roles["exact system"][0]})
             strategy = _add_further_fields(strategy, rows)
         strategies[role] = strategy
         # The next roles choose among the remaining columns.
@@ -118,7 +120,7 @@ def best_readings(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], heade
     return strategies
 
 
-def _add_further_fields(strategy: Reading, rows: Sequence[Row]) -> Reading:
+def _add_further_fields(strategy: NameStrategy, rows: Sequence[Row]) -> NameStrategy:
     """Extend the strategy of operating systems to the kernels and applications among them."""
     texts = strategy.count_texts(rows).most_common(_TEXTS_TRIED)
     with_dash = (read_cell(text, OS_RELEASE, (OS_RELEASE, KERNEL)) for text, _ in texts if "-" in text)
@@ -130,9 +132,9 @@ def _add_further_fields(strategy: Reading, rows: Sequence[Row]) -> Reading:
     return strategy
 
 
-def extra_readings(
+def find_extra_strategies(
     profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], rows: Sequence[Row]
-) -> Iterator[tuple[str, Reading]]:
+) -> Iterator[tuple[str, NameStrategy]]:
     """Yield a role and a strategy for each of these unused columns in which a cell names a release."""
     unused = [profile.name for profile in profiles]
     headers = [*unused, *(name for names in roles.values() for name in names)]
@@ -155,7 +157,7 @@ def extra_readings(
                     strategy = _read_with_versions(role, profile, versions, rows)
                 elif any(is_numbered_name(text) and names_release(role, text) for text, _ in profile.values):
                     # Only the cells show it: one `MySQL 5.7` among other texts.
-                    strategy = Reading(profile.name)
+                    strategy = NameStrategy(profile.name)
             if strategy is not None:
                 yield role, strategy
                 break
@@ -166,7 +168,7 @@ def names_release(role: str, text: str, *, whole: bool = True) -> bool:
     return RELEASES[role] in facts_in(role, text, whole=whole)
 
 
-def _read_by_header(role: str, profile: ColumnProfile) -> Reading | None:
+def _read_by_header(role: str, profile: ColumnProfile) -> NameStrategy | None:
     """Return the strategy of bare versions below the name of their product, such as `2019` under `Exchange`."""
     subject = name_subject(profile.name)
     versions = [text for text, _ in profile.values if text[:1].isdigit()][:_VERSIONS_TRIED]
@@ -180,22 +182,22 @@ def _read_by_header(role: str, profile: ColumnProfile) -> Reading | None:
         may_be_counts = all(text.isdigit() for text in versions)
         if not may_be_counts:
             # `99.1` under `Exchange` is no count, so it must be reported although we know no such release.
-            return Reading(profile.name, {"of": subject})
+            return NameStrategy(profile.name, {"of": subject})
     elif subject.lower() in ("server", "servers"):
         return None  # `Server 2019` is a release, but this header is above names or counts.
     if any(names_release(role, with_subject(subject, text)) for text in versions):
-        return Reading(profile.name, {"of": subject})
+        return NameStrategy(profile.name, {"of": subject})
     return None
 
 
-def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[str], rows: Sequence[Row]) -> Reading | None:
+def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[str], rows: Sequence[Row]) -> NameStrategy | None:
     """Return the strategy that gives the most releases: of the column alone, or with a column of versions."""
 
-    def count_releases(strategy: Reading) -> int:
+    def count_releases(strategy: NameStrategy) -> int:
         return sum(count for _, count, meaning in _read_texts(role, strategy, rows) if RELEASES[role] in meaning)
 
-    alone = Reading(profile.name)
-    with_versions = [Reading(profile.name, {"with": name}) for name in versions]
+    alone = NameStrategy(profile.name)
+    with_versions = [NameStrategy(profile.name, {"with": name}) for name in versions]
     best = max([alone, *with_versions], key=count_releases)
     if role == "system":
         return best if count_releases(best) else None
@@ -204,7 +206,7 @@ def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[st
     return best._replace(unrecognised=_count_unrecognised(role, _read_texts(role, best, rows), {WORKLOAD_PRODUCT}))
 
 
-def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> Reading | None:
+def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> NameStrategy | None:
     """Return the strategy that yields the most releases, then names, then facts. A matching header doubles the first two."""
     matching_headers = roles_of(headers).get(role, ())
     # A text counts as recognised if it gives one of these fields.
@@ -224,12 +226,12 @@ def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence
         weight = 2 if has_matching_header else 1
         score = (weight * rows_with_release, weight * rows_recognised, fact_count)
         if score > best_score:
-            best = candidate._replace(unrecognised=_count_unrecognised(role, texts, main_fields), releases=rows_with_release)
+            best = candidate._replace(unrecognised=_count_unrecognised(role, texts, main_fields), release_rows=rows_with_release)
             best_score = score
-    has_release_rows = best is not None and best.releases > 0
+    has_release_rows = best is not None and best.release_rows > 0
     if role in WITH_RELEASES and not has_release_rows:
         # No column has names with releases, but one may have bare versions: `15.0` under `SQL Server Version`.
-        return max(_list_version_strategies(role, roles, rows, headers), key=lambda strategy: strategy.releases, default=best)
+        return max(_list_version_strategies(role, roles, rows, headers), key=lambda strategy: strategy.release_rows, default=best)
     return best
 
 
@@ -245,7 +247,7 @@ def _count_unrecognised(role: str, texts: Sequence[tuple[str, int, Meaning]], ma
     return tuple(unrecognised.most_common())
 
 
-def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str], rows: Sequence[Row]) -> Iterator[Reading]:
+def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str], rows: Sequence[Row]) -> Iterator[NameStrategy]:
     """Yield the strategies to try for a role. Of two with the same score, the earlier one wins."""
     columns = list(roles.get(role, ()))
     if role == "platform":
@@ -257,14 +259,14 @@ def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Seq
     if configured and any(map(is_numbered_name, reported_texts)):
         # Prefer the system that the guest reports; a powered-off machine has only its configured system.
         columns = reported
-        yield from (Reading(column, {"or": configured[0]}) for column in columns)
+        yield from (NameStrategy(column, {"or": configured[0]}) for column in columns)
     else:
-        yield from map(Reading, columns)
+        yield from map(NameStrategy, columns)
     # `RHEL` under `OS`, with `8.6` under `OS Version`.
     for column in columns:
         for version in roles.get(f"{role} version", ()):
             if version != column:
-                yield Reading(column, {"with": version})
+                yield NameStrategy(column, {"with": version})
     if role in WITH_RELEASES:
         yield from _list_major_and_minor_candidates(role, columns, roles, headers)
     if role == "platform":
@@ -272,12 +274,12 @@ def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Seq
         makers = roles.get("maker", ())
         models = [column for column in roles.get("hardware", ()) if column not in makers]
         for maker in makers:
-            yield from (Reading(maker, {"with": model}) for model in models)
+            yield from (NameStrategy(maker, {"with": model}) for model in models)
 
 
 def _list_major_and_minor_candidates(
     role: str, columns: Sequence[str], roles: Mapping[str, Sequence[str]], headers: Sequence[str]
-) -> Iterator[Reading]:
+) -> Iterator[NameStrategy]:
     """Yield the strategies of a name whose version stands in two columns: `RHEL`, `8` and `6` under `OS`, `OS Major` and `OS Minor`."""
     for major, minor in major_and_minor_columns(headers):
         subject = subject_of(major, "major") or ""
@@ -285,10 +287,10 @@ def _list_major_and_minor_candidates(
         for column in columns:
             belongs_to_column = is_version_of_role or (subject and spellings(column)[0].startswith(subject))
             if belongs_to_column and column not in (major, minor):
-                yield Reading(column, {"with": major}, minor=minor)
+                yield NameStrategy(column, {"with": major}, minor=minor)
 
 
-def _read_texts(role: str, strategy: Reading, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:
+def _read_texts(role: str, strategy: NameStrategy, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:
     """Return the most frequent texts of a strategy, each with its number of rows and its meaning."""
     texts = strategy.count_texts(rows).most_common(_TEXTS_TRIED)
     return [(text, count, facts_in(role, text)) for text, count in texts]
@@ -313,7 +315,7 @@ def major_and_minor_columns(headers: Sequence[str]) -> list[tuple[str, str]]:
 
 def _list_version_strategies(
     role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]
-) -> Iterator[Reading]:
+) -> Iterator[NameStrategy]:
     """Yield strategies of version columns whose product is identified by their header, another header or the exporting tool."""
     if not rows:
         return
@@ -329,7 +331,7 @@ def _list_version_strategies(
         if is_plain_version or column in roles.get(f"{role} version", ()):
             subjects += general_subjects
         for subject in filter(None, dict.fromkeys(subjects)):
-            if strategy := _keep_if_most_are_releases(role, Reading(column, {"of": subject}), rows):
+            if strategy := _keep_if_most_are_releases(role, NameStrategy(column, {"of": subject}), rows):
                 yield strategy
 
 
@@ -342,7 +344,7 @@ def _products_of_instances(roles: Mapping[str, Sequence[str]], rows: Sequence[Ro
     return [_find_product_name(text) for text in dict.fromkeys(texts) if text]
 
 
-def _keep_if_most_are_releases(role: str, strategy: Reading, rows: Sequence[Row]) -> Reading | None:
+def _keep_if_most_are_releases(role: str, strategy: NameStrategy, rows: Sequence[Row]) -> NameStrategy | None:
     """Return a strategy of bare versions with its release count, if most are fully recognised as releases of its product."""
     total = releases = 0
     for text, count, meaning in _read_texts(role, strategy, rows):
@@ -351,7 +353,7 @@ def _keep_if_most_are_releases(role: str, strategy: Reading, rows: Sequence[Row]
             releases += count
     if not total or releases < _MAJORITY_SHARE * total:
         return None
-    return strategy._replace(releases=releases)
+    return strategy._replace(release_rows=releases)
 
 
 def _find_product_name(header: str) -> str | None:
@@ -368,7 +370,7 @@ def possible_subjects(role: str, profile: ColumnProfile) -> list[str]:
     else:
         names = [name_of(WORKLOAD_PRODUCT, product) for product in field.family_names]
     rows = [{profile.name: text} for text, _ in profile.values if text[:1].isdigit()]
-    return [name for name in dict.fromkeys(names) if _keep_if_most_are_releases(role, Reading(profile.name, {"of": name}), rows)]
+    return [name for name in dict.fromkeys(names) if _keep_if_most_are_releases(role, NameStrategy(profile.name, {"of": name}), rows)]
 
 
 def has_release(text: str, *, whole: bool = False) -> bool:

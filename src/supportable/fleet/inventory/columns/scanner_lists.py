@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.key_columns import Row
-from supportable.fleet.inventory.columns.name_columns import Reading, names_release, version_columns
+from supportable.fleet.inventory.columns.name_columns import NameStrategy, names_release, version_columns
 
 _ROWS_PER_NAME_MIN = 1.1
 """With fewer rows for each name, a repeated one is an accident, such as a guest that has a replica."""
@@ -119,6 +119,6 @@ def _names_release(name: str, versions: Sequence[str], rows: Sequence[Row]) -> b
     """Whether a cell, alone or with its version, names the release of an application. A single word such as `sql2014` is a machine."""
     texts = [row[name] or "" for row in rows]
     if versions:
-        texts += [Reading(name, {"with": versions[0]}).text(row) or "" for row in rows]
+        texts += [NameStrategy(name, {"with": versions[0]}).text(row) or "" for row in rows]
     several_words = [text for text in dict.fromkeys(texts) if " " in text]
     return any(names_release("product", text) for text in several_words[:_NAMES_TRIED])

@@ -23,7 +23,7 @@ from supportable.files.yaml_text import key_text, quoted
 from supportable.fleet.inventory.columns.field_columns import ENOUGH, ColumnProfile, Proposal, try_field
 from supportable.fleet.inventory.columns.header_roles import header_words, is_about_other_thing, name_subject, roles_of, subject_of
 from supportable.fleet.inventory.columns.key_columns import Row
-from supportable.fleet.inventory.columns.name_columns import Reading
+from supportable.fleet.inventory.columns.name_columns import NameStrategy
 from supportable.fleet.inventory.columns.value_roles import TABLES, WITH_RELEASES, facts_in, owner_of, table_of
 from supportable.fleet.inventory.mapping.cell_values import has_releases, is_placeholder, truth_of
 from supportable.fleet.inventory.mapping.known_exports import expression
@@ -46,16 +46,16 @@ class Line(NamedTuple):
     comment: str = ""
 
 
-def lines_of_readings(strategies: Mapping[str, Reading], roles: Mapping[str, Sequence[str]], row_kind: str) -> dict[str, Line]:
+def lines_of_strategies(strategies: Mapping[str, NameStrategy], roles: Mapping[str, Sequence[str]], row_kind: str) -> dict[str, Line]:
     """Return the lines of the system, the cluster software, the application and the hypervisor."""
     lines = {}
     for role, strategy in strategies.items():
         table, unrecognised = TABLES[role], strategy.unrecognised
-        settings = {word: key_text(other) for word, other in strategy.more.items()}
+        settings = {word: key_text(other) for word, other in strategy.options.items()}
         if strategy.minor is not None:
             settings["with"] = f"[{settings['with']}, {key_text(strategy.minor)}]"
         options = "".join(f", {word}: {other}" for word, other in settings.items())
-        comment = f"read as releases of {strategy.more['of']}" if "of" in strategy.more else ""
+        comment = f"read as releases of {strategy.options['of']}" if "of" in strategy.options else ""
         if strategy.is_installed:
             options += ", installed: true"
             comment = "programs without end dates are only counted"
@@ -73,9 +73,9 @@ def lines_of_readings(strategies: Mapping[str, Reading], roles: Mapping[str, Seq
     return lines
 
 
-def line_of_extra(role: str, strategy: Reading, row_kind: str) -> Line:
+def line_of_extra(role: str, strategy: NameStrategy, row_kind: str) -> Line:
     """Return the line for a further column of systems or applications."""
-    options = "".join(f", {word}: {key_text(other)}" for word, other in strategy.more.items())
+    options = "".join(f", {word}: {key_text(other)}" for word, other in strategy.options.items())
     options += ", item: all" if row_kind == "deployment" and role == "system" else ""
     return Line(f"{{names: {TABLES[role]}{options}, extra: true}}", comment="only cells that name a release are read")
 
@@ -168,7 +168,10 @@ def _read_truths(column: str, rows: Sequence[Row]) -> dict[str, bool]:
 
 
 def with_attributes(
-    others: Mapping[str, Proposal], profiles: Sequence[ColumnProfile], strategies: Mapping[str, Reading], roles: Mapping[str, Sequence[str]]
+    others: Mapping[str, Proposal],
+    profiles: Sequence[ColumnProfile],
+    strategies: Mapping[str, NameStrategy],
+    roles: Mapping[str, Sequence[str]],
 ) -> dict[str, Proposal]:
     """Return `others`, the field proposed for each column, with those for service packs, updates and editions added.
 

@@ -18,7 +18,7 @@ from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, Proposal, proposal_of
 from supportable.fleet.inventory.columns.header_roles import spellings, tool_of
 from supportable.fleet.inventory.columns.key_columns import KeyProposal, Row, names_cluster, proposed_key
-from supportable.fleet.inventory.columns.name_columns import RELEASES, Reading, best_readings, extra_readings
+from supportable.fleet.inventory.columns.name_columns import RELEASES, NameStrategy, choose_strategies, find_extra_strategies
 from supportable.fleet.inventory.columns.value_roles import TABLES, facts_in, is_flag, roles_from_profiles, without_columns
 from supportable.fleet.inventory.mapping.cell_values import WHOLE_WITH_POINT
 from supportable.fleet.inventory.mapping.known_exports import expression
@@ -33,7 +33,7 @@ from supportable.fleet.inventory.proposal.column_lines import (
     lines_of_host_versions,
     lines_of_others,
     lines_of_presence,
-    lines_of_readings,
+    lines_of_strategies,
     with_attributes,
 )
 from supportable.fleet.inventory.proposal.purchase_columns import lines_of_purchases
@@ -55,7 +55,7 @@ class MappingDraft(NamedTuple):
     """The columns whose header is not the name of a field."""
     roles: dict[str, list[str]]
     """The columns that may have each role."""
-    readings: dict[str, Reading]
+    strategies: dict[str, NameStrategy]
     """The column that was chosen for `system`, `product`, `service` and `platform`, and how to read it."""
     others: Mapping[str, Proposal]
     """The field that a column may hold, judged by that column alone."""
@@ -93,11 +93,11 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[Row], *, hos
     """
     named_after_fields = [profile for profile in profiles if is_field_name(profile.name)]
     draft = _choose_layout([profile for profile in profiles if profile not in named_after_fields], rows)
-    key, roles, strategies, lines = draft.key, draft.roles, draft.readings, draft.lines
+    key, roles, strategies, lines = draft.key, draft.roles, draft.strategies, draft.lines
     # The columns that the layout has chosen, and those whose header is the name of a field.
     if key.machine:
         lines[key.machine] = Line("nodes.name")
-    lines.update(lines_of_readings(strategies, roles, key.rows))
+    lines.update(lines_of_strategies(strategies, roles, key.rows))
     lines.update(lines_of_fields(named_after_fields, key.rows))
     # Columns that are recognised one by one: yes or no, extended support, and then any other field.
     lines.update(lines_of_flags(roles, rows, key.rows, ask_software=not key.groups_machines and "service" not in strategies))
@@ -119,10 +119,10 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[Row], *, hos
         # The other columns of a hypervisor's export describe the hosts.
         of_guests = {name for role in (*RELEASES, "notes") for name in roles.get(role, ())}
         unused = [profile for profile in unused if profile.name in of_guests]
-    for role, strategy in extra_readings(unused, roles, rows):
-        if role == "product" and strategy.column in roles.get(role, ()) and "of" not in strategy.more:
+    for role, strategy in find_extra_strategies(unused, roles, rows):
+        if role == "product" and strategy.column in roles.get(role, ()) and "of" not in strategy.options:
             # All columns of applications are one list.
-            lines.update(lines_of_readings({role: strategy}, roles, key.rows))
+            lines.update(lines_of_strategies({role: strategy}, roles, key.rows))
         else:
             lines[strategy.column] = line_of_extra(role, strategy, key.rows)
         draft.taken.update(strategy.columns)
@@ -143,10 +143,10 @@ def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[Row]) -> Mappin
         if not profile.describes_programs and (proposal := proposal_of(profile)):
             proposals[profile.name] = proposal
     roles, others, has_node_columns = _detect_numbered_nodes(roles_from_profiles(profiles), proposals)
-    strategies = best_readings(roles, rows, headers)
+    strategies = choose_strategies(roles, rows, headers)
     if installed := _find_installed_column(profiles, roles):
         versions = roles.get("product version", ())[:1]
-        strategies["product"] = Reading(installed, {"with": versions[0]} if versions else {}, is_installed=True)
+        strategies["product"] = NameStrategy(installed, {"with": versions[0]} if versions else {}, is_installed=True)
     software_columns = {column for strategy in strategies.values() for column in strategy.columns}
 
     # The software was chosen first, because a `Cluster` with unrelated operating systems is no failover cluster, and so no key.
@@ -231,7 +231,7 @@ def _detect_numbered_nodes(
     return roles, others | unnumbered, False
 
 
-def _list_releases(role: str, strategies: Mapping[str, Reading], rows: Sequence[Row]) -> list[object]:
+def _list_releases(role: str, strategies: Mapping[str, NameStrategy], rows: Sequence[Row]) -> list[object]:
     """Return the release of the system, or of the product, that each row gives."""
     if role not in strategies:
         return [None] * len(rows)
@@ -242,7 +242,11 @@ def _list_releases(role: str, strategies: Mapping[str, Reading], rows: Sequence[
 
 
 def _choose_instance_columns(
-    key: KeyProposal, roles: Mapping[str, Sequence[str]], strategies: Mapping[str, Reading], rows: Sequence[Row], releases: Sequence[object]
+    key: KeyProposal,
+    roles: Mapping[str, Sequence[str]],
+    strategies: Mapping[str, NameStrategy],
+    rows: Sequence[Row],
+    releases: Sequence[object],
 ) -> list[str]:
     """Return the columns that distinguish instances: their name, or the product if one machine has several releases."""
     if key.machine is None or key.rows != "node" or "product" not in strategies:

@@ -93,14 +93,14 @@ def _unrecognised_by_table(lines: Iterable[Line]) -> dict[str, dict[str, tuple[s
 
 def _suggest_systems(draft: MappingDraft, rows: Sequence[Row]) -> dict[str, tuple[str, str]]:
     """Return an entry for `names`, with its reason, for each bare version of Windows and each hypervisor among the systems."""
-    if "system" not in draft.readings:
+    if "system" not in draft.strategies:
         return {}
-    texts = draft.readings["system"].count_texts(rows)
+    texts = draft.strategies["system"].count_texts(rows)
     servers = _guess_server_releases(text for text, _ in texts.most_common(NAMES_LISTED))
     suggestions = {text: (release, "no row names a desktop, so is this a server?") for text, release in servers.items()}
     if lists_guests(draft.headers):
         return suggestions
-    for text, _ in draft.readings["system"].unrecognised:
+    for text, _ in draft.strategies["system"].unrecognised:
         if host := read_host(text):
             pairs = ", ".join(f"{field}: {json.dumps(value)}" for field, value in host.items())
             suggestions[text] = (f"{{{pairs}}}", "a host")

@@ -23,7 +23,7 @@ from supportable.fleet.inventory.columns.header_roles import tool_of
 from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.name_columns import (
     RELEASES,
-    best_readings,
+    choose_strategies,
     major_and_minor_columns,
     names_release,
     version_columns,
@@ -155,8 +155,8 @@ def machines_with_releases(inventory: Inventory) -> tuple[int, int]:
         # A sheet of disks or network cards has several rows for a machine. Its instances and applications each count.
         columns = [column for role in ("machine", "instance", "product") for column in roles.get(role, ())]
         distinct_rows = list({tuple(row[column] for column in columns): row for row in rows}.values())
-    strategies = best_readings(roles, distinct_rows, [profile.name for profile in profiles])
-    return max((strategy.releases for strategy in strategies.values()), default=0), len(rows) - len(distinct_rows)
+    strategies = choose_strategies(roles, distinct_rows, [profile.name for profile in profiles])
+    return max((strategy.release_rows for strategy in strategies.values()), default=0), len(rows) - len(distinct_rows)
 
 
 def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]]) -> Sequence[Row]:

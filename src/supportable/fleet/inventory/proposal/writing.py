@@ -69,7 +69,7 @@ def proposed_mapping(
     if sheet is not None:
         text.append(f"sheet: {key_text(sheet)}")
     text += _layout_lines(draft, hosts[0] if hosts else None)
-    system = draft.readings.get("system")
+    system = draft.strategies.get("system")
     text += left_out_lines(draft.roles, draft.profiles, rows, system.column if system else None)
     text += _date_lines(draft.profiles, draft.lines)
     lacks_software = draft.key.groups_machines and _lacks_cluster_software(draft.profiles, draft.lines)
@@ -79,7 +79,7 @@ def proposed_mapping(
     without_cells = [*text, *_column_lines(draft.lines, draft.headers, hide_cell), *write_names_block(draft, rows, hide_cell)]
     show = choose_shown("\n".join(without_cells))
     text += _column_lines(draft.lines, draft.headers, show)
-    if not draft.spread and not any(reading.releases for reading in draft.readings.values()):
+    if not draft.spread and not any(reading.release_rows for reading in draft.strategies.values()):
         text += _release_offers(draft.free, draft.key.rows)
     text += write_names_block(draft, rows, show)
     if draft.free:
