@@ -17,7 +17,7 @@ FOUND = st.lists(st.builds(Liftable, st.integers(1, 9), st.integers(1, 30), WAYS
 
 def lifted(found: list[Liftable], done: set[Change]) -> int:
     """Return the number of deployments that have a plan whose changes are all in `done`."""
-    return sum(liftable.deployments for liftable in found if any(done.issuperset(way) for way in liftable.ways))
+    return sum(liftable.deployments for liftable in found if any(done.issuperset(way) for way in liftable.solutions))
 
 
 @settings(max_examples=60)

@@ -71,7 +71,7 @@ class ConfigurationPlan(NamedTuple):
     outcome: str
     status: str | None = None
     """The status before the plan."""
-    way: PlannedChanges | None = None
+    solution: PlannedChanges | None = None
     cost: int = 0
     proven: bool = False
     tasks: tuple[Task, ...] = ()
@@ -204,7 +204,7 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
     for_people = list_work(advice, summary)
     is_guest = any(task.is_on_hosts_of_guest for task in for_people)
     return without_steps._replace(
-        way=_collect_changes(solution),
+        solution=_collect_changes(solution),
         cost=solution.cost,
         tasks=list_tasks(advice, summary),
         for_people=for_people,

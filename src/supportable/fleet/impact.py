@@ -35,7 +35,7 @@ class Liftable(NamedTuple):
 
     deployments: int
     cost: int
-    ways: tuple[frozenset[Change], ...]
+    solutions: tuple[frozenset[Change], ...]
 
 
 class Round(NamedTuple):
@@ -61,12 +61,12 @@ def order_of(change: Change) -> tuple[str, str, str, str]:
 class _SystemGroup(NamedTuple):
     """Deployments with the same solutions and cost. Each solution (or *plan*) is a bit set of changes."""
 
-    ways: tuple[int, ...]
+    solutions: tuple[int, ...]
     deployments: int
     cost: int
 
     def is_lifted_by(self, chosen_bits: int) -> bool:
-        return any(solution & chosen_bits == solution for solution in self.ways)
+        return any(solution & chosen_bits == solution for solution in self.solutions)
 
 
 def _count_deployments(groups: Iterable[_SystemGroup]) -> int:
@@ -84,16 +84,16 @@ class ChangeRanker:
         counts: Counter[tuple[frozenset[frozenset[Change]], int]] = Counter()
         changes: set[Change] = set()
         for liftable in liftable_groups:
-            if liftable.ways:
-                counts[frozenset(liftable.ways), liftable.cost] += liftable.deployments
-                changes.update(*liftable.ways)
+            if liftable.solutions:
+                counts[frozenset(liftable.solutions), liftable.cost] += liftable.deployments
+                changes.update(*liftable.solutions)
         self.changes = sorted(changes, key=order_of)
         self._bits = {change: 1 << at for at, change in enumerate(self.changes)}
         self._groups = []
         for (ways, cost), count in counts.items():
             as_bits = tuple(sum(self._bits[change] for change in solution) for solution in ways)
             self._groups.append(_SystemGroup(as_bits, count, cost))
-        self._plans = sorted({solution for group in self._groups for solution in group.ways})
+        self._plans = sorted({solution for group in self._groups for solution in group.solutions})
 
     def lifted_by(self, chosen_bits: int) -> int:
         """Return how many deployments a set of changes lifts."""
@@ -141,7 +141,7 @@ class ChangeRanker:
         # The candidates are what each solution still lacks, with the number of deployments that lack exactly this.
         systems_by_missing_bits: Counter[int] = Counter()
         for group in not_lifted:
-            for solution in group.ways:
+            for solution in group.solutions:
                 systems_by_missing_bits[solution & ~chosen_bits] += group.deployments
         candidates = sorted(systems_by_missing_bits, key=lambda added_bits: (-systems_by_missing_bits[added_bits], added_bits))
         best_rank, best_addition = (0.0, 0.0, 0), 0

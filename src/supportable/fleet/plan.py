@@ -259,9 +259,9 @@ def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: S
         for column, names in row.items():
             if column.startswith("names|"):
                 item_names[column.removeprefix("names|")] = names or []
-        if plan.way is not None:
-            row.update(cost=plan.cost, changes=row_words(plan.way, item_names))
-        if plan.way is not None or plan.tasks:
+        if plan.solution is not None:
+            row.update(cost=plan.cost, changes=row_words(plan.solution, item_names))
+        if plan.solution is not None or plan.tasks:
             row["due"] = (plan.tasks[0].by or today) if plan.tasks else None
             row["steps"] = list(_describe_steps(plan, item_names.get(NODES, ())))
     return pyarrow.Table.from_pylist(records, ROWS)

@@ -162,7 +162,7 @@ def list_blockers(configurations: Sequence[Configuration]) -> tuple[Blocker, ...
 
 
 class _CountedPlan(NamedTuple):
-    way: PlannedChanges
+    solution: PlannedChanges
     deployments: int
 
 
@@ -172,9 +172,9 @@ def rank_changes(configurations: Sequence[Configuration], model: CostModel) -> t
     candidates = []
     for configuration in configurations:
         plan = configuration.plan
-        if plan.way is not None:
-            incomplete_plans.append(_CountedPlan(plan.way, configuration.deployments))
-            candidates.append(Liftable(configuration.deployments, plan.cost, (frozenset(plan.way.changes),)))
+        if plan.solution is not None:
+            incomplete_plans.append(_CountedPlan(plan.solution, configuration.deployments))
+            candidates.append(Liftable(configuration.deployments, plan.cost, (frozenset(plan.solution.changes),)))
     ranker = ChangeRanker(candidates)
 
     lifts = []
@@ -182,15 +182,15 @@ def rank_changes(configurations: Sequence[Configuration], model: CostModel) -> t
     for this_round in ranker.rounds():
         changes_made.update(this_round.changes)
         # A plan counts in the round that makes the last of its changes.
-        completed_plans = [entry for entry in incomplete_plans if changes_made.issuperset(entry.way.changes)]
-        incomplete_plans = [entry for entry in incomplete_plans if not changes_made.issuperset(entry.way.changes)]
+        completed_plans = [entry for entry in incomplete_plans if changes_made.issuperset(entry.solution.changes)]
+        incomplete_plans = [entry for entry in incomplete_plans if not changes_made.issuperset(entry.solution.changes)]
         reports = tuple(_report_change(change, completed_plans, model) for change in this_round.changes)
         lifts.append(Lift(this_round, reports))
     return tuple(lifts), tuple(ChangeSet(*entry) for entry in ranker.alone())
 
 
 def _report_change(change: Change, completed_plans: Sequence[_CountedPlan], model: CostModel) -> ChangeReport:
-    plans = [plan for plan in completed_plans if change in plan.way.changes]
+    plans = [plan for plan in completed_plans if change in plan.solution.changes]
     move = model.moves.get(change.field)
     is_check = change.kind == "look" and change.field not in LISTINGS
     expected_values = _count_expected_values(change, plans) if is_check else ()

@@ -10,7 +10,7 @@ from arrow_tables import table_of
 from fleet_samples import a_fleet, a_pack, for_samples
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.issuers import IssuerJudge
-from supportable.fleet.engines.patterns import describe_slots, item_names
+from supportable.fleet.engines.patterns import describe_deciding_facts, item_names
 from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.judge import judge
 from supportable.verdict.undecided import make_deciding_search
@@ -56,7 +56,7 @@ def test_rows_of_one_pattern_are_decided_by_the_same_facts(pack, fleet):
             called = item_names(row, judging.undecided.listings)
             own = [field if item is None else f"{field} of {item}" for field, item in verdict.deciding.fact_refs]
             # What takes too long to search for a fleet is left out.
-            assert number not in found or describe_slots(found[number], called) == own
+            assert number not in found or describe_deciding_facts(found[number], called) == own
     assert set(found) <= set(numbers.tolist())
 
 

@@ -21,7 +21,7 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
-from supportable.fleet.engines.patterns import DECIDED, NOT_STORED, Slots, UndecidedPatterns, describe_slots, item_names
+from supportable.fleet.engines.patterns import DECIDED, NOT_STORED, DecidingFacts, UndecidedPatterns, describe_deciding_facts, item_names
 from supportable.fleet.engines.snapshots import (
     STATES,
     MomentTables,
@@ -144,7 +144,7 @@ class IssuerJudge:
             name_columns[f"names|{listing}"] = pa.array(names, _TEXTS)
         return name_columns
 
-    def with_deciding_facts(self, rows: Any, decided_by: Mapping[int, Slots]) -> Any:
+    def with_deciding_facts(self, rows: Any, decided_by: Mapping[int, DecidingFacts]) -> Any:
         """Add the `deciding` column to rows from `judge_batch`: empty for a decided row, NULL if no search was made."""
         numbers = rows.column("pattern").to_numpy()
         # `places` has each row's index in `deciding`: 0 if no search was made, 1 if it is decided, or an entry of its own.
@@ -153,7 +153,7 @@ class IssuerJudge:
         for row_index in np.flatnonzero(np.isin(numbers, list(decided_by))).tolist():
             names_by_listing = {name: rows.column(f"names|{name}")[row_index].as_py() or [] for name in self.undecided.listings}
             places[row_index] = len(deciding)
-            deciding.append(describe_slots(decided_by[int(numbers[row_index])], names_by_listing))
+            deciding.append(describe_deciding_facts(decided_by[int(numbers[row_index])], names_by_listing))
         kept = rows.select([name for name in ROWS.names if name != "deciding"])
         return kept.append_column(ROWS.field("deciding"), pa.array(deciding, _TEXTS).take(places)).cast(ROWS)
 

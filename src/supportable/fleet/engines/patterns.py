@@ -49,7 +49,7 @@ TESTS_AT_MOST = 1_000
 DECIDED, NOT_STORED = -1, -2
 """Stand in for the pattern number of a row that needs no pattern, and of an undecided row whose pattern was not stored."""
 
-Slots = tuple[tuple[str, int | str | None], ...]
+DecidingFacts = tuple[tuple[str, int | str | None], ...]
 """Facts that decide a pattern: each a field and its item's index in the row, or the item's name if it is not in the row."""
 
 
@@ -288,7 +288,7 @@ class UndecidedPatterns:
         deployment = deployment_of_row(row_at(self._examples, number))
         return make_deciding_search(deployment, self.packs, remainders).decides_alone(field)
 
-    def search(self, at_most: int) -> dict[int, Slots]:
+    def search(self, at_most: int) -> dict[int, DecidingFacts]:
         """Find deciding facts for the `at_most` most frequent patterns; each can take a few tenths of a second."""
         patterns = list(self.numbers)
         # Break ties by pattern, so that the choice does not depend on row order.
@@ -297,7 +297,7 @@ class UndecidedPatterns:
         facts_by_pattern = {number: self._find_deciding_facts(number, remainders) for number in most_frequent}
         return {number: fact_refs for number, fact_refs in facts_by_pattern.items() if fact_refs is not None}
 
-    def _find_deciding_facts(self, number: int, remainders: UndecidedCache) -> Slots | None:
+    def _find_deciding_facts(self, number: int, remainders: UndecidedCache) -> DecidingFacts | None:
         """Return the facts that decide one pattern, or `None` if the search takes too long."""
         row = row_at(self._examples, number)
         names_by_listing = item_names(row, self.listings)
@@ -326,10 +326,10 @@ def item_names(row: Mapping[str, Any], listings: Sequence[str]) -> dict[str, lis
     return names
 
 
-def describe_slots(fact_refs: Slots, names_by_listing: Mapping[str, Sequence[str]]) -> list[str]:
+def describe_deciding_facts(fact_refs: DecidingFacts, names_by_listing: Mapping[str, Sequence[str]]) -> list[str]:
     """Format deciding facts for display. `names_by_listing` has a row's item names for each listing.
 
-    >>> describe_slots((("cluster.fencing_enabled", None), ("nodes.virtual", 1)), {"nodes": ["db1", "db2"]})
+    >>> describe_deciding_facts((("cluster.fencing_enabled", None), ("nodes.virtual", 1)), {"nodes": ["db1", "db2"]})
     ['cluster.fencing_enabled', 'nodes.virtual of db2']
     """
     described = []
