@@ -68,7 +68,7 @@ FORMATS = {
         ["reference/cost-model.md"],
         {*parse_cost_model._TOP_KEYS, *parse_cost_model._RULE_KEYS, *parse_cost_model._WORK_KEYS, *CHANGE},
     ),
-    "inventory mapping": (["fleets/mappings.md"], {*parse_mapping._TOP, *COLUMN_KEYS}),
+    "inventory mapping": (["fleets/mappings.md"], {*parse_mapping._TOP_KEYS, *COLUMN_KEYS}),
     "lab file": (["cases/reproduction.md"], {*lab_file._TOP_LEVEL_KEYS, *lab_file.GOAL_KEYS, *lab_file._ENVIRONMENT_KEYS}),
     "waivers": (["reference/waivers.md"], set(waiver_file._KEYS)),
 }

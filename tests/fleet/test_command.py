@@ -21,7 +21,7 @@ from supportable.facts.deployment import derive
 from supportable.facts.truth import FALSE
 from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.mapping.load import load_mapping
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.judging import FleetQuestion, check_fleet
 from supportable.fleet.rows import KEY, deployment_of_row
 from supportable.policy.engine.compile import CODE_UNKNOWN
@@ -53,7 +53,7 @@ def test_every_deployment_matches_the_reference_evaluator(inventory, documents, 
     searched, searches = 0, Searches()
 
     with open_inventory(str(table)) as opened:
-        plain = [row for batch in Fleet(opened, load_mapping(mapping)) for row in batch.to_pylist()]
+        plain = [row for batch in MappedFleet(opened, load_mapping(mapping)) for row in batch.to_pylist()]
 
     assert len(plain) == 300
     assert len(rows) == 300 * len(counted)

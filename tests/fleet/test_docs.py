@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from supportable.fleet.inventory.formats.opening import SUFFIXES
-from supportable.fleet.inventory.mapping.load import load_names, read_mapping
-from supportable.fleet.inventory.mapping.parse import _TOP, ROWS
+from supportable.fleet.inventory.mapping.load import load_name_tables, read_mapping
+from supportable.fleet.inventory.mapping.parse import _TOP_KEYS, ROW_KINDS
 from supportable.fleet.inventory.mapping.parse_columns import COLUMN_KEYS
 from supportable.fleet.inventory.mapping.parse_layout import ENCODINGS
 
@@ -28,7 +28,7 @@ def test_the_documented_mapping_is_valid():
 
 def test_the_page_names_every_key_table_and_kind_of_file():
     """The pages mention every mapping key and every supported file type."""
-    words = [*_TOP, *COLUMN_KEYS, *ROWS, *ENCODINGS, *load_names(), *SUFFIXES, "despite-lost-rows"]
+    words = [*_TOP_KEYS, *COLUMN_KEYS, *ROW_KINDS, *ENCODINGS, *load_name_tables(), *SUFFIXES, "despite-lost-rows"]
 
     assert [word for word in words if f"`{word}`" not in PAGE] == []
 

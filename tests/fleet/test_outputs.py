@@ -675,13 +675,13 @@ def test_a_table_created_meanwhile_is_not_touched(kind, output, server):
 def test_the_output_can_be_in_the_inventorys_database(kind, output, server):
     """The inventory may be another table of the same database, if it is closed before the output ends."""
     from supportable.fleet.inventory.formats.opening import open_inventory
-    from supportable.fleet.inventory.report import Tally
+    from supportable.fleet.inventory.report import InventoryTally
 
     place = output(kind)
     run(kind, place, server, "CREATE TABLE theirs (word text)")
     run(kind, place, server, "INSERT INTO theirs VALUES ('kept')")
     with open_output(place, SCHEMA) as opened, open_inventory(place.replace("#out", "#theirs")) as inventory:
-        for batch in inventory.batches(["word"], {}, Tally()):
+        for batch in inventory.batches(["word"], {}, InventoryTally()):
             assert batch.columns.to_pylist() == [{"word": "kept"}]
         opened.write(rows_of(3))
 

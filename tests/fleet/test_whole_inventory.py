@@ -23,7 +23,7 @@ from supportable.evidence.readers.reader import UnopenedFile
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.formats.opening import open_inventory
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.mentioned_releases import search_cell
 
 DAY = "2027-01-04"
@@ -307,7 +307,7 @@ def read_json(path, document, indent):
     try:
         with open_inventory(str(path)) as inventory:
             columns = [name for name, kind in inventory.columns().items() if kind == "text"]
-            rows = [row for raw in inventory.batches(columns, {}, Tally()) for row in raw.columns.to_pylist()]
+            rows = [row for raw in inventory.batches(columns, {}, InventoryTally()) for row in raw.columns.to_pylist()]
             return inventory.columns(), rows, inventory.pages
     except InventoryError as error:
         return str(error)

@@ -15,8 +15,8 @@ from supportable.facts.field_names import OS_RELEASE, SERVICE, TOPOLOGY, WORKLOA
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.fleet.inventory.doubts import with_doubts
-from supportable.fleet.inventory.normalise import Fleet
-from supportable.fleet.inventory.proposing import NO_MAPPING, mapping_for, open_unmapped
+from supportable.fleet.inventory.normalise import MappedFleet
+from supportable.fleet.inventory.proposing import NO_MAPPING, load_or_propose_mapping, open_unmapped
 from supportable.fleet.row_answers import RowAnswerer
 from supportable.upgrades.releases import is_later
 from variants import Values, Variant, is_valid, spell_out, systems, text_of
@@ -94,7 +94,7 @@ def write_inventory(mixes: Iterable[Mix], path: Path) -> Path:
 def answer_inventory(path: Path, day: str) -> dict[str, Answer]:
     """Return the answer for each system of an inventory, read with the proposed mapping."""
     with open_unmapped(str(path)) as inventory:
-        batches = with_doubts(Fleet(inventory, mapping_for(str(path), NO_MAPPING)))
+        batches = with_doubts(MappedFleet(inventory, load_or_propose_mapping(str(path), NO_MAPPING)))
         rows = [row for batch in batches for row in batch.to_pylist()]
     return dict(zip((row["key"] for row in rows), _make_answerer(day).answers(rows), strict=True))
 

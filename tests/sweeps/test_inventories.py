@@ -203,7 +203,7 @@ def read_facts(path):
     systems = {}
     for row in rows:
         facts = {name: value for name, value in row.items() if not name.endswith("|label")}
-        systems[row["key"]] = (facts, fleet.tally.disputed.get(row["key"]))
+        systems[row["key"]] = (facts, fleet.tally.marks_by_key.get(row["key"]))
     return systems
 
 

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from supportable.fleet.engines.answers import AnswerCollector, answer_schema
 from supportable.fleet.inventory.formats.workspace import require_libraries
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet
 from supportable.fleet.output.outputs import Output, is_workbook, open_output
 
@@ -22,7 +22,7 @@ class AnswerWriter(NamedTuple):
     """Takes the answers, and whether a part of the inventory was left out."""
     passing: Callable[[Iterable[Any]], Iterable[Any]] = iter
     """Yields the fleet's batches of rows unchanged. On the way, a workbook notes the machines and labels of each system."""
-    add_environments: Callable[[Fleet | NormalFleet], None] = lambda _fleet: None
+    add_environments: Callable[[MappedFleet | NormalFleet], None] = lambda _fleet: None
 
 
 @contextmanager

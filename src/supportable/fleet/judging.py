@@ -36,9 +36,9 @@ from supportable.fleet.inventory.doubts import rows_in_effect, schema_with_doubt
 from supportable.fleet.inventory.formats.opening import open_mapped
 from supportable.fleet.inventory.formats.workspace import require_libraries
 from supportable.fleet.inventory.mapping.model import InventoryMapping
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
-from supportable.fleet.inventory.proposing import NO_MAPPING, mapping_for, open_unmapped
+from supportable.fleet.inventory.proposing import NO_MAPPING, load_or_propose_mapping, open_unmapped
 from supportable.fleet.inventory.report import InventoryReport
 from supportable.fleet.inventory.rows.normal_form import NormalFleet, is_normalised
 from supportable.fleet.left_out import write_left_out
@@ -107,7 +107,7 @@ class FleetQuestion(NamedTuple):
     def load_mapping(self) -> InventoryMapping:
         """Load or propose the mapping, after the vocabularies of the packs, whose fields and values it may use."""
         load_vocabularies(self.packs)
-        return mapping_for(self.inventory, self.mapping)._replace(pseudonym_key=self.pseudonym_key)
+        return load_or_propose_mapping(self.inventory, self.mapping)._replace(pseudonym_key=self.pseudonym_key)
 
     @property
     def is_normalised(self) -> bool:
@@ -192,7 +192,12 @@ def check_fleet(
 
 
 def _start_levels(
-    question: FleetQuestion, packs: Sequence[Compiled], fleet: Fleet | NormalFleet, engine: EngineMaker, writer: Output | None, folder: Path
+    question: FleetQuestion,
+    packs: Sequence[Compiled],
+    fleet: MappedFleet | NormalFleet,
+    engine: EngineMaker,
+    writer: Output | None,
+    folder: Path,
 ) -> LevelCounter:
     from supportable.fleet.engines.derived import possible_topics
 
@@ -211,7 +216,7 @@ def _start_levels(
 
 
 def _count_rows(
-    fleet: Fleet | NormalFleet,
+    fleet: MappedFleet | NormalFleet,
     batches: Iterable[Any],
     levels: LevelCounter,
     collector: AnswerCollector | None,
@@ -221,7 +226,7 @@ def _count_rows(
     from supportable.fleet.engines.derived import with_derived
 
     # This set grows as the rows are read. A normalised file has no statuses.
-    retired_keys = fleet.retired_rows.keys if isinstance(fleet, Fleet) else set()
+    retired_keys = fleet.retired_rows.keys if isinstance(fleet, MappedFleet) else set()
     rows_read = 0
     for stated_batch in batches:
         batch = with_derived(stated_batch)
@@ -234,7 +239,7 @@ def _count_rows(
 
 
 @contextmanager
-def opened_fleet(question: FleetQuestion) -> Iterator[tuple[Fleet | NormalFleet, Path]]:
+def opened_fleet(question: FleetQuestion) -> Iterator[tuple[MappedFleet | NormalFleet, Path]]:
     """Open the inventory, through its mapping unless it is normalised, together with a temporary folder."""
     if question.is_normalised:
         require_libraries()
@@ -247,7 +252,7 @@ def opened_fleet(question: FleetQuestion) -> Iterator[tuple[Fleet | NormalFleet,
         return
     mapping = question.load_mapping()
     with open_mapped(question.inventory, mapping) as inventory:
-        yield Fleet(inventory, mapping), inventory.workspace.folder
+        yield MappedFleet(inventory, mapping), inventory.workspace.folder
 
 
 def topics_of_fleet(question: FleetQuestion) -> list[str]:
@@ -259,11 +264,11 @@ def topics_of_fleet(question: FleetQuestion) -> list[str]:
     return possible_topics(NormalFleet(question.inventory).schema)
 
 
-def list_topics(fleet: Fleet | NormalFleet) -> list[str]:
+def list_topics(fleet: MappedFleet | NormalFleet) -> list[str]:
     """Return the possible topics of an inventory that is open already, without proposing its mapping again."""
     from supportable.fleet.engines.derived import possible_topics
 
-    return fleet.mapping.possible_topics if isinstance(fleet, Fleet) else possible_topics(fleet.schema)
+    return fleet.mapping.possible_topics if isinstance(fleet, MappedFleet) else possible_topics(fleet.schema)
 
 
 def normalise(question: FleetQuestion, output: Path) -> InventoryReport:
@@ -386,7 +391,7 @@ def _levels_output(output: str | Path | None) -> Iterator[Output | None]:
         yield table_output
 
 
-def refuse_to_overwrite_inventory(fleet: Fleet | NormalFleet, output: str | Path | None) -> None:
+def refuse_to_overwrite_inventory(fleet: MappedFleet | NormalFleet, output: str | Path | None) -> None:
     """Raise `UsageError` if the output would overwrite a file of the inventory."""
     if output is None or not Path(output).exists():
         return

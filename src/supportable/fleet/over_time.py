@@ -30,8 +30,8 @@ from supportable.fleet.forecast_findings import with_findings
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.formats.opening import open_mapped
 from supportable.fleet.inventory.lazy_libraries import numpy
-from supportable.fleet.inventory.normalise import Fleet
-from supportable.fleet.inventory.proposing import mapping_for
+from supportable.fleet.inventory.normalise import MappedFleet
+from supportable.fleet.inventory.proposing import load_or_propose_mapping
 from supportable.fleet.judging import FleetQuestion, Progress, answering_for
 from supportable.fleet.known_fields import lost_between
 from supportable.fleet.level_changes import add_shares, count_levels, find_level_changes, rank_reasons
@@ -75,7 +75,7 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
     end_counter = EndOfSupportCounter(compiled, question.as_of, question.known)
     collector = answering_for(question, compiled, list_each=False)
     with open_mapped(question.inventory, mapping) as inventory:
-        fleet = Fleet(inventory, mapping)
+        fleet = MappedFleet(inventory, mapping)
         observers: list[BatchObserver] = [end_counter] if collector is None else [end_counter, collector]
         patterns = collect_patterns(tables, rows_in_effect(fleet, question.as_of), on_progress, observers)
         forecasts = tuple(_forecast_levels(issuer, tables[issuer], days[issuer], patterns[issuer]) for issuer in issuers)
@@ -86,7 +86,7 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
         return FleetForecast(
             where=question.inventory,
             report=fleet.report(),
-            issuers=with_findings(forecasts, issuers, rows_in_effect(Fleet(inventory, mapping), question.as_of), question.known),
+            issuers=with_findings(forecasts, issuers, rows_in_effect(MappedFleet(inventory, mapping), question.as_of), question.known),
             says=_clause_texts(issuers.values(), reasons),
             first=question.as_of,
             until=until,
@@ -181,7 +181,7 @@ def diff_fleets(
     all_packs = load_all_packs(before.packs, ())
     chosen_before, description_before = _choose_packs(all_packs, named_before, before.documents)
     chosen_after, description_after = _choose_packs(all_packs, named_after, after.documents)
-    mapping_before, mapping_after = (mapping_for(side.inventory, side.mapping) for side in (before, after))
+    mapping_before, mapping_after = (load_or_propose_mapping(side.inventory, side.mapping) for side in (before, after))
     topics = {*mapping_before.possible_topics, *mapping_after.possible_topics}
     packs_before = [with_topics(pack, topics) for pack in chosen_before]
     packs_after = [with_topics(pack, topics) for pack in chosen_after]
@@ -254,10 +254,10 @@ def _diff_tables(issuer: str, policies: Sequence[tuple[Sequence[Pack], str]], da
 
 
 @contextmanager
-def _open_side(side: FleetQuestion) -> Iterator[Fleet]:
-    mapping = mapping_for(side.inventory, side.mapping)
+def _open_side(side: FleetQuestion) -> Iterator[MappedFleet]:
+    mapping = load_or_propose_mapping(side.inventory, side.mapping)
     with open_mapped(side.inventory, mapping) as inventory:
-        yield Fleet(inventory, mapping)
+        yield MappedFleet(inventory, mapping)
 
 
 def _pair_patterns_of_two(

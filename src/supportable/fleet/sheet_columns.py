@@ -10,10 +10,10 @@ from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 from supportable.facts.field_names import NODES
-from supportable.fleet.inventory.columns.header_roles import roles_of
+from supportable.fleet.inventory.columns.header_roles import guess_roles
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet
 from supportable.fleet.rows import KEY, LABEL_SUFFIX
 from supportable.fleet.statement import ListedSystem
@@ -41,7 +41,7 @@ class NameCollector:
             self._take(batch)
             yield batch
 
-    def add_environments(self, fleet: Fleet | NormalFleet) -> None:
+    def add_environments(self, fleet: MappedFleet | NormalFleet) -> None:
         """Add the inventory's column of environments as a label, if the mapping has no labels. Call this after the last batch.
 
         It takes a second pass over the inventory: in the first, the only label would have counted as the owner.
@@ -49,12 +49,12 @@ class NameCollector:
         if isinstance(fleet, NormalFleet):
             return
         mapping = fleet.mapping
-        columns = [name for name in roles_of(list(fleet.inventory.columns())).get("environment", ()) if name not in mapping.ignored]
+        columns = [name for name in guess_roles(list(fleet.inventory.columns())).get("environment", ()) if name not in mapping.ignored]
         if mapping.labels or not columns:
             return
         column = columns[0]
         environments: dict[str, str] = {}
-        for batch in Fleet(fleet.inventory, mapping._replace(labels=((column, column),), owner=None)):
+        for batch in MappedFleet(fleet.inventory, mapping._replace(labels=((column, column),), owner=None)):
             environments.update(zip(batch.column(KEY).to_pylist(), _list_texts(batch.column(column + LABEL_SUFFIX)), strict=True))
         self.labels = [column]
         self.systems = [names._replace(labels=[environments.get(key, "")]) for key, names in zip(self._keys, self.systems, strict=True)]
@@ -68,7 +68,7 @@ class NameCollector:
         all_labels = [name.removesuffix(LABEL_SUFFIX) for name in batch.schema.names if name.endswith(LABEL_SUFFIX)]
         without_owner = all_labels[1:]
         # A workbook is passed on to other people, so it gets neither free-text notes nor secrets.
-        notes = roles_of(without_owner).get("notes", ())
+        notes = guess_roles(without_owner).get("notes", ())
         without_notes = [label for label in without_owner if label not in notes]
         self.labels = [label for label in without_notes if not is_secret_column(label)]
         columns = [_list_texts(batch.column(label + LABEL_SUFFIX)) for label in self.labels]

@@ -19,24 +19,24 @@ from supportable.facts.versions import version_key
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import WHOLE_WITH_POINT
 from supportable.fleet.inventory.mapping.model import Column, is_name_of_item
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 
-UNKNOWN, IS_ABSENT, VALUES_FROM = 0, 1, 2
+UNKNOWN, IS_ABSENT, FIRST_VALUE_CODE = 0, 1, 2
 _INTEGERS_BELOW = 10**12
 """Twelve digits, as `facts/fields.py` reads them."""
 
 
-class Cells(NamedTuple):
+class FieldCells(NamedTuple):
     """One field for all rows: `codes` (numpy integers), or `texts` (Arrow, NULL if unknown) with an `absent` mask."""
 
     codes: Any = None
     texts: Any = None
     absent: Any = None
 
-    def take(self, positions: Any) -> Cells:
+    def take(self, positions: Any) -> FieldCells:
         if self.codes is not None:
-            return Cells(self.codes[positions])
-        return Cells(None, self.texts.take(positions), None if self.absent is None else self.absent[positions])
+            return FieldCells(self.codes[positions])
+        return FieldCells(None, self.texts.take(positions), None if self.absent is None else self.absent[positions])
 
     @property
     def is_absent(self) -> Any:
@@ -46,12 +46,14 @@ class Cells(NamedTuple):
         return numpy.zeros(len(self.texts), bool) if self.absent is None else self.absent
 
 
-def unknown_cells(field: str, rows: int) -> Cells:
+def unknown_cells(field: str, rows: int) -> FieldCells:
     """Return cells that say nothing about a field."""
-    return Cells(texts=pyarrow.nulls(rows, pyarrow.string())) if stored_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
+    return (
+        FieldCells(texts=pyarrow.nulls(rows, pyarrow.string())) if is_stored_as_text(field) else FieldCells(numpy.zeros(rows, numpy.int64))
+    )
 
 
-def stored_as_text(field: str) -> bool:
+def is_stored_as_text(field: str) -> bool:
     """Whether a field is stored as text because it has too many distinct values for stable codes."""
     return is_name_of_item(field) or field not in FIELDS or FIELDS[field].kind in ("text", "version")
 
@@ -62,16 +64,16 @@ class FieldCoder:
     def __init__(self, field: str) -> None:
         self.kind = FIELDS[field].kind
         self.values: list[Value] = list(FIELDS[field].values) or ([False, True] if self.kind == "boolean" else [])
-        self._codes = {value: number for number, value in enumerate(self.values, VALUES_FROM)}
+        self._codes = {value: number for number, value in enumerate(self.values, FIRST_VALUE_CODE)}
 
     def code(self, value: Value | Absence) -> int:
         if isinstance(value, Absence):
             return IS_ABSENT
         if self.kind == "integer":
-            return int(value) + VALUES_FROM
+            return int(value) + FIRST_VALUE_CODE
         number = self._codes.get(value)
         if number is None:
-            number = self._codes[value] = len(self.values) + VALUES_FROM
+            number = self._codes[value] = len(self.values) + FIRST_VALUE_CODE
             self.values.append(value)
         return number
 
@@ -85,7 +87,7 @@ class FieldCoder:
 
 def _list_positions(codes: Any) -> Any:
     """Return the position of each code among the values, or NULL if it is unknown or absent."""
-    return pyarrow.array(codes - VALUES_FROM, pyarrow.int64(), mask=codes < VALUES_FROM)
+    return pyarrow.array(codes - FIRST_VALUE_CODE, pyarrow.int64(), mask=codes < FIRST_VALUE_CODE)
 
 
 def text_column(array: Any) -> Any:
@@ -93,7 +95,7 @@ def text_column(array: Any) -> Any:
     if pyarrow.types.is_dictionary(array.type):
         array = array.dictionary_decode()
     if pyarrow.types.is_floating(array.type):
-        array = pyarrow.array(distinct_texts(array), pyarrow.string())
+        array = pyarrow.array(format_as_texts(array), pyarrow.string())
     texts = pc.utf8_trim_whitespace(array.cast(pyarrow.string()))
     return pc.if_else(pc.equal(texts, ""), None, texts)
 
@@ -116,13 +118,13 @@ def is_text(arrow_type: Any) -> bool:
     return arrow_type in (pyarrow.string(), pyarrow.large_string())
 
 
-def concatenated(array: Any, beside: Any, separator: str = " ") -> Any:
+def join_columns(array: Any, beside: Any, separator: str = " ") -> Any:
     """Concatenate two columns, because many exports keep `Linux Red Hat` and `8.10` apart. NULL where the first is empty."""
     first, second = text_column(array), text_column(beside)
     return pc.coalesce(pc.binary_join_element_wise(first, second, separator), first)
 
 
-def texts_or(array: Any, other: Any) -> Any:
+def texts_with_fallback(array: Any, other: Any) -> Any:
     """Return the text of a column, falling back to another where it is empty."""
     return pc.coalesce(text_column(array), text_column(other))
 
@@ -131,21 +133,21 @@ def list_texts(column: Column, table: Any) -> Any:
     """Return the cells of a column, completed by the columns in its `or` and `with`."""
     array = table.column(column.name)
     if column.fallback_column is not None:
-        array = texts_or(array, table.column(column.fallback_column))
+        array = texts_with_fallback(array, table.column(column.fallback_column))
     if column.version_column is None:
         return array
     versions = table.column(column.version_column)
     if column.minor_column is not None:
         parts = map(text_column, (versions, table.column(column.minor_column)))
         major, minor = (pc.replace_substring_regex(part, WHOLE_WITH_POINT.pattern, r"\1") for part in parts)  # `8.0` is `8`.
-        versions = concatenated(major, minor, ".")
-    return concatenated(array, versions)
+        versions = join_columns(major, minor, ".")
+    return join_columns(array, versions)
 
 
-def non_empty(array: Any) -> Any:
+def mask_filled(array: Any) -> Any:
     """Return a numpy mask of the cells that contain more than white space."""
     if pyarrow.types.is_dictionary(array.type):
-        is_filled = pyarrow.array(non_empty(array.dictionary)).take(array.indices)
+        is_filled = pyarrow.array(mask_filled(array.dictionary)).take(array.indices)
     elif is_text(array.type):
         is_filled = pc.not_equal(pc.utf8_trim_whitespace(array), "")
     else:
@@ -155,7 +157,7 @@ def non_empty(array: Any) -> Any:
 
 def any_filled(table: Any, names: Iterable[str]) -> Any:
     """Return a numpy mask of the rows in which any of these columns is filled."""
-    return numpy.logical_or.reduce([numpy.zeros(table.num_rows, bool), *(non_empty(table.column(name)) for name in names)])
+    return numpy.logical_or.reduce([numpy.zeros(table.num_rows, bool), *(mask_filled(table.column(name)) for name in names)])
 
 
 def is_among(texts: Any, words: Iterable[str]) -> Any:
@@ -172,13 +174,13 @@ def count_texts(texts: Any) -> dict[str, int]:
 def map_texts(texts: Any, function: Callable[[str], object], arrow_type: str = "string") -> Any:
     """Return a function's result for each cell, as an Arrow array of the type `arrow_type`. Each distinct text is read once; NULL stays."""
     encoded = encoded_column(texts)
-    return pyarrow.array(map(function, distinct_texts(encoded.dictionary)), arrow_type).take(encoded.indices)
+    return pyarrow.array(map(function, format_as_texts(encoded.dictionary)), arrow_type).take(encoded.indices)
 
 
 def rows_by_text(array: Any, is_wanted: Callable[[str], object] = bool) -> Iterator[tuple[str, Any]]:
     """Yield each wanted text of a column with the numbers of its rows."""
     encoded = encoded_column(array)
-    texts = distinct_texts(encoded.dictionary)
+    texts = format_as_texts(encoded.dictionary)
     wanted_indices = [number for number, text in enumerate(texts) if is_wanted(text)]
     if not wanted_indices:
         return
@@ -193,7 +195,7 @@ def rows_by_text(array: Any, is_wanted: Callable[[str], object] = bool) -> Itera
             yield texts[number], rows
 
 
-def merged(field: str, cells: Sequence[Cells], tally: Tally, keys: Any) -> Cells:
+def merge_cells(field: str, cells: Sequence[FieldCells], tally: InventoryTally, keys: Any) -> FieldCells:
     """Merge what several columns say about one field. Where they disagree, it is unknown, and the row's key gets a doubt."""
     if len(cells) == 1:
         return cells[0]
@@ -202,15 +204,15 @@ def merged(field: str, cells: Sequence[Cells], tally: Tally, keys: Any) -> Cells
     return _keep_agreeing(field, lowest, numpy.maximum.reduce(numbers), texts, tally, keys)
 
 
-def filled_from(cells: Cells, other: Cells) -> Cells:
+def fill_unknown_cells(cells: FieldCells, other: FieldCells) -> FieldCells:
     """Return the cells of one field, with those of `other` where they are unknown."""
     if cells.codes is not None:
-        return Cells(numpy.where(cells.codes == UNKNOWN, other.codes, cells.codes))
+        return FieldCells(numpy.where(cells.codes == UNKNOWN, other.codes, cells.codes))
     unknown = ~stated_rows(cells) & ~cells.is_absent
-    return Cells(None, pc.if_else(unknown, other.texts, cells.texts), cells.is_absent | (unknown & other.is_absent))
+    return FieldCells(None, pc.if_else(unknown, other.texts, cells.texts), cells.is_absent | (unknown & other.is_absent))
 
 
-def merged_runs(field: str, cells: Cells, starts: Any, tally: Tally, keys: Any = None) -> Cells:
+def merge_runs(field: str, cells: FieldCells, starts: Any, tally: InventoryTally, keys: Any = None) -> FieldCells:
     """Merge each run of rows for one field, which is unknown if the rows disagree.
 
     `starts` holds the first index of each run, and `keys` its deployment.
@@ -220,26 +222,26 @@ def merged_runs(field: str, cells: Cells, starts: Any, tally: Tally, keys: Any =
     return _keep_agreeing(field, lowest, numpy.maximum.reduceat(numbers, starts), texts, tally, keys)
 
 
-def differing_runs(field: str, cells: Cells, starts: Any) -> Any:
+def differing_runs(field: str, cells: FieldCells, starts: Any) -> Any:
     """Return a mask of the runs whose rows state different values."""
     (numbers,), _ = _comparable_codes(field, [cells])
     lowest = numpy.minimum.reduceat(numpy.where(numbers == UNKNOWN, numpy.iinfo(numpy.int64).max, numbers), starts)
     return lowest < numpy.maximum.reduceat(numbers, starts)
 
 
-def stated_rows(cells: Cells) -> Any:
+def stated_rows(cells: FieldCells) -> Any:
     """Return a mask of the rows that have a value."""
-    return cells.codes >= VALUES_FROM if cells.codes is not None else cells.texts.is_valid().to_numpy(zero_copy_only=False)
+    return cells.codes >= FIRST_VALUE_CODE if cells.codes is not None else cells.texts.is_valid().to_numpy(zero_copy_only=False)
 
 
-def only_where(cells: Cells, mask: Any) -> Cells:
+def keep_cells_where(cells: FieldCells, mask: Any) -> FieldCells:
     """Return the cells, unknown outside a mask."""
     if cells.codes is not None:
-        return Cells(numpy.where(mask, cells.codes, UNKNOWN))
-    return Cells(None, pc.if_else(mask, cells.texts, None), None if cells.absent is None else cells.absent & mask)
+        return FieldCells(numpy.where(mask, cells.codes, UNKNOWN))
+    return FieldCells(None, pc.if_else(mask, cells.texts, None), None if cells.absent is None else cells.absent & mask)
 
 
-def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tally, keys: Any) -> Cells:
+def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: InventoryTally, keys: Any) -> FieldCells:
     """Return the cells whose lowest and highest codes agree; the others are unknown, and are counted in the tally.
 
     If `texts` is given, the codes stand for its strings.
@@ -249,21 +251,21 @@ def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tal
     if keys is not None and field in FIELDS and FIELDS[field].kind != "text":
         tally.add_marks([field], keys.filter(do_differ).to_pylist())
     codes = numpy.where(do_differ, UNKNOWN, highest)
-    return Cells(codes) if texts is None else Cells(None, texts.take(_list_positions(codes)), codes == IS_ABSENT)
+    return FieldCells(codes) if texts is None else FieldCells(None, texts.take(_list_positions(codes)), codes == IS_ABSENT)
 
 
-def _comparable_codes(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
+def _comparable_codes(field: str, cells: Sequence[FieldCells]) -> tuple[list[Any], Any]:
     """Return mutually comparable codes for these cells, and the texts that they represent (`None` for the field's own codes)."""
     if cells[0].texts is None:
         return [cell.codes for cell in cells], None
     texts = pyarrow.chunked_array([cell.texts for cell in cells], pyarrow.string()).combine_chunks().dictionary_encode()
     # NULL becomes 0, which is `UNKNOWN`.
-    numbers = texts.indices.fill_null(-VALUES_FROM).to_numpy(zero_copy_only=False).astype(numpy.int64) + VALUES_FROM
+    numbers = texts.indices.fill_null(-FIRST_VALUE_CODE).to_numpy(zero_copy_only=False).astype(numpy.int64) + FIRST_VALUE_CODE
     if field in FIELDS and FIELDS[field].kind == "version":
         # `15.01.2375.007` equals `15.1.2375.7`; the first spelling is kept.
         first_by_version: dict[object, int] = {}
         spellings = texts.dictionary.to_pylist()
-        first_codes = [first_by_version.setdefault(version_key(text), code) for code, text in enumerate(spellings, VALUES_FROM)]
+        first_codes = [first_by_version.setdefault(version_key(text), code) for code, text in enumerate(spellings, FIRST_VALUE_CODE)]
         lookup = numpy.asarray([UNKNOWN, IS_ABSENT, *first_codes], numpy.int64)
         numbers = lookup[numbers]
     parts = numpy.split(numbers, len(cells))
@@ -279,7 +281,7 @@ def encoded_column(array: Any) -> Any:
     return array.dictionary_encode()
 
 
-def distinct_texts(distinct: Any) -> list[str]:
+def format_as_texts(distinct: Any) -> list[str]:
     """Format values of any type as they would appear in a text file."""
     texts = []
     for value in distinct.to_pylist():

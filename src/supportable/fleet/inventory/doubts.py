@@ -10,23 +10,23 @@ from collections.abc import Iterator
 from typing import Any
 
 from supportable.fleet.inventory.lazy_libraries import pyarrow
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet
 from supportable.fleet.rows import DOUBTS, KEY
 
 
-def schema_with_doubts(fleet: Fleet | NormalFleet) -> Any:
+def schema_with_doubts(fleet: MappedFleet | NormalFleet) -> Any:
     """Return the columns of the batches that `with_doubts` yields."""
     return fleet.schema if isinstance(fleet, NormalFleet) else fleet.schema.append(pyarrow.field(DOUBTS, pyarrow.string()))
 
 
-def with_doubts(fleet: Fleet | NormalFleet) -> Iterator[Any]:
+def with_doubts(fleet: MappedFleet | NormalFleet) -> Iterator[Any]:
     """Yield the batches with the `|doubts` column. A normalised file either has it already or has no doubts."""
     if isinstance(fleet, NormalFleet):
         yield from fleet
         return
     for batch in fleet:
-        disputed = fleet.tally.disputed
+        disputed = fleet.tally.marks_by_key
         doubts = pyarrow.nulls(batch.num_rows, pyarrow.string())
         if disputed:
             disputed_fields = list(map(disputed.get, batch.column(KEY).to_pylist()))
@@ -35,7 +35,7 @@ def with_doubts(fleet: Fleet | NormalFleet) -> Iterator[Any]:
         yield batch.append_column(DOUBTS, doubts)
 
 
-def rows_in_effect(fleet: Fleet | NormalFleet, as_of: str) -> Iterator[Any]:
+def rows_in_effect(fleet: MappedFleet | NormalFleet, as_of: str) -> Iterator[Any]:
     """Yield the batches as the rules see them on a date: with doubts, and without expired contracts."""
     from supportable.fleet.engines.contracts import drop_expired_contracts
 

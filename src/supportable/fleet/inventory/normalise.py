@@ -24,7 +24,7 @@ from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.proposal.profiles import likely_release_column
-from supportable.fleet.inventory.report import Tally, list_hidden_cells
+from supportable.fleet.inventory.report import InventoryTally, list_hidden_cells
 from supportable.fleet.inventory.rows.grouping import batches_of_deployments, batches_of_nodes
 from supportable.fleet.inventory.rows.lost_rows import locate_cells, name_lost_rows
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
@@ -50,7 +50,7 @@ from supportable.pages.words import joined, shortened
 _LINES_SHOWN = 5
 
 
-class Fleet(MappedRows):
+class MappedFleet(MappedRows):
     """An inventory read through a mapping: iterate it once for its batches, then ask for the report."""
 
     def __iter__(self) -> Iterator[Any]:
@@ -62,8 +62,8 @@ class Fleet(MappedRows):
                 _doubt_foreign_roles(batch, self.tally)
                 yield batch
         self._record_left_out()
-        self.tally.places = locate_cells(self.inventory.sources, self.mapping, list_hidden_cells(self.tally))
-        if self.tally.places:
+        self.tally.hidden_cell_places = locate_cells(self.inventory.sources, self.mapping, list_hidden_cells(self.tally))
+        if self.tally.hidden_cell_places:
             self.tally.note("values that could be passwords are not shown, but named by the first line that has them")
         self.tally.unread_parts += self.retired_rows.describe()
         if self.tally.without_release == self.tally.deployments > 0:
@@ -101,7 +101,7 @@ class Fleet(MappedRows):
             yield pyarrow.RecordBatch.from_pylist([blank | {KEY: key} for key in keys[start : start + BATCH_ROWS]], self.schema)
 
 
-def _count_without_release(batch: Any, tally: Tally) -> int:
+def _count_without_release(batch: Any, tally: InventoryTally) -> int:
     """Count the deployments with no release of an application or operating system. A hypervisor's host needs neither."""
     has_release = numpy.zeros(batch.num_rows, bool)
     if "workload.release" in batch.schema.names:
@@ -115,14 +115,14 @@ def _count_without_release(batch: Any, tally: Tally) -> int:
             # The first two hold releases, and the others are true or false.
             is_known = items.field(name).is_valid() if name in (OS_RELEASE, NODE_WORKLOAD_RELEASE) else items.field(name)
             has_release[parents.filter(is_known).to_numpy()] = True
-    if not tally.disputed:
+    if not tally.marks_by_key:
         return int((~has_release).sum())
     keys = batch.column(KEY).filter(~has_release).to_pylist()
-    systems_by_marks = Counter(tally.disputed.get(key, ()) for key in keys)
+    systems_by_marks = Counter(tally.marks_by_key.get(key, ()) for key in keys)
     return sum(systems for marks, systems in systems_by_marks.items() if not _has_release_in_doubts(marks, tally))
 
 
-def _has_release_in_doubts(marks: Collection[str], tally: Tally) -> bool:
+def _has_release_in_doubts(marks: Collection[str], tally: InventoryTally) -> bool:
     """Whether a deployment has releases to judge although its fields are empty.
 
     `marks` are its entries in the `|doubts` column, which may hold several operating systems or programs.
@@ -134,7 +134,7 @@ def _has_release_in_doubts(marks: Collection[str], tally: Tally) -> bool:
     return has_several_systems or any(has_dates(program) or read_release_name(program.name) for program in programs)
 
 
-def _doubt_foreign_roles(batch: Any, tally: Tally) -> None:
+def _doubt_foreign_roles(batch: Any, tally: InventoryTally) -> None:
     """Mark as not checked the server roles on an operating system that does not have them, such as `IIS 10` on RHEL.
 
     A role is part of its operating system, and normally needs no check of its own. But the role and the system may stand in different

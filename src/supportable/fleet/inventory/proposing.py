@@ -9,13 +9,13 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from supportable.errors import InventoryError, Place
-from supportable.fleet.inventory.columns.key_columns import Row
+from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.formats.opening import Inventory, open_inventory
-from supportable.fleet.inventory.formats.workbooks import KINDS, list_hidden_sheets, sheets_to_choose_from
+from supportable.fleet.inventory.formats.workbooks import WORKBOOK_SUFFIXES, list_hidden_sheets, sheets_to_choose_from
 from supportable.fleet.inventory.mapping.cell_values import is_placeholder
 from supportable.fleet.inventory.mapping.load import list_choices, load_mapping, read_mapping
 from supportable.fleet.inventory.mapping.model import InventoryMapping
-from supportable.fleet.inventory.proposal.profiles import ROWS_SAMPLED, machines_with_releases, propose_mapping, rows_of
+from supportable.fleet.inventory.proposal.profiles import ROWS_SAMPLED, count_machines_with_releases, propose_mapping, read_first_rows
 from supportable.fleet.inventory.rows.normal_form import is_normalised
 from supportable.pages.words import joined, shortened
 
@@ -24,7 +24,7 @@ NO_MAPPING = Path()
 _SHOWN = 6
 
 
-def mapping_for(where: str, file: Path) -> InventoryMapping:
+def load_or_propose_mapping(where: str, file: Path) -> InventoryMapping:
     """Load the mapping file, or else propose a mapping for the inventory."""
     if file != NO_MAPPING:
         return load_mapping(file)
@@ -42,7 +42,7 @@ def mapping_for(where: str, file: Path) -> InventoryMapping:
 
 def open_unmapped(where: str, sheet: str | None = None) -> Inventory:
     """Open an inventory. Of a workbook, open `sheet`, or else the one in which the most machines have a release, visible if possible."""
-    if sheet is None and where.lower().endswith(KINDS) and Path(where).is_file():
+    if sheet is None and where.lower().endswith(WORKBOOK_SUFFIXES) and Path(where).is_file():
         sheets = sheets_to_choose_from(Path(where))
         if len(sheets) > 1:
             hidden = list_hidden_sheets(Path(where))
@@ -56,7 +56,7 @@ def _rate_sheet(workbook: str, sheet: str, *, is_visible: bool) -> tuple[bool, b
     """Rate a sheet: having releases counts first, then being visible, then more machines with a release, then fewer repeats."""
     try:
         with open_inventory(workbook, sheet=sheet) as inventory:
-            machines, repeats = machines_with_releases(inventory)
+            machines, repeats = count_machines_with_releases(inventory)
     except InventoryError:
         # A sheet that is no table, such as a cover page.
         return False, False, -1, 0
@@ -73,7 +73,7 @@ def refuse_untitled_columns(inventory: Inventory, mapping: InventoryMapping) -> 
         if source.place not in inventory.missing_headers:
             continue
         names = list(source.columns())
-        rows = rows_of(inventory, names, ROWS_SAMPLED)
+        rows = read_first_rows(inventory, names, ROWS_SAMPLED)
         unread = [name for name in names if not _is_read(name, rows, mapping)]
         if unread:
             message = f"{inventory.missing_headers[source.place]}, and it is not clear what is in {joined(shortened(unread, _SHOWN))}"
@@ -81,7 +81,7 @@ def refuse_untitled_columns(inventory: Inventory, mapping: InventoryMapping) -> 
             raise InventoryError(message, source.place, hint)
 
 
-def _is_read(name: str, rows: Sequence[Row], mapping: InventoryMapping) -> bool:
+def _is_read(name: str, rows: Sequence[SampleRow], mapping: InventoryMapping) -> bool:
     """Whether none of a column's texts would be dropped without a word to the user."""
     texts = set(filter(None, (row[name] for row in rows)))
     if name not in mapping.columns_read():

@@ -1,7 +1,7 @@
 """Collects what went wrong or was left out while an inventory was read: skipped rows, unrecognised values and conflicts.
 
-The readers call the methods of one `Tally`: `tally.unknown("OS", "Zorbix 4", 3)` records an unrecognised text in three rows. After the
-last batch, `make_report` gives the `InventoryReport`. Its size is bounded; only `Tally.disputed` and the positions of faulty rows grow
+The readers call the methods of one `InventoryTally`: `tally.unknown("OS", "Zorbix 4", 3)` records an unrecognised text in three rows. After the
+last batch, `make_report` gives the `InventoryReport`. Its size is bounded; only `InventoryTally.marks_by_key` and the positions of faulty rows grow
 with the inventory.
 
 A deployment, or system, is one cluster or single machine, and its key is its name. The mapping is the user's file that says what each
@@ -32,11 +32,11 @@ SHOWN_AT_MOST = 200
 NOT_SHOWN = "[not shown]"
 _ASSUMPTIONS_SHOWN = 4
 _OTHERS_SHOWN = 3
-ALONE, SOME_ALONE, INSTANCES = "ungrouped", "partly-ungrouped", "by-instance"
+UNGROUPED, PARTLY_UNGROUPED, BY_INSTANCE = "ungrouped", "partly-ungrouped", "by-instance"
 GROUPING_NOTES = {
-    ALONE: "each machine is checked on its own, because no column identifies its cluster",
-    SOME_ALONE: "machines without a cluster name are checked on their own",
-    INSTANCES: "each instance is checked separately",
+    UNGROUPED: "each machine is checked on its own, because no column identifies its cluster",
+    PARTLY_UNGROUPED: "machines without a cluster name are checked on their own",
+    BY_INSTANCE: "each instance is checked separately",
 }
 """The note shown for each case in which a deployment is not a whole cluster."""
 
@@ -106,7 +106,7 @@ class InventoryReport(NamedTuple):
     """The parts that were not checked, without those that the user left out by naming another. Their texts are among the `omissions`."""
 
 
-class Tally:
+class InventoryTally:
     """The running counts while an inventory is read."""
 
     def __init__(self, columns_not_mapped: Iterable[str] = (), files_ignored: Iterable[str] = ()) -> None:
@@ -123,7 +123,7 @@ class Tally:
         self.left_out: list[LeftOut] = []
         self.empty_cluster_note = ""
         """A sentence on how empty cells in the cluster column were read."""
-        self.found_in: dict[str, str] = {}
+        self.first_mention_by_column: dict[str, str] = {}
         """For each column in which the search found releases that gave no fact, the first one."""
         self.nameless_versions: dict[str, str] = {}
         """The columns with versions of an unnamed product, each with the name table that would read them."""
@@ -145,11 +145,11 @@ class Tally:
         self.skipped_by_reason: Counter[str] = Counter()
         self.notes: dict[str, None] = {}
         self.grouping: set[str] = set()
-        self.lost = False
+        self.has_lost_rows = False
         """Whether any skipped row could have been a node."""
         self.unknown_texts: Counter[tuple[str, str]] = Counter()
         self.cell_of_unknown: dict[tuple[str, str], str] = {}
-        self.places: Mapping[tuple[str, str], str] = {}
+        self.hidden_cell_places: Mapping[tuple[str, str], str] = {}
         """For each column and cell that is not shown, its first position, such as `line 4`."""
         self.names_not_listed = 0
         self.partly_read: Counter[str] = Counter()
@@ -164,7 +164,7 @@ class Tally:
         self.lists_in_doubt = 0
         self.duplicate_keys: list[DuplicateKey] = []
         self.disagreements: Counter[str] = Counter()
-        self.disputed: dict[str, frozenset[str]] = {}
+        self.marks_by_key: dict[str, frozenset[str]] = {}
         """For each key, its entries of `|doubts`, such as the fields with conflicting or unrecognised values."""
         self._shared_mark_sets: dict[frozenset[str], frozenset[str]] = {}
         """One copy of each set in `disputed`, to save memory."""
@@ -184,7 +184,7 @@ class Tally:
         if not rows:
             return
         self.skipped_by_reason[kind or reason] += rows
-        self.lost |= lost
+        self.has_lost_rows |= lost
         if len(self.skipped_rows) < EXAMPLES_AT_MOST:
             self.skipped_rows.append(SkippedRow(place, reason))
 
@@ -199,7 +199,7 @@ class Tally:
             self.set_aside(place, reason, rows=len(indices))
             self.unusable.setdefault(place, []).extend(indices)
 
-    def unknown(self, column: str, text: str, rows: int, cell: str = "") -> None:
+    def count_unknown(self, column: str, text: str, rows: int, cell: str = "") -> None:
         """Record an unrecognised text. If it is only a piece of a cell, `cell` is all of it."""
         key = (column, text[:SHOWN_AT_MOST])
         if key in self.unknown_texts or len(self.unknown_texts) < DIFFERENT_AT_MOST:
@@ -213,11 +213,11 @@ class Tally:
         if len(names) < DIFFERENT_AT_MOST:
             names[name] = is_dated
 
-    def called_other(self, text: str, rows: int) -> None:
+    def count_called_other(self, text: str, rows: int) -> None:
         if text in self.other_names or len(self.other_names) < DIFFERENT_AT_MOST:
             self.other_names[text] += rows
 
-    def duplicate(self, key: str, rows: int, item: str | None = None) -> None:
+    def count_duplicate(self, key: str, rows: int, item: str | None = None) -> None:
         """Record a key or node that appears in several rows."""
         self.duplicates += 1
         if len(self.duplicate_keys) < EXAMPLES_AT_MOST:
@@ -227,13 +227,13 @@ class Tally:
         """Add entries to the `|doubts` of these deployments, such as a field that has conflicting or unrecognised values."""
         new_marks = frozenset(marks)
         for key in keys if new_marks else ():
-            merged = new_marks.union(self.disputed.get(key, ()))
-            self.disputed[key] = self._shared_mark_sets.setdefault(merged, merged)
+            merged = new_marks.union(self.marks_by_key.get(key, ()))
+            self.marks_by_key[key] = self._shared_mark_sets.setdefault(merged, merged)
 
 
-def make_report(tally: Tally) -> InventoryReport:
+def make_report(tally: InventoryTally) -> InventoryReport:
     """Sort the counts, most frequent first, and put what was left out or assumed into words."""
-    marks = Counter(chain.from_iterable(tally.disputed.values()))
+    marks = Counter(chain.from_iterable(tally.marks_by_key.values()))
     duplicate_keys = sorted(tally.duplicate_keys, key=lambda duplicate: (-duplicate.rows, duplicate.key, duplicate.item or ""))
     left_out_texts = [part.text for part in tally.left_out]
     return InventoryReport(
@@ -263,25 +263,25 @@ def make_report(tally: Tally) -> InventoryReport:
     )
 
 
-def list_hidden_cells(tally: Tally) -> set[tuple[str, str]]:
+def list_hidden_cells(tally: InventoryTally) -> set[tuple[str, str]]:
     """Return the column and cell of each unrecognised text that the report lists without showing it."""
     return {(name.column, cell) for name, cell in _show_unknown(tally) if not is_shown(name.text)}
 
 
-def _show_unknown(tally: Tally) -> Iterator[tuple[UnknownName, str]]:
+def _show_unknown(tally: InventoryTally) -> Iterator[tuple[UnknownName, str]]:
     """Yield the most frequent unrecognised texts as they may be shown, each with its cell."""
     for (column, text), rows in sorted(tally.unknown_texts.items(), key=lambda entry: (-entry[1], entry[0]))[:EXAMPLES_AT_MOST]:
         cell = tally.cell_of_unknown[column, text]
         yield UnknownName(column, tally.show(text, cell), rows), cell
 
 
-def _list_unknown_names(tally: Tally) -> list[UnknownName]:
+def _list_unknown_names(tally: InventoryTally) -> list[UnknownName]:
     """Return the unrecognised texts for the report, the most frequent first. A hidden one is named by its place."""
     shown, hidden = [], []
     for name, cell in _show_unknown(tally):
         if is_shown(name.text):
             shown.append(name)
-        elif place := tally.places.get((name.column, cell)):
+        elif place := tally.hidden_cell_places.get((name.column, cell)):
             hidden.append(name._replace(text=f"{name.text.removesuffix(']')}: {place}]"))
         else:
             hidden.append(name)
@@ -290,9 +290,9 @@ def _list_unknown_names(tally: Tally) -> list[UnknownName]:
     return sorted([*shown, *hidden], key=lambda name: -name.rows)
 
 
-def _describe_omissions(tally: Tally) -> Iterator[str]:
+def _describe_omissions(tally: InventoryTally) -> Iterator[str]:
     """Yield a sentence for each kind of thing that the inventory states but no answer uses, mostly with its commonest example."""
-    for column, name in list(tally.found_in.items())[:_OTHERS_SHOWN]:
+    for column, name in list(tally.first_mention_by_column.items())[:_OTHERS_SHOWN]:
         yield Advised(
             f"The releases in `{column}` count too, such as `{name}`.",
             f"If they do not run on these systems, add `{key_text(column)}: ignored` to the mapping's columns.",
@@ -324,10 +324,10 @@ def _describe_omissions(tally: Tally) -> Iterator[str]:
         )
 
 
-def _count_instance_fields(tally: Tally) -> Counter[str]:
+def _count_instance_fields(tally: InventoryTally) -> Counter[str]:
     """Count the fields in which the instances of a system differ. That is no disagreement, because each is judged."""
     counts: Counter[str] = Counter()
-    for marks, systems in Counter(tally.disputed.values()).items():
+    for marks, systems in Counter(tally.marks_by_key.values()).items():
         if has_instances(" ".join(marks)):
             counts.update(dict.fromkeys(marks.intersection(INSTANCE_FIELDS), systems))
     return counts

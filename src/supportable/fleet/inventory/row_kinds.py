@@ -3,7 +3,7 @@
 `Total,42` and `Page 1 of 3` are removed. A cluster can be called "Total", so a row counts as a total only if its other cells are empty or
 numeric. Tables are Arrow record batches, and the mapping is the user's file that says what each column means.
 
-Each removed row is recorded in the `Tally`. It counts as `lost` if it may have been a node, so that a cluster's list of nodes may be
+Each removed row is recorded in the `InventoryTally`. It counts as `lost` if it may have been a node, so that a cluster's list of nodes may be
 incomplete. That is only so for a row without a key (the cells that say which cluster or machine it belongs to).
 """
 
@@ -17,10 +17,10 @@ from typing import Any
 from supportable.errors import Place
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import fold_name
-from supportable.fleet.inventory.cells import any_filled, count_texts, is_among, non_empty, text_column, texts_if_any
+from supportable.fleet.inventory.cells import any_filled, count_texts, is_among, mask_filled, text_column, texts_if_any
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.model import ROW_INDEX, ROW_NUMBER, InventoryMapping
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 
 _SUMS = (
     "(grand |sub[ -]?|sous-)?totals?|gesamt(summe|zahl|anzahl|ergebnis)?|insgesamt|(zwischen|end)?summe|ergebnis|total[ei]|totales|"
@@ -50,9 +50,9 @@ _LABELS = (
 )
 _LABEL = rf"[-=*#(\s]*({'|'.join(_LABELS)})"
 _SEPARATOR_LINE = r"[-=_*#~`.\s]+$"  # Also the fence that ends a table in Markdown.
-NO_ROW = rf"(?i)^({_LABEL}|{_SEPARATOR_LINE})"
+FOOTER_PATTERN = rf"(?i)^({_LABEL}|{_SEPARATOR_LINE})"
 """Matches the start of a total, footer or separator line. DuckDB, Arrow and Python interpret the expression identically."""
-_FILLER_IN_NAME_COLUMN = rf"{NO_ROW}|^\d+([-./,]\d+){{0,2}}$"
+_FILLER_IN_NAME_COLUMN = rf"{FOOTER_PATTERN}|^\d+([-./,]\d+){{0,2}}$"
 """Matches a label, a count or a date, but no IP address."""
 _FILLER = rf"{_FILLER_IN_NAME_COLUMN}|^[-+(]?[\d.,'\s]+[%€$£)]?(\s?[a-z]{{1,3}})?$|^\d{{1,3}} [a-z]"
 """Also matches an amount, such as `12.5%` or `64 GB`."""
@@ -61,7 +61,7 @@ _ADDED_COLUMNS = frozenset({ROW_INDEX, ROW_NUMBER})
 """The columns that this program adds to those of the file."""
 
 
-def without_headers(table: Any, place: Place, tally: Tally) -> Any:
+def without_headers(table: Any, place: Place, tally: InventoryTally) -> Any:
     """Remove repeated headers, which occur where pages or exports were concatenated."""
     has_several_columns = len(set(table.schema.names) - _ADDED_COLUMNS) > 1
     is_header = pyarrow.repeat(has_several_columns, table.num_rows)
@@ -77,7 +77,7 @@ def without_headers(table: Any, place: Place, tally: Tally) -> Any:
     return table.filter(pc.invert(is_header))
 
 
-def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[str]]], place: Place, tally: Tally) -> Any:
+def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[str]]], place: Place, tally: InventoryTally) -> Any:
     """Return the rows of a batch without those that have one of these words in these columns."""
     for name, words in leave_out:
         texts = text_column(table.column(name))
@@ -89,7 +89,7 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
     return table
 
 
-def without_totals(table: Any, name_columns: Sequence[str], place: Place, tally: Tally) -> Any:
+def without_totals(table: Any, name_columns: Sequence[str], place: Place, tally: InventoryTally) -> Any:
     """Remove totals, footers and separator lines. `name_columns` lists the columns that identify a row, the most specific first."""
     name_columns = [name for name in name_columns if name not in _ADDED_COLUMNS]
     is_kept = numpy.ones(table.num_rows, bool)
@@ -97,14 +97,14 @@ def without_totals(table: Any, name_columns: Sequence[str], place: Place, tally:
     if not len(rows):
         return table
     # Only rows with a label or a separator remain, so that numbered systems are not examined one by one.
-    labels = [pc.match_substring_regex(texts_if_any(column), NO_ROW) for column in table.take(rows).columns]
+    labels = [pc.match_substring_regex(texts_if_any(column), FOOTER_PATTERN) for column in table.take(rows).columns]
     rows = rows[reduce(pc.or_kleene, labels).fill_null(False).to_numpy(zero_copy_only=False)]
     for row, cells in zip(rows.tolist(), table.take(rows).to_pylist(), strict=True):
         if label := _find_total_label(cells, name_columns):
             is_kept[row] = False
             reason = "a total, a footer or a separator line"
             # What follows the label, as in `Exported by ann summer`, is not needed and may be a password.
-            start = re.match(NO_ROW, label)
+            start = re.match(FOOTER_PATTERN, label)
             words = start[0].strip() if start else label
             tally.set_aside(place, f"{reason}: `{tally.show(words, words)}`", reason, lost=False)
     return table if is_kept.all() else table.filter(pyarrow.array(is_kept))
@@ -121,7 +121,7 @@ def rows_without_text(table: Any, name_columns: Sequence[str]) -> Any:
         try:
             texts = text_column(column)
         except pyarrow.ArrowException:
-            rows = rows[~non_empty(column)]
+            rows = rows[~mask_filled(column)]
             continue
         is_filler = pc.match_substring_regex(texts, _FILLER_IN_NAME_COLUMN if name in name_columns else _FILLER).fill_null(True)
         rows = rows[is_filler.to_numpy(zero_copy_only=False)]
@@ -150,7 +150,7 @@ def _find_total_label(cells: Mapping[str, object], name_columns: Sequence[str]) 
     return next(iter(labels), None)
 
 
-def record_keyless_rows(table: Any, mapping: InventoryMapping, place: Place, tally: Tally) -> None:
+def record_keyless_rows(table: Any, mapping: InventoryMapping, place: Place, tally: InventoryTally) -> None:
     """Record why each of these rows, which have no key, is skipped."""
     is_empty = ~any_filled(table, [name for name in table.schema.names if name != ROW_INDEX])
     node_columns = _list_node_columns(mapping)

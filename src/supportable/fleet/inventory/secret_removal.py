@@ -29,16 +29,16 @@ from supportable.files.decoding import Encoding, decode_with_encoding
 from supportable.files.text_lines import CUT_LINE_REASON, TableRecord, cells_of, encoding_of, join_cells, open_bytes, read_records
 from supportable.fleet.inventory.cells import cell_type, is_text
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
-from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
+from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, detect_header, unique_names
 from supportable.fleet.inventory.formats.json_documents import leads_to_next_page
 from supportable.fleet.inventory.formats.later_tables import LaterTables
-from supportable.fleet.inventory.formats.opening import kind_of
+from supportable.fleet.inventory.formats.opening import format_of_file
 from supportable.fleet.inventory.formats.secret_labels import may_be_label
 from supportable.fleet.inventory.formats.uneven_rows import is_footer
-from supportable.fleet.inventory.formats.workbooks import KINDS, SheetCells, cell_text, read_all_sheets
+from supportable.fleet.inventory.formats.workbooks import WORKBOOK_SUFFIXES, SheetCells, cell_text, read_all_sheets
 from supportable.fleet.inventory.formats.workspace import explain_errors
 from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
-from supportable.fleet.inventory.mapping.column_names import column_called
+from supportable.fleet.inventory.mapping.column_names import resolve_column
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.stored_notes import find_notes_in_file, find_notes_in_rows
 from supportable.redaction.text import SECRET, redact
@@ -52,11 +52,11 @@ def remove_secrets(path: Path, mapping: InventoryMapping | None) -> None:
     """Rewrite a file without its secrets, except in the columns that the mapping needs."""
     needed_columns = _list_needed_columns(mapping) if mapping else set()
     with explain_errors(Place(path.name), "the file cannot be read"):
-        if path.suffix.lower() in KINDS:
+        if path.suffix.lower() in WORKBOOK_SUFFIXES:
             _clean_workbook(path, needed_columns, mapping)
-        elif kind_of(path) == "parquet":
+        elif format_of_file(path) == "parquet":
             _clean_parquet(path, needed_columns, find_notes_in_file(path, mapping))
-        elif kind_of(path) == "json":
+        elif format_of_file(path) == "json":
             _clean_json(path, needed_columns, find_notes_in_file(path, mapping))
         else:
             _clean_csv(path, needed_columns, mapping)
@@ -77,7 +77,7 @@ def _list_needed_columns(mapping: InventoryMapping) -> set[str]:
 
 
 def _list_unneeded(names: Sequence[str], needed_columns: Collection[str]) -> list[int]:
-    kept = {column_called(name, names) for name in needed_columns}
+    kept = {resolve_column(name, names) for name in needed_columns}
     return [index for index, name in enumerate(names) if name not in kept]
 
 
@@ -182,28 +182,28 @@ def _clean_sheet(path: Path, sheet: SheetCells, needed_columns: Collection[str],
     rows, first_records = sheet.rows, []
     for line, row in enumerate(rows[:RECORDS_SAMPLED], 1):
         first_records.append(TableRecord(line, join_cells([cell_text(cell) for cell in row], ",")))
-    header = header_of(first_records, ",")
+    header = detect_header(first_records, ",")
     if header is None:
         return [_clean_free_row(row) for row in rows]
     cleaner = _RowCleaner(header, needed_columns)
     # A sheet may hold further tables, above or below the main one, with passwords under headers of their own.
-    above = list(map(LaterTables(header).clean_row, rows[: header.above]))
-    below = list(map(LaterTables(header).clean_row, rows[header.through :]))
+    above = list(map(LaterTables(header).clean_row, rows[: header.lines_above]))
+    below = list(map(LaterTables(header).clean_row, rows[header.last_line :]))
     texts = [list(map(cell_text, row)) for row in (*above, *below)]
     if notes := find_notes_in_rows(path, sheet.name, header.name_columns(needed_columns), texts, mapping):
         above, below = ([_replace_notes(row, notes) for row in part] for part in (above, below))
     # The first line of a sheet of notes looks like a header.
-    headers = [list(map(_redact_cell, row)) for row in rows[header.above : header.through]]
+    headers = [list(map(_redact_cell, row)) for row in rows[header.lines_above : header.last_line]]
     return [*map(cleaner.clean_title, above), *headers, *map(cleaner.clean, below)]
 
 
 def _clean_csv(path: Path, needed_columns: Collection[str], mapping: InventoryMapping | None) -> None:
     encoding = encoding_of(path, mapping.encoding if mapping else None)
     first_records = list(islice(read_records(path, encoding, None, None), RECORDS_SAMPLED))
-    header = header_of(first_records, None)
+    header = detect_header(first_records, None)
     if header and len(header.names) == 1 and mapping:
         # None of the usual delimiters splits the header, but the mapping may state another.
-        header = header_of(first_records, mapping.delimiter)
+        header = detect_header(first_records, mapping.delimiter)
     if header is None:
         return
     lossless = _choose_lossless_encoding(path, encoding)
@@ -219,7 +219,7 @@ def _clean_csv(path: Path, needed_columns: Collection[str], mapping: InventoryMa
             # The line still ends with U+FFFD and without a line break, so that it is reported.
             record, ending = record._replace(text=record.text[:-1]), record.text[-1]
         text = record.text
-        if header.above < record.line <= header.through:
+        if header.lines_above < record.line <= header.last_line:
             # The main table begins, so forget the secret columns of any table above it.
             later_tables = LaterTables(header)
         else:
@@ -238,7 +238,9 @@ def _find_notes_in_csv(
 ) -> dict[str, str]:
     later_tables = LaterTables(header)
     lines = read_records(path, encoding, header.delimiter, len(header.names))
-    texts = (later_tables.clean_line(line.text, header.delimiter) for line in lines if not header.above < line.line <= header.through)
+    texts = (
+        later_tables.clean_line(line.text, header.delimiter) for line in lines if not header.lines_above < line.line <= header.last_line
+    )
     rows = [cells_of(text, header.delimiter) for text in texts]
     return find_notes_in_rows(path, None, header.name_columns(needed_columns), rows, mapping)
 
@@ -260,7 +262,7 @@ def _clean_record(record: TableRecord, header: Header, cleaner: _RowCleaner) -> 
     """Return a record of a CSV file other than the header, without its secrets."""
     cells = cells_of(record.text, header.delimiter)
     is_lone_footer = len(cells) == 1 and is_footer(cells)
-    if record.line <= header.above:
+    if record.line <= header.lines_above:
         cleaned = cleaner.clean_title(cells)
     elif is_lone_footer or set(cells) == {""}:
         cleaned = _clean_free_row(cells)
@@ -326,7 +328,7 @@ def _list_needed_keys(needed_columns: Collection[str]) -> set[str]:
 
 
 def _is_unneeded_secret(key: str, needed_keys: Collection[str]) -> bool:
-    return is_secret_column(key) and column_called(key, needed_keys) not in needed_keys
+    return is_secret_column(key) and resolve_column(key, needed_keys) not in needed_keys
 
 
 def _unquote(string: str) -> str:

@@ -26,7 +26,7 @@ from supportable.fleet.inventory.mapping.cell_values import CellValue
 from supportable.fleet.inventory.mapping.load import read_first_choice
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
-from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
+from supportable.fleet.inventory.report import SHOWN_AT_MOST, InventoryTally
 from supportable.redaction.text import SECRET
 
 _NO_MAPPING = InventoryMapping("", "node", key=(), columns=())
@@ -47,7 +47,7 @@ def find_notes_in_file(path: Path, mapping: InventoryMapping | None) -> dict[str
     tables: list[Any] = []
     with suppress(InventoryError), open_inventory(str(path), key_columns=mapping.key if mapping else ()) as inventory:
         for source in inventory.sources:
-            tables += noted_secrets.read_columns(source, list(source.columns()), Tally())
+            tables += noted_secrets.read_columns(source, list(source.columns()), InventoryTally())
     return _find_notes(path, None, tables, mapping)
 
 
@@ -67,9 +67,9 @@ def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved_mapp
         mapping = mapping._replace(columns=(*mapping.columns, *proposal.columns)) if saved_mapping else proposal
     suspects: Counter[tuple[str, str]] = Counter()
     for table in tables:
-        suspects.update(noted_secrets.count_noted(table, mapping, noted_secrets.find_understood_rows(table, mapping)))
+        suspects.update(noted_secrets.count_noted_secrets(table, mapping, noted_secrets.find_understood_rows(table, mapping)))
     secrets = noted_secrets.select_secrets(suspects, tables)
-    names = noted_secrets.number_names(suspects, secrets, mapping)
+    names = noted_secrets.number_secret_names(suspects, secrets, mapping)
     replacements = {}
     for name, text in suspects:
         if fold_name(text) in secrets:

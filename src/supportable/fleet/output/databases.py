@@ -17,8 +17,8 @@ from urllib.parse import quote
 
 from supportable.errors import OutputError, Place, UsageError
 from supportable.files.save import free_name, temporary_file, write_atomically
-from supportable.fleet.inventory.formats.databases import connected, table_named
-from supportable.fleet.inventory.formats.workspace import Workspace, first_line, literal, registered_batches
+from supportable.fleet.inventory.formats.databases import connect_postgresql, split_table_url
+from supportable.fleet.inventory.formats.workspace import Workspace, literal, registered_batches, summarise_error
 from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
 from supportable.fleet.output.cells import copy_lines, joined
 from supportable.fleet.output.files import NOTHING_WRITTEN, ParquetRows, Writer, explain_errors, real_target
@@ -38,7 +38,7 @@ _EXISTS_HINT = "specify another table, or drop this one yourself; it was not cha
 @contextmanager
 def open_table(where: str, schema: pyarrow.Schema, optional: str = "") -> Iterator[Writer]:
     """Yield a writer for a table, which is committed if the block succeeds. An existing one may lack the column `optional`."""
-    kind, address, table = table_named(where)
+    kind, address, table = split_table_url(where)
     parts = table.split(".")
     if len(parts) > 2 or not all(parts):
         raise UsageError(f"`{table}` is not a valid table name", hint="write TABLE, or SCHEMA.TABLE")
@@ -205,7 +205,7 @@ class _Sqlite:
         except sqlite3.Error as error:
             code = getattr(error, "sqlite_errorcode", sqlite3.SQLITE_ERROR) & 0xFF  # The primary code, without its extension.
             raise OutputError(
-                f"cannot be written: {_SQLITE_MESSAGES.get(code) or first_line(error)}", self.place, NOTHING_WRITTEN
+                f"cannot be written: {_SQLITE_MESSAGES.get(code) or summarise_error(error)}", self.place, NOTHING_WRITTEN
             ) from None
 
     @contextmanager
@@ -306,7 +306,7 @@ class _Postgresql:
     @contextmanager
     def _transaction(self) -> Iterator[Any]:
         """Yield a connection in a transaction, which is rolled back unless committed."""
-        new_connection, self.place = connected(self.url, ".".join(self.parts), "the output", OutputError)
+        new_connection, self.place = connect_postgresql(self.url, ".".join(self.parts), "the output", OutputError)
         import psycopg
 
         with closing(new_connection) as connection:
@@ -326,7 +326,7 @@ class _Postgresql:
                 "the connection to the server was lost", self.place, hint_after_commit if self._committing else NOTHING_WRITTEN
             )
         what, hint = _POSTGRESQL_MESSAGES.get(error.sqlstate, ("", ""))
-        message = what or first_line(Exception(error.diag.message_primary or type(error).__name__))
+        message = what or summarise_error(Exception(error.diag.message_primary or type(error).__name__))
         return OutputError(f"cannot be written: {message}", self.place, hint or NOTHING_WRITTEN)
 
 

@@ -16,7 +16,7 @@ from typing import IO, Any, BinaryIO, Protocol
 
 from supportable.errors import OutputError, Place, SupportableError
 from supportable.files.save import write_atomically
-from supportable.fleet.inventory.formats.workspace import Workspace, first_line, literal
+from supportable.fleet.inventory.formats.workspace import Workspace, literal, summarise_error
 from supportable.fleet.inventory.lazy_libraries import duckdb, parquet, pyarrow
 from supportable.fleet.output.cells import bytes_of, csv_header, csv_lines
 from supportable.fleet.sql_syntax import identifier
@@ -194,7 +194,7 @@ def explain_errors(place: Place, what: str = "cannot be written") -> Iterator[No
 def reason(error: BaseException) -> str:
     """Return why something could not be written, in a few words."""
     error_number = getattr(error, "errno", None)
-    message = getattr(error, "strerror", None) or first_line(error)
+    message = getattr(error, "strerror", None) or summarise_error(error)
     for code, reason_text in _REASONS.items():
         if error_number == code or os.strerror(code) in str(error):
             return reason_text

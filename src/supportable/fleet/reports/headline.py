@@ -26,7 +26,7 @@ from supportable.fleet.answered import (
     ProblemCount,
     life_cycle_warnings,
 )
-from supportable.fleet.inventory.report import ALONE, GROUPING_NOTES, SOME_ALONE
+from supportable.fleet.inventory.report import GROUPING_NOTES, PARTLY_UNGROUPED, UNGROUPED
 from supportable.fleet.results import ChangeDate, FleetCheck, FleetForecast
 from supportable.fleet.statement import describe_first_ends
 from supportable.pages.html import sentence
@@ -266,7 +266,7 @@ def data_caveats(report: Any) -> Iterator[str]:
         readings = explain_ambiguous_number(first.text)
         reason = f", which is ambiguous ({readings})" if readings else ""
         yield f"{many(report.unknown_cells, 'cell')} not recognised, such as `{first.text}` in `{first.column}`{reason}."
-    yield from (f"{sentence(GROUPING_NOTES[case])}." for case in (ALONE, SOME_ALONE) if case in report.grouping)
+    yield from (f"{sentence(GROUPING_NOTES[case])}." for case in (UNGROUPED, PARTLY_UNGROUPED) if case in report.grouping)
     yield from report.proposal
 
 

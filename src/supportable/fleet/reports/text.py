@@ -19,7 +19,7 @@ from supportable.answer.age import describe_dates_age
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.single_values import explain_ambiguous_number
 from supportable.fleet.answered import EndOfSupport, FleetAnswers
-from supportable.fleet.inventory.report import ALONE, GROUPING_NOTES, SOME_ALONE, InventoryReport
+from supportable.fleet.inventory.report import GROUPING_NOTES, PARTLY_UNGROUPED, UNGROUPED, InventoryReport
 from supportable.fleet.reports.headline import (
     after_headline,
     answers_in_words,
@@ -96,7 +96,7 @@ def _describe_reading(report: InventoryReport) -> Iterator[str]:
     if report.disagreements:
         fields = ", ".join(f"`{field}`" for field, _ in report.disagreements[:GROUPS_SHOWN])
         yield f"Unknown where rows or columns disagree: {fields}."
-    notes = [note for note in report.notes if note not in (GROUPING_NOTES[ALONE], GROUPING_NOTES[SOME_ALONE])]
+    notes = [note for note in report.notes if note not in (GROUPING_NOTES[UNGROUPED], GROUPING_NOTES[PARTLY_UNGROUPED])]
     rows = f"{number(report.rows - report.rows_set_aside)} of {many(report.rows, 'row')} read"
     yield " ".join(["; ".join([rows, *notes]) + ".", *report.proposal[:1]])
     if caveats:

@@ -20,8 +20,8 @@ from secrets import token_hex
 from typing import Any
 
 from supportable.fleet.inventory.columns.secret_columns import PSEUDONYM, is_secret_column, make_pseudonym
-from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell, show_cell
-from supportable.fleet.inventory.mapping.model import NO_CLUSTER
+from supportable.fleet.inventory.columns.shown_cells import ShowCell, hide_cell, show_cell
+from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN
 from supportable.fleet.inventory.report import NOT_SHOWN, is_shown
 from supportable.redaction.text import SECRET, redact
 from supportable.serve.storage.answers import system_id
@@ -63,7 +63,7 @@ def hide_in_mapping(mapping: str) -> str:
 
 def hide_in_profile(profile: Mapping[str, Any]) -> dict[str, Any]:
     """Return the stored inspection of an export without secrets."""
-    show_by_column: dict[str, Show] = {header.strip('"'): show_cell for header in _WITH_NAME_TABLE.findall(profile["proposed"])}
+    show_by_column: dict[str, ShowCell] = {header.strip('"'): show_cell for header in _WITH_NAME_TABLE.findall(profile["proposed"])}
     # Earlier proposals list the values of exactly the unused columns.
     show_by_column |= {line["header"].strip('"'): hide_cell for line in _SAMPLES[0].finditer(profile["proposed"])}
     columns = {}
@@ -145,7 +145,7 @@ def _make_pseudonyms(names: list[str], key: str) -> dict[str, str]:
     """Return a pseudonym for each name, except those that have one and those that mean "no cluster", such as `n/a`."""
     pseudonyms = {}
     for name in names:
-        if not PSEUDONYM.search(name) and not re.match(NO_CLUSTER, name):
+        if not PSEUDONYM.search(name) and not re.match(NO_CLUSTER_PATTERN, name):
             pseudonyms[name] = make_pseudonym(name, key)
     return pseudonyms
 

@@ -21,17 +21,17 @@ from supportable.facts.item_names import item_key
 from supportable.fleet import judging
 from supportable.fleet.answered import PLANS_MAX
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
-from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell
+from supportable.fleet.inventory.columns.shown_cells import ShowCell, hide_cell
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells, list_naming_columns
 from supportable.fleet.inventory.formats.opening import Inventory, open_mapped
 from supportable.fleet.inventory.mapping.load import read_first_choice, read_mapping
 from supportable.fleet.inventory.mapping.model import InventoryMapping
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposal.preview import cluster_previews
 from supportable.fleet.inventory.proposal.profiles import profile_columns, propose_mapping
 from supportable.fleet.inventory.proposing import open_unmapped, refuse_untitled_columns
-from supportable.fleet.inventory.rows.filled_cells import values_by_column
+from supportable.fleet.inventory.rows.filled_cells import count_usable_values
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.fleet.rows import KEY
@@ -92,7 +92,7 @@ def _read_names(upload: Path, sheet: str | None) -> set[str]:
         mapping = read_first_choice(propose_mapping(inventory))
     in_file: set[str] = set()
     with open_mapped(upload.name, mapping) as inventory:
-        for batch in Fleet(inventory, mapping):
+        for batch in MappedFleet(inventory, mapping):
             for key, machines in zip(batch.column(KEY).to_pylist(), list_machines(batch), strict=True):
                 in_file.update([item_key("nodes", machine) for machine in machines] or [key.casefold()])
     return in_file
@@ -141,7 +141,7 @@ def inspect_export(upload: Path, sheet: str | None = None, *, will_use_proposal:
 
 def _list_samples(inventory: Inventory, proposed: str) -> dict[str, list[str]]:
     """Return what may be shown of the most frequent values of each column. Of an unused column, that is only its releases."""
-    show_by_column: dict[str, Show] = {}
+    show_by_column: dict[str, ShowCell] = {}
     with suppress(MappingError):
         mapping = read_first_choice(proposed)
         shown = ShownCells(inventory, mapping)
@@ -158,7 +158,7 @@ def measure_export(fleet: StoredFleet, question: PolicyQuery, uploads: Mapping[s
     """Return how much the mapping finds in the files of a fleet. `uploads` has those that are not stored yet, by digest."""
     with judging.opened_fleet(write_fleet_files(fleet, question, uploads)) as (opened, _):
         systems = sum(batch.num_rows for batch in with_doubts(opened))
-        return ExportSize(systems, opened.report().rows, values_by_column(opened) if isinstance(opened, MappedRows) else {})
+        return ExportSize(systems, opened.report().rows, count_usable_values(opened) if isinstance(opened, MappedRows) else {})
 
 
 def report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str, overdue: str) -> Mapping[str, Any]:

@@ -5,7 +5,7 @@ import yaml
 from supportable.evidence.readers.naming.names import _FOLDER, observe_by_name
 from supportable.facts.fact import Source
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.mapping.load import load_names
+from supportable.fleet.inventory.mapping.load import load_name_tables
 
 
 def test_each_name_in_the_table_cites_a_source():
@@ -24,8 +24,8 @@ def test_each_name_in_the_table_cites_a_source():
 
 def test_words_of_commands_are_not_offered_to_inventories():
     """`oracle` in a column is a vendor; only where `systemd-detect-virt` prints it, it is VirtualBox."""
-    assert "linux-releases" in load_names()
-    assert not [name for name, entry in load_names().items() if "nodes.hypervisor" in (entry.meaning("oracle") or {})]
+    assert "linux-releases" in load_name_tables()
+    assert not [name for name, entry in load_name_tables().items() if "nodes.hypervisor" in (entry.meaning("oracle") or {})]
 
 
 def test_an_unlisted_word_gives_no_value():

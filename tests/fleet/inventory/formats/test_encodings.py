@@ -7,7 +7,7 @@ import pytest
 
 from supportable.files import text_lines
 from supportable.fleet.inventory.formats.opening import open_inventory
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.fleet.judging import FleetQuestion, opened_fleet
 
@@ -30,7 +30,7 @@ def save(path, data):
 
 
 def read(path, encoding=None):
-    tally = Tally()
+    tally = InventoryTally()
     with open_inventory(str(path), encoding=encoding) as inventory:
         [source] = inventory.sources
         return [row for batch in source.batches(list(source.columns()), {}, tally) for row in batch.to_pylist()], tally

@@ -26,7 +26,7 @@ from supportable.facts.versions import version_key
 from supportable.files.installation import install_command
 from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.mapping.load import read_mapping
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.rows import deployment_of_row
 
 ABSENT_WORD = "not there"
@@ -147,7 +147,7 @@ def read(where: str, mapping: str, **options):
     """Read an inventory through a mapping: the rows of the normal form, and the report."""
     made = read_mapping(mapping, "m.yaml")
     with open_inventory(where, made.delimiter, made.encoding, **options) as inventory:
-        fleet = Fleet(inventory, made)
+        fleet = MappedFleet(inventory, made)
         rows = [row for batch in fleet for row in batch.to_pylist()]
         return rows, fleet.report()
 

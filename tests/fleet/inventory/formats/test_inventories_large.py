@@ -17,15 +17,15 @@ import messy_inventory as inventory
 from supportable.errors import InventoryError, Place
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.cells import IS_ABSENT, Cells, FieldCoder, stored_as_text
+from supportable.fleet.inventory.cells import IS_ABSENT, FieldCells, FieldCoder, is_stored_as_text
 from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.mapping.model import Column
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
-from supportable.fleet.inventory.proposal.writing import ColumnProfile, proposed_mapping
-from supportable.fleet.inventory.report import Tally, make_report
-from supportable.fleet.inventory.rows.translator import Translator
+from supportable.fleet.inventory.proposal.writing import ColumnProfile, write_mapping
+from supportable.fleet.inventory.report import InventoryTally, make_report
+from supportable.fleet.inventory.rows.translator import ColumnTranslator
 
 MAPPINGS = {"nodes": inventory.MAPPING_OF_NODES, "deployments": inventory.MAPPING_OF_DEPLOYMENTS}
 ROWS = {"nodes": inventory.rows_of_nodes, "deployments": inventory.rows_of_deployments}
@@ -33,7 +33,7 @@ ROWS = {"nodes": inventory.rows_of_nodes, "deployments": inventory.rows_of_deplo
 
 def table_of(where: str, kind: str):
     with open_inventory(where) as opened:
-        fleet = Fleet(opened, read_mapping(MAPPINGS[kind], "m.yaml"))
+        fleet = MappedFleet(opened, read_mapping(MAPPINGS[kind], "m.yaml"))
         return pyarrow.Table.from_batches(fleet, fleet.schema), fleet.report()
 
 
@@ -95,8 +95,8 @@ WORDS = st.one_of(
 def test_column_translation_matches_per_cell_translation(name, texts, worded):
     """Each value equals the result of `Column.meaning` for that cell, and unrecognised cells are counted."""
     column = Column("c", (name,), {}, frozenset({"?"}), frozenset({"-"})) if worded else Column("c", (name,))
-    tally, codes = Tally(), {name: FieldCoder(name)} if not stored_as_text(name) else {}
-    cells = Translator(column, codes, tally).translate(pyarrow.array(texts, pyarrow.string()), Place("a")).cells[name]
+    tally, codes = InventoryTally(), {name: FieldCoder(name)} if not is_stored_as_text(name) else {}
+    cells = ColumnTranslator(column, codes, tally).translate(pyarrow.array(texts, pyarrow.string()), Place("a")).cells[name]
 
     meanings = [column.meaning(text) if text is not None else {} for text in texts]
     assert _values(name, cells, codes) == [_plain((meaning or {}).get(name)) for meaning in meanings]
@@ -109,7 +109,7 @@ def _plain(value):
     return redact_with_accounts(value) if isinstance(value, str) else value
 
 
-def _values(name: str, cells: Cells, codes: dict[str, FieldCoder]) -> list[object]:
+def _values(name: str, cells: FieldCells, codes: dict[str, FieldCoder]) -> list[object]:
     values = (cells.texts if cells.codes is None else codes[name].decoded(cells.codes)).to_pylist()
     absent = cells.absent if cells.codes is None else cells.codes == IS_ABSENT
     return [ABSENT if absent is not None and absent[number] else value for number, value in enumerate(values)]
@@ -119,11 +119,11 @@ _MEASURED = """
 import sys
 from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.mapping.load import load_mapping
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from pathlib import Path
 mapping = load_mapping(Path(sys.argv[2]))
 with open_inventory(sys.argv[1]) as opened:
-    fleet = Fleet(opened, mapping)
+    fleet = MappedFleet(opened, mapping)
     for batch in fleet:
         pass
     report = fleet.report()
@@ -169,7 +169,7 @@ def test_lack_of_disk_space_gives_a_clear_error(tmp_path, monkeypatch):
         open_inventory(str(tmp_path / "a.parquet")) as opened,
     ):
         opened.workspace.connection.execute("SET max_temp_directory_size = '1MB'")
-        taken += Fleet(opened, read_mapping(MAPPINGS["nodes"], "m.yaml"))
+        taken += MappedFleet(opened, read_mapping(MAPPINGS["nodes"], "m.yaml"))
 
     assert taken == [] and list(room.iterdir()) == []
 
@@ -189,7 +189,7 @@ def test_a_proposed_mapping_works_unedited(written):
     assert {"nodes.name", "nodes.os.release", "workload.release", "cluster.service", "cluster.name", "nodes.virtual"} <= given
     assert '    "Linux":' in text and "EX2K7 Ent SP1" not in text
     with open_inventory(str(folder / "a.csv")) as opened:
-        assert sum(batch.num_rows for batch in Fleet(opened, mapping)) > 0
+        assert sum(batch.num_rows for batch in MappedFleet(opened, mapping)) > 0
 
 
 @pytest.mark.swept(sample=30)
@@ -203,6 +203,6 @@ def test_any_columns_give_a_parsable_mapping(columns):
 
     looks = [ColumnProfile(name, "text", tuple((value, 1) for value in values), len(values), len(values), 9) for name, values in columns]
     try:
-        read_mapping(proposed_mapping("any", looks), "proposed.yaml")
+        read_mapping(write_mapping("any", looks), "proposed.yaml")
     except MappingError as error:
         assert all("missing" in problem.message for problem in error.problems), str(error)

@@ -8,7 +8,7 @@ from prerequisites import INPUTS
 from supportable.errors import InventoryError
 from supportable.files.text_lines import TableRecord
 from supportable.fleet import judging
-from supportable.fleet.inventory.formats.header import header_of
+from supportable.fleet.inventory.formats.header import detect_header
 from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.secret_removal import remove_secrets
 
@@ -65,9 +65,9 @@ def with_column(*cells):
     ],
 )
 def test_the_first_row_is_data_or_a_header(table, first_line):
-    header = header_of([TableRecord(number, line) for number, line in enumerate(table.split("|"), 1)], None)
+    header = detect_header([TableRecord(number, line) for number, line in enumerate(table.split("|"), 1)], None)
 
-    assert (header.through + 1 if header.is_missing else None) == first_line
+    assert (header.last_line + 1 if header.is_missing else None) == first_line
 
 
 def test_a_column_that_cannot_be_read_is_refused_without_quoting_it(tmp_path):
@@ -145,7 +145,7 @@ def save_with_titles(path, titles):
 def test_numbered_titles_are_a_header(titles):
     lines = [titles, "srv01,RHEL 9.6,PostgreSQL 17", "srv02,Windows Server 2022,SQL Server 2022"]
 
-    assert not header_of([TableRecord(number, line) for number, line in enumerate(lines, 1)], None).is_missing
+    assert not detect_header([TableRecord(number, line) for number, line in enumerate(lines, 1)], None).is_missing
 
 
 @pytest.mark.parametrize(
@@ -163,7 +163,7 @@ def test_numbered_titles_are_a_header(titles):
     ],
 )
 def test_a_first_row_of_numbered_machines_or_releases_is_no_header(table):
-    assert header_of([TableRecord(number, line) for number, line in enumerate(table.split("|"), 1)], None).is_missing
+    assert detect_header([TableRecord(number, line) for number, line in enumerate(table.split("|"), 1)], None).is_missing
 
 
 def test_a_number_as_a_title_may_stand_above_numbers(tmp_path):

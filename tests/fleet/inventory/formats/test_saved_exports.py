@@ -13,7 +13,7 @@ import pytest
 from supportable.errors import InventoryError
 from supportable.fleet.inventory.formats.opening import open_mapped
 from supportable.fleet.inventory.mapping.load import load_mapping
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.rows.grouping import batches_of_nodes
 
 pytestmark = pytest.mark.system("judges fleets")
@@ -50,7 +50,7 @@ def read(path: Path, mapping: str = MAPPING):
     (path.parent / "m.yaml").write_text(mapping, encoding="utf-8")
     made = load_mapping(path.parent / "m.yaml")
     with open_mapped(str(path), made) as inventory:
-        fleet = Fleet(inventory, made)
+        fleet = MappedFleet(inventory, made)
         return [row for batch in fleet for row in batch.to_pylist()], fleet.report()
 
 
@@ -164,7 +164,7 @@ def test_a_workbook_is_read_like_its_csv(merged, clean, tmp_path):
     workbook(tmp_path / "a.xlsx", merged)
     rows, report = read(tmp_path / "a.xlsx")
 
-    assert rows == clean and report.rows_set_aside == 0 and "read the sheet `Cluster`; ignored `Sheet`" in report.notes[0]
+    assert rows == clean and report.rows_set_aside == 0 and "read the sheet `Cluster`; ignored `SavedSheet`" in report.notes[0]
 
 
 def test_a_sheet_can_be_named(clean, tmp_path):
@@ -223,7 +223,7 @@ def test_an_interrupted_read_prints_no_traceback(tmp_path):
     (tmp_path / "m.yaml").write_text(MAPPING, encoding="utf-8")
     mapping = load_mapping(tmp_path / "m.yaml")
     with open_mapped(str(tmp_path / "a.csv"), mapping) as inventory:
-        batches = batches_of_nodes(Fleet(inventory, mapping))
+        batches = batches_of_nodes(MappedFleet(inventory, mapping))
         assert next(batches).num_rows == 1
     batches.close()
 

@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 from supportable.errors import MappingError
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.mapping.cell_values import NOTHING, own_value
-from supportable.fleet.inventory.mapping.load import load_names, read_mapping
+from supportable.fleet.inventory.mapping.cell_values import NO_FACTS, parse_canonical
+from supportable.fleet.inventory.mapping.load import load_name_tables, read_mapping
 from supportable.fleet.inventory.mapping.model import Column
 
 pytestmark = pytest.mark.quick
@@ -108,7 +108,7 @@ def test_no_word_means_absent_unless_the_mapping_says_so(name, word):
     elif FIELDS[name].kind == "boolean" and word == "None":
         assert meaning == {name: False}
     elif not word.strip():
-        assert meaning is NOTHING
+        assert meaning is NO_FACTS
     else:
         assert meaning is None
 
@@ -120,7 +120,7 @@ def test_the_value_keys_of_a_mapping_are_applied():
     )
 
     assert column.meaning("VCS") == {"cluster.service": "veritas-cluster-server"}
-    assert column.meaning(" ? ") is NOTHING
+    assert column.meaning(" ? ") is NO_FACTS
     assert column.meaning("None") == {"cluster.service": ABSENT}
     assert Column("c", ("workload.service_pack",), absent=frozenset({"-"})).meaning("-") == {"workload.service_pack": 0}
 
@@ -128,14 +128,14 @@ def test_the_value_keys_of_a_mapping_are_applied():
 @pytest.mark.parametrize(("text", "value"), [("1", 1), ("1.0", 1), ("1.5", None), ("-1", None), ("SP1", None), ("1e3", None), ("١", None)])
 def test_integers_are_read_as_tools_export_them(text, value):
     """An integer column with empty cells is exported as `1.0`; no other decimal counts as an integer."""
-    assert own_value(FIELDS["workload.service_pack"], text) == value
+    assert parse_canonical(FIELDS["workload.service_pack"], text) == value
 
 
 def test_the_names_in_the_kb_810986_table_are_recognised(kb810986):
     """Inventories can use every product and operating system name from that table."""
     text = kb810986.read_text(errors="replace")
     table = text[text.index("Exchange versionOperating system version") :].splitlines()[1:15]
-    products, systems = load_names()["products"], load_names()["operating-systems"]
+    products, systems = load_name_tables()["products"], load_name_tables()["operating-systems"]
 
     assert len(table) == 14
     for line in table:
@@ -162,7 +162,7 @@ def test_the_names_in_the_kb_810986_table_are_recognised(kb810986):
 )
 def test_names_in_exports_are_interpreted_without_guessing(table, text, meaning):
     """A name gives only what it states; a range, two releases, a typo and `none` are counted as unrecognised."""
-    found = load_names()[table].meaning(text) or {}
+    found = load_name_tables()[table].meaning(text) or {}
 
     assert {str(value) for value in found.values()} == set(meaning.split())
 
@@ -173,10 +173,10 @@ def test_the_name_tables_agree_with_the_readers():
     from supportable.evidence.readers.naming.windows_releases import DOMAIN_ROLES
 
     for signature in SIGNATURES:
-        named = load_names()["cluster-services"].meaning(signature.service)
+        named = load_name_tables()["cluster-services"].meaning(signature.service)
         assert named in (None, {"cluster.service": signature.product})
     for number, role in DOMAIN_ROLES.items():
-        assert load_names()["domain-roles"].meaning(str(number)) == {"nodes.domain_role": role}
+        assert load_name_tables()["domain-roles"].meaning(str(number)) == {"nodes.domain_role": role}
 
 
 def test_a_version_may_be_in_a_separate_column():

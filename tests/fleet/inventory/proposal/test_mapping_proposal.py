@@ -8,7 +8,7 @@ import pytest
 
 from supportable.fleet.inventory.formats.opening import open_inventory, open_mapped
 from supportable.fleet.inventory.mapping.load import read_mapping
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
 
 NODES = "nodes.os.release"
@@ -134,7 +134,7 @@ def test_an_export_gives_its_clusters_with_the_unedited_mapping(program, tmp_pat
     text = proposed(tmp_path / "a.csv")
     made = read_mapping(text, str(tmp_path / "m.yaml"))
     with open_mapped(str(tmp_path / "a.csv"), made) as inventory:
-        rows = [row for batch in Fleet(inventory, made) for row in batch.to_pylist()]
+        rows = [row for batch in MappedFleet(inventory, made) for row in batch.to_pylist()]
 
     assert {row["key"]: {node["name"]: node[NODES] for node in row["nodes"]} for row in rows} == clusters, text
     assert [line for line in lines if line not in text] == [], text
@@ -147,7 +147,7 @@ def test_an_unrecognised_value_can_be_mapped_to_a_product_name(tmp_path):
     text = proposed(tmp_path / "a.csv").replace('"Intranet":', '"Intranet": PostgreSQL 16')
     made = read_mapping(text, "m.yaml")
     with open_mapped(str(tmp_path / "a.csv"), made) as inventory:
-        fleet = Fleet(inventory, made)
+        fleet = MappedFleet(inventory, made)
         rows = [row for batch in fleet for row in batch.to_pylist()]
 
     assert [row["workload.release"] for row in rows] == ["postgresql-16", None]
@@ -167,7 +167,7 @@ def test_a_fleet_wide_fact_is_stated_once(tmp_path):
     mapping = "mapping: m\nrows: node\nkey: cluster\neverywhere: {cluster.service: Windows Failover Cluster}\n"
     made = read_mapping(mapping + "columns: {server: nodes.name, software: cluster.service}\n", "m.yaml")
     with open_mapped(str(tmp_path / "a.csv"), made) as inventory:
-        rows = [row for batch in Fleet(inventory, made) for row in batch.to_pylist()]
+        rows = [row for batch in MappedFleet(inventory, made) for row in batch.to_pylist()]
 
     assert [row["cluster.service"] for row in rows] == ["mscs", "pacemaker"]
 
@@ -176,7 +176,7 @@ def rows_by(mapping: str, content: str, folder: Path) -> list[dict]:
     (folder / "a.csv").write_text(content, encoding="utf-8")
     made = read_mapping(f"mapping: m\nkey: c\n{mapping}", "m.yaml")
     with open_mapped(str(folder / "a.csv"), made) as inventory:
-        return [row for batch in Fleet(inventory, made) for row in batch.to_pylist()]
+        return [row for batch in MappedFleet(inventory, made) for row in batch.to_pylist()]
 
 
 def test_a_fleet_wide_fact_does_not_hide_uncertain_values(tmp_path):

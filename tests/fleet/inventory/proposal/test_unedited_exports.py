@@ -18,7 +18,7 @@ from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.formats.opening import open_inventory, open_mapped
 from supportable.fleet.inventory.mapping.load import read_mapping
-from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
 from supportable.fleet.rows import doubted_deployment
 from supportable.policy.load import compiled_packs
@@ -50,7 +50,7 @@ def read(path: Path, mapping: str | None = None):
     with open_inventory(str(path)) as inventory:
         made = read_mapping(mapping or propose_mapping(inventory), "m.yaml")
     with open_mapped(str(path), made) as inventory:
-        batches = list(with_doubts(fleet := Fleet(inventory, made)))
+        batches = list(with_doubts(fleet := MappedFleet(inventory, made)))
     return batches, {row["key"]: row for batch in batches for row in batch.to_pylist()}, fleet.report()
 
 

@@ -15,7 +15,7 @@ from supportable.evidence.read import read_evidence
 from supportable.evidence.readers.naming.windows_releases import server_builds
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
-from supportable.fleet.inventory.proposing import NO_MAPPING, mapping_for
+from supportable.fleet.inventory.proposing import NO_MAPPING, load_or_propose_mapping
 from supportable.fleet.rows import doubted_deployment
 
 pytestmark = pytest.mark.system("judges fleets")
@@ -222,7 +222,7 @@ def test_the_owner_is_who_is_responsible_and_never_the_environment(tmp_path, hea
     """Nor is it the node that runs a cluster's role."""
     rows = "".join(f"Test,{value},a,a{number},RHEL 9.6\n" for number in (1, 2))
     (tmp_path / "a.csv").write_text(f"Environment,{header},Cluster,Server,OS\n{rows}")
-    labels = [column for _, column in mapping_for(str(tmp_path / "a.csv"), NO_MAPPING).labels]
+    labels = [column for _, column in load_or_propose_mapping(str(tmp_path / "a.csv"), NO_MAPPING).labels]
 
     assert labels == ([header, "Environment"] if is_owner else [])
 
@@ -249,7 +249,7 @@ def test_the_sheet_of_machines_is_preferred_to_that_of_their_disks(tmp_path):
             disks.append([name, "Windows Server 2019", disk])
     book.save(tmp_path / "a.xlsx")
 
-    assert mapping_for(str(tmp_path / "a.xlsx"), NO_MAPPING).sheet == "VMs"
+    assert load_or_propose_mapping(str(tmp_path / "a.xlsx"), NO_MAPPING).sheet == "VMs"
 
 
 def test_a_list_of_desktops_is_not_blamed_on_an_unrelated_version(tmp_path):

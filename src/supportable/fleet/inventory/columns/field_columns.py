@@ -1,7 +1,7 @@
 """Proposes what one column of an inventory holds, from its header and its most frequent values.
 
 The proposal is a field (a property such as `nodes.virtual`), or a name table: a table of everyday names, such as `hypervisors`,
-each of which sets one or more fields. `proposal_of` tries in this order:
+each of which sets one or more fields. `propose_field` tries in this order:
 
 1. The header names a machine: "Node 2" is the field `nodes.name` of the second node.
 2. The header names a field, and enough values fit it: "Service Pack" above "SP2".
@@ -20,10 +20,10 @@ from supportable.evidence.names.cluster_software import name_beside_third_party
 from supportable.evidence.names.keys import field_called
 from supportable.facts.field_names import HYPERVISOR, VIRTUAL
 from supportable.facts.fields import FIELDS, Field, fold_name
-from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, roles_of
-from supportable.fleet.inventory.mapping.cell_values import fields_stated_with, is_placeholder, own_value, read_cell
+from supportable.fleet.inventory.columns.header_roles import guess_roles, is_about_other_thing
+from supportable.fleet.inventory.mapping.cell_values import fields_stated_with, is_placeholder, parse_canonical, read_cell
 from supportable.fleet.inventory.mapping.column_names import is_untitled
-from supportable.fleet.inventory.mapping.load import load_names
+from supportable.fleet.inventory.mapping.load import load_name_tables
 from supportable.fleet.inventory.mapping.model import NODE_NAME, Column, NamesTable, listing_of
 
 # What a header says.
@@ -66,7 +66,7 @@ _TRANSLATED_FIELDS = (
 
 # What the values say.
 
-ENOUGH = 0.2
+KNOWN_SHARE_MIN = 0.2
 """The share of filled rows that must have known values. Free text reaches it only by accident."""
 _MAJORITY_SHARE = 0.5
 _WORD = re.compile(r"[^\W\d]{2}|(?i:w2k)")
@@ -96,7 +96,7 @@ class ColumnProfile(NamedTuple):
     name: str
     type: str
     values: tuple[tuple[str, int], ...]
-    different: int
+    distinct_count: int
     filled: int
     rows: int
     lists_installed: bool = False
@@ -107,7 +107,7 @@ class ColumnProfile(NamedTuple):
     """Whether its cells differ in the rows of one machine of such a list, so that it says nothing about the machine."""
 
 
-class Proposal(NamedTuple):
+class FieldProposal(NamedTuple):
     """The field or name table proposed for a column, and how well it fits."""
 
     field: str
@@ -126,7 +126,7 @@ class Proposal(NamedTuple):
         return listing_of(self.field)
 
 
-def proposal_of(profile: ColumnProfile) -> Proposal | None:
+def propose_field(profile: ColumnProfile) -> FieldProposal | None:
     """Return the proposal for a column, or `None` if neither header nor values suggest one."""
     is_nested = "list" in profile.type or "struct" in profile.type or profile.type.endswith("[]")
     if is_nested:
@@ -135,26 +135,26 @@ def proposal_of(profile: ColumnProfile) -> Proposal | None:
     # "Node 1 Hostname": here `node` belongs to the number.
     is_numbered_host = item is not None and any(words == host | {"node"} for host in _HOST_HEADERS)
     if words in _HOST_HEADERS or is_numbered_host:
-        return Proposal(NODE_NAME, item=item)
+        return FieldProposal(NODE_NAME, item=item)
     proposal = _propose_fact(profile, is_numbered=item is not None)
     return proposal._replace(item=item) if proposal and proposal.listing else proposal
 
 
-def _propose_fact(profile: ColumnProfile, *, is_numbered: bool) -> Proposal | None:
+def _propose_fact(profile: ColumnProfile, *, is_numbered: bool) -> FieldProposal | None:
     header_field = find_header_field(profile.name)
     has_known_headers = header_field in (*_TRANSLATED_FIELDS, *_FIELD_OF_ROLE.values())
     # Such a field need not compete with the name tables.
     if header_field is not None and (has_known_headers or FIELDS[header_field].kind in _PLAIN_KINDS):
-        proposal = try_field(profile, header_field)
-        if proposal.share >= ENOUGH or not profile.filled:
+        proposal = rate_field(profile, header_field)
+        if proposal.share >= KNOWN_SHARE_MIN or not profile.filled:
             return proposal
 
     has_words = any(_WORD.search(text) and not _IDENTIFIER.fullmatch(text) for text, _ in profile.values)
     if header_field is None and (is_about_other_thing(profile.name) or not has_words):
         return None
 
-    if indicates_virtual(profile) and try_field(profile, VIRTUAL, _is_only_platform).share > _MAJORITY_SHARE:
-        return try_field(profile, VIRTUAL)
+    if indicates_virtual(profile) and rate_field(profile, VIRTUAL, _is_only_platform).share > _MAJORITY_SHARE:
+        return rate_field(profile, VIRTUAL)
 
     candidates = [*_list_table_candidates(profile, is_numbered=is_numbered), *_list_field_candidates(profile, header_field)]
     # In a tie the first wins, so a table comes before a single field.
@@ -163,14 +163,14 @@ def _propose_fact(profile: ColumnProfile, *, is_numbered: bool) -> Proposal | No
 
 def indicates_virtual(profile: ColumnProfile) -> bool:
     """Whether most values mean virtual or physical, as opposed to yes, no or a hypervisor."""
-    return try_field(profile, VIRTUAL, _says_virtual_or_physical).share > _MAJORITY_SHARE
+    return rate_field(profile, VIRTUAL, _says_virtual_or_physical).share > _MAJORITY_SHARE
 
 
 def _says_virtual_or_physical(text: str) -> bool:
     # `cluster.failback` stands for any yes-or-no field.
     if not _is_value_of(VIRTUAL, text) or _is_value_of("cluster.failback", text):
         return False
-    meaning = load_names()["hypervisors"].meaning(text) or {}
+    meaning = load_name_tables()["hypervisors"].meaning(text) or {}
     names_a_hypervisor = isinstance(meaning.get(HYPERVISOR), str)
     return not names_a_hypervisor
 
@@ -198,7 +198,7 @@ def _split_words(name: str) -> set[str]:
 
 def find_header_field(header: str) -> str | None:
     """Return the field that a header names: by its role, in English, or in another language."""
-    for role in roles_of([header]):
+    for role in guess_roles([header]):
         if role in _FIELD_OF_ROLE:
             return _FIELD_OF_ROLE[role]
     words = _split_words(header)
@@ -230,7 +230,7 @@ def _find_field_by_translation(header: str) -> str | None:
 # Reading the values.
 
 
-def try_field(profile: ColumnProfile, field: str, is_known: _ValueTest | None = None) -> Proposal:
+def rate_field(profile: ColumnProfile, field: str, is_known: _ValueTest | None = None) -> FieldProposal:
     """Test the frequent values of a column, each weighted by its number of rows. By default, any spelling of a field's value passes."""
     is_known = is_known or partial(_is_value_of, field)
     stated_rows = 0
@@ -243,14 +243,14 @@ def try_field(profile: ColumnProfile, field: str, is_known: _ValueTest | None = 
             unrecognised.append((text, rows))
     unrecognised_rows = sum(rows for _, rows in unrecognised)
     share = 1 - unrecognised_rows / stated_rows if stated_rows else 0.0
-    return Proposal(field, share=share, unrecognised=tuple(unrecognised))
+    return FieldProposal(field, share=share, unrecognised=tuple(unrecognised))
 
 
 def _is_value_of(field: str, text: str) -> bool:
     """Whether a text is a value of the field, in its canonical or an everyday spelling."""
     # A date may be in either order: "12/31/2026" or "31/12/2026".
     column = Column("", (field,), dates="dmy")
-    return own_value(FIELDS[field], text, "mdy") is not None or bool(column.meaning(text))
+    return parse_canonical(FIELDS[field], text, "mdy") is not None or bool(column.meaning(text))
 
 
 def _is_only_platform(text: str) -> bool:
@@ -261,14 +261,14 @@ def _is_only_platform(text: str) -> bool:
     return bool(read_cell(text, VIRTUAL, (VIRTUAL, *fields_stated_with(VIRTUAL))).whole)
 
 
-def _list_table_candidates(profile: ColumnProfile, *, is_numbered: bool) -> Iterator[Proposal]:
+def _list_table_candidates(profile: ColumnProfile, *, is_numbered: bool) -> Iterator[FieldProposal]:
     """Yield each name table that knows enough of the values."""
-    for table in load_names().values():
+    for table in load_name_tables().values():
         if table.name in _TABLES_NOT_PROPOSED:
             continue
         is_known = partial(_is_in_table, table)
-        proposal = try_field(profile, table.fields[0], is_known)
-        if proposal.share < ENOUGH:
+        proposal = rate_field(profile, table.fields[0], is_known)
+        if proposal.share < KNOWN_SHARE_MIN:
             continue
         header_matches = _is_header_of_table(profile.name, table)
         if not header_matches and table.name in _TABLES_THAT_NEED_A_HEADER:
@@ -309,20 +309,20 @@ def _has_distinctive_value(profile: ColumnProfile, fields: Sequence[str], is_kno
         if name_beside_third_party(text) is not None:
             # "Third party" is also said of support, hosting and licences.
             continue
-        if all(own_value(other, text) is None for other in others):
+        if all(parse_canonical(other, text) is None for other in others):
             return True
     return False
 
 
-def _list_field_candidates(profile: ColumnProfile, header_field: str | None) -> Iterator[Proposal]:
+def _list_field_candidates(profile: ColumnProfile, header_field: str | None) -> Iterator[FieldProposal]:
     """Yield each field with a fixed list of names that has enough of the values."""
     header_words = _split_words(profile.name)
     for field in FIELDS.values():
         if field.kind != "name":
             continue
         is_known = _make_canonical_test(field)
-        proposal = try_field(profile, field.name, is_known)
-        if proposal.share < ENOUGH:
+        proposal = rate_field(profile, field.name, is_known)
+        if proposal.share < KNOWN_SHARE_MIN:
             continue
         header_matches = field.name == header_field
         if not header_matches and not _has_distinctive_value(profile, (field.name,), is_known):

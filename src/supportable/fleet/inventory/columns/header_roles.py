@@ -13,7 +13,7 @@ from functools import partial
 
 from supportable.evidence.names.atoms import squash_name
 from supportable.facts.vocabulary import per_catalogue
-from supportable.fleet.inventory.mapping.known_exports import expression, known_exports
+from supportable.fleet.inventory.mapping.known_exports import export_pattern, known_exports
 from supportable.policy.tables.exports import ROLES, ExportFormat, exports
 
 _TRAILING_NAME = re.compile(r"(?i)(?<=\w)(\.| - | |_)(name|nom|nombre|nome|naam|nazwa)$")
@@ -23,15 +23,15 @@ _HEADERS_CACHED = 4096
 _HYPERVISOR_HEADERS = ("cluster", "clustername", "clusterid", "host")
 
 
-def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
+def guess_roles(columns: Sequence[str]) -> dict[str, list[str]]:
     """Return the candidate columns for each role, most likely first.
 
-    >>> roles_of(["name", "cluster", "server", "server.os", "u_company"])["machine"]
+    >>> guess_roles(["name", "cluster", "server", "server.os", "u_company"])["machine"]
     ['server', 'name']
-    >>> roles_of(["VM", "Cluster", "Host", "Guest Cluster", "Cluster rule(s)"])["cluster"], roles_of(["VM", "Cluster", "Host"])["machine"]
+    >>> guess_roles(["VM", "Cluster", "Host", "Guest Cluster", "Cluster rule(s)"])["cluster"], guess_roles(["VM", "Cluster", "Host"])["machine"]
     (['Guest Cluster'], ['VM'])
     """
-    spellings_by_column = {name: spellings(name) for name in columns}
+    spellings_by_column = {name: header_spellings(name) for name in columns}
     if lists_guests(columns):
         spellings_by_column = {name: forms for name, forms in spellings_by_column.items() if forms[0] not in _HYPERVISOR_HEADERS}
     candidates = {role: _rank_columns(spellings_by_column, ranks) for role, ranks in _header_ranks().items()}
@@ -41,8 +41,8 @@ def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
     unlisted = {name: forms[0] for name, forms in spellings_by_column.items() if name not in listed}
     for role in known_exports()["patterns"]:
         for name, full_spelling in unlisted.items():
-            is_excluded = role == "cluster" and re.search(expression("parts", "no failover cluster"), full_spelling)
-            if not is_excluded and re.fullmatch(expression("patterns", role), full_spelling):
+            is_excluded = role == "cluster" and re.search(export_pattern("parts", "no failover cluster"), full_spelling)
+            if not is_excluded and re.fullmatch(export_pattern("patterns", role), full_spelling):
                 candidates[role].append(name)
     return {role: names for role, names in candidates.items() if names}
 
@@ -58,9 +58,9 @@ def _rank_columns(spellings_by_column: Mapping[str, Sequence[str]], header_ranks
     return sorted(column_ranks, key=lambda name: column_ranks[name])
 
 
-def is_listed(name: str, role: str) -> bool:
+def is_known_header(name: str, role: str) -> bool:
     """Whether a header is listed for a role, as opposed to merely matching a pattern."""
-    return any(spelling in _header_ranks()[role] for spelling in spellings(name))
+    return any(spelling in _header_ranks()[role] for spelling in header_spellings(name))
 
 
 @partial(per_catalogue, maxsize=_HEADERS_CACHED)
@@ -79,7 +79,7 @@ def is_other_thing(name: str) -> bool:
     >>> [is_other_thing(name) for name in ("Target OS version", "Old database", "Network #1", "Network monitoring", "Upgrade notes")]
     [True, True, True, False, False]
     """
-    return any(_match_other_things().fullmatch(spelling) for spelling in spellings(name))
+    return any(_match_other_things().fullmatch(spelling) for spelling in header_spellings(name))
 
 
 @per_catalogue
@@ -101,7 +101,7 @@ def is_second_column(name: str, role: str, headers: Sequence[str]) -> bool:
     (True, False)
     """
     is_marked = any(_has_words(name, words) for export in exports() for words in export.second_things)
-    return is_marked and any(other != name for other in roles_of(headers).get(role, ()))
+    return is_marked and any(other != name for other in guess_roles(headers).get(role, ()))
 
 
 @partial(per_catalogue, maxsize=_HEADERS_CACHED)
@@ -136,23 +136,23 @@ def name_subject(name: str) -> str:
 
 def header_ends_with(name: str, ending: str) -> bool:
     """Whether a header ends with these words, ignoring case, spaces and punctuation."""
-    return spellings(name)[0].endswith(_fold_header(ending))
+    return header_spellings(name)[0].endswith(_fold_header(ending))
 
 
 def lists_guests(columns: Sequence[str]) -> bool:
     """Whether the rows are a hypervisor's list of virtual machines, in which `Cluster` means a cluster of hosts."""
-    if tool_of(columns).hypervisor is not None:
+    if identify_export(columns).hypervisor is not None:
         return True
-    headers = {spelling for name in columns for spelling in spellings(name)}
+    headers = {spelling for name in columns for spelling in header_spellings(name)}
     if {"host", "guestos"} <= headers:
         return True
     has_vm_column = not headers.isdisjoint({"vm", "vmname"})
     return has_vm_column and not headers.isdisjoint({"host", "esxhost", "vmhost", "powerstate", "datacenter", "guestos"})
 
 
-def tool_of(columns: Sequence[str]) -> ExportFormat:
+def identify_export(columns: Sequence[str]) -> ExportFormat:
     """Identify the exporting tool by its characteristic columns; the result has no name if none matches."""
-    headers = [spelling for name in columns for spelling in spellings(name)]
+    headers = [spelling for name in columns for spelling in header_spellings(name)]
     for tool in exports():
         signs = tuple(map(_fold_header, tool.signs))
         if any(spelling.startswith(signs) for spelling in headers):
@@ -166,7 +166,7 @@ def subject_of(name: str, attribute: str) -> str | None:
     >>> subject_of("OS Service Pack Level", "service_pack"), subject_of("Build", "version"), subject_of("Name", "version")
     ('os', '', None)
     """
-    match = re.fullmatch(f"(.*?){expression('attributes', attribute)}", spellings(name)[0])
+    match = re.fullmatch(f"(.*?){export_pattern('attributes', attribute)}", header_spellings(name)[0])
     return match[1] if match else None
 
 
@@ -179,10 +179,10 @@ def header_words(name: str) -> list[str]:
     return re.findall(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+", name)
 
 
-def spellings(name: str) -> list[str]:
+def header_spellings(name: str) -> list[str]:
     """Return the normalised forms of a header, the full name first.
 
-    >>> spellings("server.u_os"), spellings("Details_Table0_Caption0"), spellings("Clusters - Name"), spellings("*Server name")
+    >>> header_spellings("server.u_os"), header_spellings("Details_Table0_Caption0"), header_spellings("Clusters - Name"), header_spellings("*Server name")
     (['serveros', 'os'], ['caption'], ['clustersname', 'clusters'], ['servername', 'server'])
     """
     name = _aliases().get(name.strip().casefold(), name)

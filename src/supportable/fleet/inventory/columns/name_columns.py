@@ -23,20 +23,28 @@ from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import (
+    guess_roles,
+    header_spellings,
     header_words,
+    identify_export,
     is_about_other_thing,
     is_second_column,
     name_subject,
-    roles_of,
-    spellings,
     subject_of,
-    tool_of,
 )
-from supportable.fleet.inventory.columns.key_columns import Row
-from supportable.fleet.inventory.columns.value_roles import TABLES, WITH_RELEASES, facts_in, is_flag, owner_of, table_of, without_columns
+from supportable.fleet.inventory.columns.key_columns import SampleRow
+from supportable.fleet.inventory.columns.value_roles import (
+    ROLES_WITH_RELEASES,
+    TABLE_BY_ROLE,
+    find_version_owner,
+    is_flag,
+    read_as_role,
+    table_of_role,
+    without_columns,
+)
 from supportable.fleet.inventory.mapping.cell_values import (
-    NOTHING,
-    Meaning,
+    NO_FACTS,
+    CellFacts,
     has_releases,
     is_numbered_name,
     names_only_application,
@@ -45,7 +53,7 @@ from supportable.fleet.inventory.mapping.cell_values import (
     without_point,
 )
 
-RELEASES = {"system": "nodes.os.release", "product": "workload.release"}
+RELEASE_FIELD_BY_ROLE = {"system": "nodes.os.release", "product": "workload.release"}
 _TEXTS_TRIED = 500
 _INSTANCES_TRIED = 50
 _VERSIONS_TRIED = 5
@@ -77,7 +85,7 @@ class NameStrategy(NamedTuple):
             name for name in (self.column, self.options.get("or"), self.options.get("with"), self.options.get("exact"), self.minor) if name
         ]
 
-    def text(self, row: Row) -> str | None:
+    def text(self, row: SampleRow) -> str | None:
         """Return the text that is read in a row.
 
         >>> NameStrategy("OS", {"with": "Major"}, minor="Minor").text({"OS": "RHEL", "Major": "8.0", "Minor": "6"})
@@ -92,7 +100,7 @@ class NameStrategy(NamedTuple):
             version = f"{without_point(version)}.{without_point(minor)}"
         return with_subject(self.options.get("of"), f"{name} {version}".strip())
 
-    def count_texts(self, rows: Sequence[Row]) -> Counter[str]:
+    def count_texts(self, rows: Sequence[SampleRow]) -> Counter[str]:
         """Return the number of rows that have each text. Equal cells are put together once, since a scanner's list has many."""
         cells_by_column = [[row.get(column) for row in rows] for column in self.columns]
         texts: Counter[str] = Counter()
@@ -102,10 +110,10 @@ class NameStrategy(NamedTuple):
         return texts
 
 
-def choose_strategies(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> dict[str, NameStrategy]:
+def choose_strategies(roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], headers: Sequence[str]) -> dict[str, NameStrategy]:
     """Return the best strategy for each role that has one. No column is used for two roles."""
     strategies: dict[str, NameStrategy] = {}
-    for role in TABLES:
+    for role in TABLE_BY_ROLE:
         strategy = _best_strategy(role, roles, rows, headers)
         if strategy is None:
             continue
@@ -120,7 +128,7 @@ def choose_strategies(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], h
     return strategies
 
 
-def _add_further_fields(strategy: NameStrategy, rows: Sequence[Row]) -> NameStrategy:
+def _add_further_fields(strategy: NameStrategy, rows: Sequence[SampleRow]) -> NameStrategy:
     """Extend the strategy of operating systems to the kernels and applications among them."""
     texts = strategy.count_texts(rows).most_common(_TEXTS_TRIED)
     with_dash = (read_cell(text, OS_RELEASE, (OS_RELEASE, KERNEL)) for text, _ in texts if "-" in text)
@@ -133,19 +141,19 @@ def _add_further_fields(strategy: NameStrategy, rows: Sequence[Row]) -> NameStra
 
 
 def find_extra_strategies(
-    profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], rows: Sequence[Row]
+    profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]
 ) -> Iterator[tuple[str, NameStrategy]]:
     """Yield a role and a strategy for each of these unused columns in which a cell names a release."""
     unused = [profile.name for profile in profiles]
     headers = [*unused, *(name for names in roles.values() for name in names)]
     # The cells of these are not taken for software: a machine may be named after its database.
-    other_roles = roles.keys() - {*RELEASES, "product version", "notes", "program"}
+    other_roles = roles.keys() - {*RELEASE_FIELD_BY_ROLE, "product version", "notes", "program"}
     with_other_role = {name for role in other_roles for name in roles[role]}
     for profile in profiles:
         if is_about_other_thing(profile.name):
             continue
         # One operating system in a column of applications does not change what the column is.
-        for role in [role for role in RELEASES if profile.name in roles.get(role, ())] or RELEASES:
+        for role in [role for role in RELEASE_FIELD_BY_ROLE if profile.name in roles.get(role, ())] or RELEASE_FIELD_BY_ROLE:
             if is_second_column(profile.name, role, headers):
                 continue  # Such as `Client OS` beside `OS`.
             # The header names the product: `2019` under `Exchange`.
@@ -165,7 +173,7 @@ def find_extra_strategies(
 
 def names_release(role: str, text: str, *, whole: bool = True) -> bool:
     """Whether a text names a release. With `whole`, it says nothing else."""
-    return RELEASES[role] in facts_in(role, text, whole=whole)
+    return RELEASE_FIELD_BY_ROLE[role] in read_as_role(role, text, whole=whole)
 
 
 def _read_by_header(role: str, profile: ColumnProfile) -> NameStrategy | None:
@@ -175,7 +183,7 @@ def _read_by_header(role: str, profile: ColumnProfile) -> NameStrategy | None:
     if not subject or not versions or is_flag(profile):
         return None
     if role == "product":
-        product = facts_in(role, subject, whole=True).get(WORKLOAD_PRODUCT)
+        product = read_as_role(role, subject, whole=True).get(WORKLOAD_PRODUCT)
         if not has_releases(product):
             return None
         subject = name_of(WORKLOAD_PRODUCT, str(product))
@@ -190,11 +198,11 @@ def _read_by_header(role: str, profile: ColumnProfile) -> NameStrategy | None:
     return None
 
 
-def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[str], rows: Sequence[Row]) -> NameStrategy | None:
+def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[str], rows: Sequence[SampleRow]) -> NameStrategy | None:
     """Return the strategy that gives the most releases: of the column alone, or with a column of versions."""
 
     def count_releases(strategy: NameStrategy) -> int:
-        return sum(count for _, count, meaning in _read_texts(role, strategy, rows) if RELEASES[role] in meaning)
+        return sum(count for _, count, meaning in _read_texts(role, strategy, rows) if RELEASE_FIELD_BY_ROLE[role] in meaning)
 
     alone = NameStrategy(profile.name)
     with_versions = [NameStrategy(profile.name, {"with": name}) for name in versions]
@@ -206,11 +214,11 @@ def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[st
     return best._replace(unrecognised=_count_unrecognised(role, _read_texts(role, best, rows), {WORKLOAD_PRODUCT}))
 
 
-def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> NameStrategy | None:
+def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], headers: Sequence[str]) -> NameStrategy | None:
     """Return the strategy that yields the most releases, then names, then facts. A matching header doubles the first two."""
-    matching_headers = roles_of(headers).get(role, ())
+    matching_headers = guess_roles(headers).get(role, ())
     # A text counts as recognised if it gives one of these fields.
-    targets = table_of(role).targets
+    targets = table_of_role(role).targets
     main_fields = set(targets if role == "platform" else targets[:1])
     best, best_score = None, (-1, 0, 0)
     for candidate in _list_candidates(role, roles, headers, rows):
@@ -219,7 +227,7 @@ def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence
         has_matching_header = candidate.column in matching_headers
         if not texts or not (recognised or has_matching_header):
             continue
-        rows_with_release = sum(count for count, meaning in recognised if RELEASES.get(role) in meaning)
+        rows_with_release = sum(count for count, meaning in recognised if RELEASE_FIELD_BY_ROLE.get(role) in meaning)
         rows_recognised = sum(count for count, _ in recognised)
         # The architecture at the end of a kernel's version is no reason to append that version.
         fact_count = sum(count * len(meaning.keys() - {"nodes.os.architecture"}) for count, meaning in recognised)
@@ -229,25 +237,27 @@ def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence
             best = candidate._replace(unrecognised=_count_unrecognised(role, texts, main_fields), release_rows=rows_with_release)
             best_score = score
     has_release_rows = best is not None and best.release_rows > 0
-    if role in WITH_RELEASES and not has_release_rows:
+    if role in ROLES_WITH_RELEASES and not has_release_rows:
         # No column has names with releases, but one may have bare versions: `15.0` under `SQL Server Version`.
         return max(_list_version_strategies(role, roles, rows, headers), key=lambda strategy: strategy.release_rows, default=best)
     return best
 
 
-def _count_unrecognised(role: str, texts: Sequence[tuple[str, int, Meaning]], main_fields: set[str]) -> tuple[tuple[str, int], ...]:
+def _count_unrecognised(role: str, texts: Sequence[tuple[str, int, CellFacts]], main_fields: set[str]) -> tuple[tuple[str, int], ...]:
     """Return the names that give none of these fields, with their numbers of rows. One text may list several applications."""
-    table = table_of(role)
+    table = table_of_role(role)
     unrecognised: Counter[str] = Counter()
     for text, count, _ in texts:
         # A driver is understood, although it gives no fact.
         meanings = {name: table.meaning(name) for name in table.split(text)}
-        names = [name for name, meaning in meanings.items() if meaning != NOTHING and main_fields.isdisjoint(meaning or {})]
+        names = [name for name, meaning in meanings.items() if meaning != NO_FACTS and main_fields.isdisjoint(meaning or {})]
         unrecognised.update(dict.fromkeys(names, count))
     return tuple(unrecognised.most_common())
 
 
-def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str], rows: Sequence[Row]) -> Iterator[NameStrategy]:
+def _list_candidates(
+    role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str], rows: Sequence[SampleRow]
+) -> Iterator[NameStrategy]:
     """Yield the strategies to try for a role. Of two with the same score, the earlier one wins."""
     columns = list(roles.get(role, ()))
     if role == "platform":
@@ -267,7 +277,7 @@ def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Seq
         for version in roles.get(f"{role} version", ()):
             if version != column:
                 yield NameStrategy(column, {"with": version})
-    if role in WITH_RELEASES:
+    if role in ROLES_WITH_RELEASES:
         yield from _list_major_and_minor_candidates(role, columns, roles, headers)
     if role == "platform":
         # `Virtual Machine` means Hyper-V only together with `Microsoft Corporation`.
@@ -283,17 +293,17 @@ def _list_major_and_minor_candidates(
     """Yield the strategies of a name whose version stands in two columns: `RHEL`, `8` and `6` under `OS`, `OS Major` and `OS Minor`."""
     for major, minor in major_and_minor_columns(headers):
         subject = subject_of(major, "major") or ""
-        is_version_of_role = owner_of(major, subject, roles, headers) == role
+        is_version_of_role = find_version_owner(major, subject, roles, headers) == role
         for column in columns:
-            belongs_to_column = is_version_of_role or (subject and spellings(column)[0].startswith(subject))
+            belongs_to_column = is_version_of_role or (subject and header_spellings(column)[0].startswith(subject))
             if belongs_to_column and column not in (major, minor):
                 yield NameStrategy(column, {"with": major}, minor=minor)
 
 
-def _read_texts(role: str, strategy: NameStrategy, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:
+def _read_texts(role: str, strategy: NameStrategy, rows: Sequence[SampleRow]) -> list[tuple[str, int, CellFacts]]:
     """Return the most frequent texts of a strategy, each with its number of rows and its meaning."""
     texts = strategy.count_texts(rows).most_common(_TEXTS_TRIED)
-    return [(text, count, facts_in(role, text)) for text, count in texts]
+    return [(text, count, read_as_role(role, text)) for text, count in texts]
 
 
 def version_columns(headers: Sequence[str]) -> list[str]:
@@ -314,12 +324,12 @@ def major_and_minor_columns(headers: Sequence[str]) -> list[tuple[str, str]]:
 
 
 def _list_version_strategies(
-    role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]
+    role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], headers: Sequence[str]
 ) -> Iterator[NameStrategy]:
     """Yield strategies of version columns whose product is identified by their header, another header or the exporting tool."""
     if not rows:
         return
-    tool = tool_of(headers)
+    tool = identify_export(headers)
     # The products to try for a header that names none, such as a plain `Version`.
     general_subjects = [tool.system] if role == "system" else [tool.product, *_products_of_instances(roles, rows)]
     for column in version_columns(headers):
@@ -335,7 +345,7 @@ def _list_version_strategies(
                 yield strategy
 
 
-def _products_of_instances(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> list[str | None]:
+def _products_of_instances(roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> list[str | None]:
     # Instances, and the header of their column, are often named after the product.
     texts: list[str | None] = []
     for column in roles.get("instance", ()):
@@ -344,12 +354,12 @@ def _products_of_instances(roles: Mapping[str, Sequence[str]], rows: Sequence[Ro
     return [_find_product_name(text) for text in dict.fromkeys(texts) if text]
 
 
-def _keep_if_most_are_releases(role: str, strategy: NameStrategy, rows: Sequence[Row]) -> NameStrategy | None:
+def _keep_if_most_are_releases(role: str, strategy: NameStrategy, rows: Sequence[SampleRow]) -> NameStrategy | None:
     """Return a strategy of bare versions with its release count, if most are fully recognised as releases of its product."""
     total = releases = 0
     for text, count, meaning in _read_texts(role, strategy, rows):
         total += count
-        if RELEASES[role] in meaning and facts_in(role, text, whole=True):
+        if RELEASE_FIELD_BY_ROLE[role] in meaning and read_as_role(role, text, whole=True):
             releases += count
     if not total or releases < _MAJORITY_SHARE * total:
         return None
@@ -357,13 +367,13 @@ def _keep_if_most_are_releases(role: str, strategy: NameStrategy, rows: Sequence
 
 
 def _find_product_name(header: str) -> str | None:
-    product = facts_in("product", " ".join(header_words(header))).get(WORKLOAD_PRODUCT) if header else None
+    product = read_as_role("product", " ".join(header_words(header))).get(WORKLOAD_PRODUCT) if header else None
     return name_of(WORKLOAD_PRODUCT, product) if isinstance(product, str) else None
 
 
 def possible_subjects(role: str, profile: ColumnProfile) -> list[str]:
     """Return the systems or products to which a column's bare versions could belong."""
-    field = FIELDS[RELEASES[role]]
+    field = FIELDS[RELEASE_FIELD_BY_ROLE[role]]
     if role == "system":
         # A family is called like its newest release, without the number.
         names = [name_of(field.name, family[-1]).rsplit(" ", 1)[0] for family in field.families]
@@ -375,4 +385,4 @@ def possible_subjects(role: str, profile: ColumnProfile) -> list[str]:
 
 def has_release(text: str, *, whole: bool = False) -> bool:
     """Whether a text names a release of a system or an application. With `whole`, it says nothing else."""
-    return is_numbered_name(text) and any(names_release(role, text, whole=whole) for role in RELEASES)
+    return is_numbered_name(text) and any(names_release(role, text, whole=whole) for role in RELEASE_FIELD_BY_ROLE)

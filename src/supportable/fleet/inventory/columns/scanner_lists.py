@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
-from supportable.fleet.inventory.columns.key_columns import Row
+from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.name_columns import NameStrategy, names_release, version_columns
 
 _ROWS_PER_NAME_MIN = 1.1
@@ -29,7 +29,7 @@ class ProgramColumn(NamedTuple):
     is_certain: bool
 
 
-def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
+def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> ProgramColumn | None:
     """Return the column that may list installed programs. `roles` has the columns by what their headers and values suggest."""
     candidates = [*roles.get("program", ()), *roles.get("product", ())]
     # Of `Name` and `DisplayName`, the one with more different cells has the programs.
@@ -41,7 +41,7 @@ def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[Row])
     return None
 
 
-def _guess_host_column(name: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
+def _guess_host_column(name: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> ProgramColumn | None:
     """Return the column `name` if its cells repeat, and may be the programs of a column of single words under an unknown header."""
     if len(rows) <= _ROWS_PER_NAME_MIN * len({row[name] for row in rows}):
         return None
@@ -54,7 +54,7 @@ def _guess_host_column(name: str, roles: Mapping[str, Sequence[str]], rows: Sequ
     return None
 
 
-def _test_program_column(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
+def _test_program_column(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> ProgramColumn | None:
     """Return the column `name` if it may have the programs of the machines in `host`. The first sign that fits decides."""
     pairs = {(row[host], row[name]) for row in rows if row[host] and row[name]}
     machines = {machine for machine, _ in pairs}
@@ -84,7 +84,7 @@ def _test_program_column(name: str, host: str, roles: Mapping[str, Sequence[str]
     return ProgramColumn(name, host, is_certain=False) if len(programs) > len(machines) else None
 
 
-def _has_several_systems(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> bool:
+def _has_several_systems(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> bool:
     """Whether the rows of one host have different operating systems, as its guests do."""
     for column in roles.get("system", ()):
         # These only seem to name operating systems: the vendor `CentOS`, and a `Caption` that repeats the program's name.
@@ -94,7 +94,7 @@ def _has_several_systems(name: str, host: str, roles: Mapping[str, Sequence[str]
     return False
 
 
-def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, rows: Sequence[Row]) -> list[ColumnProfile]:
+def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, rows: Sequence[SampleRow]) -> list[ColumnProfile]:
     """Return the profiles with the column of programs marked, and those that describe a program."""
     marked = []
     for profile in profiles:
@@ -104,7 +104,7 @@ def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, ro
     return marked
 
 
-def _differs_on_machines(column: str, host: str, rows: Sequence[Row]) -> bool:
+def _differs_on_machines(column: str, host: str, rows: Sequence[SampleRow]) -> bool:
     """Whether a column has different cells in the rows of one machine, and not only for a few machines, such as one that was upgraded."""
     cells: dict[str | None, list[str | None]] = {}
     for row in rows:
@@ -115,7 +115,7 @@ def _differs_on_machines(column: str, host: str, rows: Sequence[Row]) -> bool:
     return differing > _DIFFERING_SHARE_MAX * len(repeated)
 
 
-def _names_release(name: str, versions: Sequence[str], rows: Sequence[Row]) -> bool:
+def _names_release(name: str, versions: Sequence[str], rows: Sequence[SampleRow]) -> bool:
     """Whether a cell, alone or with its version, names the release of an application. A single word such as `sql2014` is a machine."""
     texts = [row[name] or "" for row in rows]
     if versions:

@@ -18,7 +18,7 @@ from supportable.facts.fields import FIELDS, fold_name
 from supportable.files.cache import cached
 from supportable.fleet.inventory.cells import map_texts, text_column
 from supportable.fleet.inventory.lazy_libraries import pyarrow
-from supportable.fleet.inventory.mapping.model import NO_CLUSTER, InventoryMapping
+from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, InventoryMapping
 from supportable.pages.words import joined
 from supportable.redaction.text import names_secret, redact
 
@@ -87,7 +87,7 @@ def _local_key() -> str:
     return cached("pseudonym-key", (), None, token_hex)
 
 
-def is_hidden(header: str, mapping: InventoryMapping) -> bool:
+def gets_pseudonyms(header: str, mapping: InventoryMapping) -> bool:
     """Whether a column that a mapping reads gets pseudonyms.
 
     Whoever maps an ambiguous header such as `Pass` knows that it is no secret, so its cells are shown. The exception is a column that
@@ -112,7 +112,7 @@ class SecretCells:
 
     def hide(self, batch: Any) -> Any:
         for index, name in enumerate(batch.schema.names):
-            has_secrets = name in self._hidden_names or is_hidden(name, self._mapping)
+            has_secrets = name in self._hidden_names or gets_pseudonyms(name, self._mapping)
             if has_secrets and not pyarrow.types.is_nested(batch.column(index).type):
                 batch = batch.set_column(index, name, map_texts(text_column(batch.column(index)), partial(self._hide_cell, name)))
         return batch
@@ -120,7 +120,7 @@ class SecretCells:
     def _hide_cell(self, header: str, text: str) -> str:
         if header in self._hidden_names:
             return self._hidden_names[header].get(text, text)
-        if text == header or re.match(NO_CLUSTER, text) or self._has_meaning(header, text):
+        if text == header or re.match(NO_CLUSTER_PATTERN, text) or self._has_meaning(header, text):
             return text
         pseudonym = make_pseudonym(text, self._mapping.pseudonym_key or _local_key())
         self.originals[pseudonym] = text
@@ -133,22 +133,22 @@ class SecretCells:
         if any(header in (rule.column, rule.number_column) for rule in self._mapping.complete):
             return True
         columns = [column for column in self._mapping.columns if column.name == header]
-        return any(column.meaning(text) is not None for column in columns if not column.plain)
+        return any(column.meaning(text) is not None for column in columns if not column.is_verbatim)
 
 
 def describe_secrets(headers: Sequence[str], mapping: InventoryMapping) -> Iterator[str]:
     """Yield a sentence on the columns of secrets that were left out, and a warning for each that gives names."""
     if headers:
-        yield describe_left_out(headers)
+        yield describe_secret_columns(headers)
     name_columns = (*mapping.key, *mapping.instance, mapping.machine or "", *dict(mapping.labels).values())
-    for name in dict.fromkeys(name for name in name_columns if is_hidden(name, mapping)):
+    for name in dict.fromkeys(name for name in name_columns if gets_pseudonyms(name, mapping)):
         yield (
             f"The mapping takes names from `{name}`, which holds secrets, so pseudonyms are shown. "
             "Map another column, and change these secrets, because earlier reports showed them."
         )
 
 
-def describe_left_out(headers: Sequence[str]) -> str:
+def describe_secret_columns(headers: Sequence[str]) -> str:
     """Return the sentence that names the columns of secrets."""
     names = joined([f"`{redact(' '.join(name.split()))}`" for name in headers])
     return f"Left out because {'it holds' if len(headers) == 1 else 'they hold'} secrets: {names}."

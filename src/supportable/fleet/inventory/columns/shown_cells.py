@@ -22,7 +22,7 @@ from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.report import NOT_SHOWN, SHOWN_AT_MOST
 from supportable.redaction.text import redact_with_accounts
 
-Show = Callable[[str], str]
+ShowCell = Callable[[str], str]
 """Returns what may be shown of a cell."""
 ACCOUNTS = "root|admin|administrator|sa|login|user"
 """The words that stand before a password as often as a label does."""

@@ -13,21 +13,21 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from supportable.evidence.names import parse_names
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, indicates_virtual
 from supportable.fleet.inventory.columns.header_roles import (
+    guess_roles,
     header_words,
     is_about_other_thing,
-    is_listed,
+    is_known_header,
     is_second_column,
-    roles_of,
     subject_of,
 )
-from supportable.fleet.inventory.mapping.cell_values import Meaning, is_placeholder, truth_of
-from supportable.fleet.inventory.mapping.known_exports import expression
-from supportable.fleet.inventory.mapping.load import load_names
+from supportable.fleet.inventory.mapping.cell_values import CellFacts, is_placeholder, read_yes_or_no
+from supportable.fleet.inventory.mapping.known_exports import export_pattern
+from supportable.fleet.inventory.mapping.load import load_name_tables
 from supportable.fleet.inventory.mapping.model import NamesTable
 
-TABLES = {"system": "operating-systems", "service": "cluster-services", "product": "products", "platform": "hypervisors"}
+TABLE_BY_ROLE = {"system": "operating-systems", "service": "cluster-services", "product": "products", "platform": "hypervisors"}
 """The table of names by which a column of each role is read."""
-WITH_RELEASES = ("system", "product")
+ROLES_WITH_RELEASES = ("system", "product")
 
 NAMING_ROLES = ("machine", "cluster", "customer", "owner", "environment", "instance")
 """Roles whose values are often named after the software that runs there, which is not evidence of that software."""
@@ -41,7 +41,7 @@ _SHARES_WITHOUT_HEADER = {"system": 0.3, "product": 0.2}
 def roles_from_profiles(profiles: Sequence[ColumnProfile]) -> dict[str, list[str]]:
     """Return the columns for each role, most likely first. Each step changes `roles` in place, and builds on those before it."""
     profiles_by_name = {profile.name: profile for profile in profiles if profile.values}
-    by_header = roles_of([profile.name for profile in profiles])
+    by_header = guess_roles([profile.name for profile in profiles])
     roles = without_columns(by_header, [profile.name for profile in profiles if not profile.values])
     hosts = [name for name, profile in profiles_by_name.items() if profile.has_programs]
     roles["machine"] = list(dict.fromkeys((*roles.get("machine", ()), *hosts)))
@@ -55,14 +55,14 @@ def roles_from_profiles(profiles: Sequence[ColumnProfile]) -> dict[str, list[str
     return {role: names for role, names in roles.items() if names}
 
 
-def table_of(role: str) -> NamesTable:
+def table_of_role(role: str) -> NamesTable:
     """Return the built-in table of names that reads the columns of a role."""
-    return load_names()[TABLES[role]]
+    return load_name_tables()[TABLE_BY_ROLE[role]]
 
 
-def facts_in(role: str, text: str, *, whole: bool = False) -> Meaning:
+def read_as_role(role: str, text: str, *, whole: bool = False) -> CellFacts:
     """Return the facts of a text in a column of this role; none if it is not recognised. With `whole`, every word must be."""
-    return table_of(role).meaning(text, whole=whole) or {}
+    return table_of_role(role).meaning(text, whole=whole) or {}
 
 
 def without_columns(roles: Mapping[str, Sequence[str]], columns: Collection[str]) -> dict[str, list[str]]:
@@ -90,9 +90,9 @@ def _drop_misleading_headers(roles: dict[str, list[str]], profiles_by_name: Mapp
 
 def _add_software_columns(roles: dict[str, list[str]], profiles_by_name: Mapping[str, ColumnProfile]) -> None:
     """Add the columns whose values name operating systems or applications, although their headers do not say so."""
-    used_columns = {name for role in (*NAMING_ROLES, *TABLES) for name in roles.get(role, ())}
+    used_columns = {name for role in (*NAMING_ROLES, *TABLE_BY_ROLE) for name in roles.get(role, ())}
     # If another column names the machine, a display name may be the name of software.
-    used_columns -= {name for name in roles["machine"][1:] if not is_listed(name, "machine")}
+    used_columns -= {name for name in roles["machine"][1:] if not is_known_header(name, "machine")}
     used_columns |= set(filter(is_about_other_thing, profiles_by_name))  # Such as `Old database`.
     unused_columns = [name for name in profiles_by_name if name not in used_columns]
     # A hypervisor can also be a clustered application, but a column of hypervisors describes the platform.
@@ -125,9 +125,9 @@ def _share_of_names(profile: ColumnProfile, role: str) -> float:
 
 def _lists_platforms(profile: ColumnProfile) -> bool:
     """Whether a column such as `Platform` says where machines run, and not which operating system they have."""
-    if is_listed(profile.name, "system"):
+    if is_known_header(profile.name, "system"):
         return False
-    return _share_passing(profile, lambda text: bool(facts_in("platform", text, whole=True))) > 0.5
+    return _share_passing(profile, lambda text: bool(read_as_role("platform", text, whole=True))) > 0.5
 
 
 def _add_versions(roles: dict[str, list[str]], profiles_by_name: Mapping[str, ColumnProfile]) -> None:
@@ -139,7 +139,7 @@ def _add_versions(roles: dict[str, list[str]], profiles_by_name: Mapping[str, Co
         subject = "" if name in roles.get("version", ()) else subject_of(name, "version")
         if subject is None or name in assigned:
             continue
-        role = "product" if profiles_by_name[name].describes_programs else owner_of(name, subject, roles, headers)
+        role = "product" if profiles_by_name[name].describes_programs else find_version_owner(name, subject, roles, headers)
         if role is not None:
             roles.setdefault(f"{role} version", []).append(name)
     for name in roles["system"]:
@@ -151,20 +151,20 @@ def _add_versions(roles: dict[str, list[str]], profiles_by_name: Mapping[str, Co
             versions.extend(same_group[:1])
 
 
-def owner_of(name: str, subject: str, roles: Mapping[str, Sequence[str]], order: Sequence[str]) -> str | None:
+def find_version_owner(name: str, subject: str, roles: Mapping[str, Sequence[str]], order: Sequence[str]) -> str | None:
     """Return whose version a column holds: "system", "product", or `None` for anything else.
 
     `subject` is what its header has before "version", and `order` has all headers from left to right.
     """
-    fitting_roles = [role for role in WITH_RELEASES if re.fullmatch(f"{expression('parts', role)}*", subject)]
+    fitting_roles = [role for role in ROLES_WITH_RELEASES if re.fullmatch(f"{export_pattern('parts', role)}*", subject)]
     if not fitting_roles:
-        fitting_roles = [role for role in WITH_RELEASES if _repeats_header_words(subject, role, roles.get(role, ()))]
+        fitting_roles = [role for role in ROLES_WITH_RELEASES if _repeats_header_words(subject, role, roles.get(role, ()))]
     if len(fitting_roles) < 2:
         return next(iter(fitting_roles), None)
 
     # A plain "Version" fits both. It belongs to the nearest column on its left, or else to the first on its right.
     positions: list[tuple[int, str]] = []
-    for role in WITH_RELEASES:
+    for role in ROLES_WITH_RELEASES:
         positions += [(order.index(column), role) for column in roles.get(role, ()) if column in order]
     if not positions:
         return "system"
@@ -176,7 +176,7 @@ def owner_of(name: str, subject: str, roles: Mapping[str, Sequence[str]], order:
 def _repeats_header_words(subject: str, role: str, columns: Sequence[str]) -> bool:
     """Whether a subject consists of the usual words for a role, and of words from the headers of the columns that have the role."""
     words = [word.lower() for column in columns for word in header_words(column)]
-    any_word = "|".join([expression("parts", role), *words])
+    any_word = "|".join([export_pattern("parts", role), *words])
     return re.fullmatch(f"({any_word})+", subject) is not None
 
 
@@ -184,8 +184,8 @@ def _is_name_in_table(role: str, text: str) -> bool:
     """Whether a text consists only of a name in the table of a role, or the name of a family of releases."""
     if text[0].isdigit() or len(text) > _LETTERS_AT_MOST or not any(map(str.isalpha, text)):
         return False
-    main_field = table_of(role).targets[0]
-    value = facts_in(role, text, whole=True).get(main_field)
+    main_field = table_of_role(role).targets[0]
+    value = read_as_role(role, text, whole=True).get(main_field)
     if value is not None:
         # Words such as `Application` stand for `other`, and occur in columns of every kind.
         return value != "other"
@@ -203,7 +203,7 @@ def is_flag(profile: ColumnProfile) -> bool:
     has_other_text = False
     has_word_for_yes = False
     for text, rows in profile.values:
-        truth = truth_of(text)
+        truth = read_yes_or_no(text)
         if truth is not None:
             yes_or_no_rows += rows
             if truth and not text.isdigit():

@@ -21,10 +21,10 @@ from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import OS_RELEASE
 from supportable.files.decoding import decode
-from supportable.fleet.inventory.formats.source import Source
+from supportable.fleet.inventory.formats.source import RowSource
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS
 from supportable.fleet.inventory.lazy_libraries import pyarrow
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 
 _HOST, _SYSTEM = "Host", "Operating system"
 _HEAD_BYTES = 1 << 16
@@ -61,7 +61,7 @@ def _is_about_one_host(text: str) -> bool:
     return "facts" in keys or ("distribution" in keys and "\n" in text.strip())
 
 
-class AnsibleFacts(Source):
+class AnsibleFacts(RowSource):
     """The output of `ansible -m setup --tree`, or a fact cache."""
 
     def __init__(self, where: str, files: Sequence[Path]) -> None:
@@ -71,7 +71,7 @@ class AnsibleFacts(Source):
     def columns(self) -> dict[str, str]:
         return dict.fromkeys([_HOST, _SYSTEM, *(name for row in self._rows.values() for name in row)], "text")
 
-    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
+    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns, skipping files without facts."""
         tally.rows += len(self._files)
         for path in self._files:

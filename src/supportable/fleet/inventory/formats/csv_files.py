@@ -6,7 +6,7 @@
    with passwords.
 
 DuckDB then reads the rows. An uneven row (one with too few or too many cells) comes last, if it is unambiguous. Any other malformed
-line is reported to the `Tally`, with its line number in the original file.
+line is reported to the `InventoryTally`, with its line number in the original file.
 """
 
 from __future__ import annotations
@@ -33,14 +33,21 @@ from supportable.files.text_lines import (
     open_text,
     read_records,
 )
-from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
+from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, detect_header, unique_names
 from supportable.fleet.inventory.formats.later_tables import LaterTables, has_later_secrets
-from supportable.fleet.inventory.formats.source import Source, make_text_batch
+from supportable.fleet.inventory.formats.source import RowSource, make_text_batch
 from supportable.fleet.inventory.formats.uneven_rows import UnevenRows, is_footer
-from supportable.fleet.inventory.formats.workbooks import KINDS, ROUNDED, Sheet, list_hidden_sheets, save_sheet, sheets_to_choose_from
+from supportable.fleet.inventory.formats.workbooks import (
+    ROUNDED_TYPE,
+    WORKBOOK_SUFFIXES,
+    SavedSheet,
+    list_hidden_sheets,
+    save_sheet,
+    sheets_to_choose_from,
+)
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, literal
-from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.mapping.column_names import resolve_column
+from supportable.fleet.inventory.report import InventoryTally
 
 _HEAD_CHARACTERS = 1 << 20
 _STRAY_NULS = 0.01
@@ -74,11 +81,11 @@ class _ReadableFile(NamedTuple):
     path: Path
     skip: int
     offset: int
-    wrong: tuple[_Rejected, ...] = ()
+    rejected: tuple[_RejectedLine, ...] = ()
     """The lines of the original that could not be copied, each with the reason."""
 
 
-class _Rejected(NamedTuple):
+class _RejectedLine(NamedTuple):
     """A malformed line. It has `cells` if nothing but their number is wrong."""
 
     line: int
@@ -86,7 +93,7 @@ class _Rejected(NamedTuple):
     cells: Sequence[str] = ()
 
 
-class CsvFile(Source):
+class CsvFile(RowSource):
     """A CSV file (RFC 4180) or workbook sheet, possibly with titles above the header."""
 
     unit = "line"
@@ -108,12 +115,12 @@ class CsvFile(Source):
     def expect_columns(self, mapped: Collection[str], deciding: Collection[str]) -> None:
         names = self._format.header.name_columns(mapped)
         self._format = self._format._replace(names=names)
-        self._deciding = {column_called(name, names) for name in deciding}
+        self._deciding = {resolve_column(name, names) for name in deciding}
 
     def describe_missing_header(self) -> str | None:
         layout = self._format
         if layout.begins_unreadably:
-            return f"the inventory has no header that can be read (line {layout.header.above + 1} has an open quote or is cut off)"
+            return f"the inventory has no header that can be read (line {layout.header.lines_above + 1} has an open quote or is cut off)"
         return "the inventory has no header" if layout.header.is_missing else None
 
     def columns(self) -> dict[str, str]:
@@ -121,9 +128,9 @@ class CsvFile(Source):
         layout = self._format
         named = ((place, name) for place, name in enumerate(layout.names) if place not in layout.header.empty)
         rounded = self._saved_sheet.rounded if self._saved_sheet else frozenset()
-        return {name: ROUNDED if place in rounded else "text" for place, name in named}
+        return {name: ROUNDED_TYPE if place in rounded else "text" for place, name in named}
 
-    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
+    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns, skipping malformed lines."""
         layout, readable = self._format, self._readable_file
         if sheet := self._saved_sheet:
@@ -150,12 +157,12 @@ class CsvFile(Source):
                 yield batch.rename_columns(list(names))
             # The malformed lines are those that DuckDB rejected, and those that the cleaned copy lacks.
             rejected = _fetch_rejected(connection, layout.header.delimiter, readable.offset)
-            rows = self._recover_rows(heapq.merge(rejected, readable.wrong, key=lambda row: row.line), layout, tally)
+            rows = self._recover_rows(heapq.merge(rejected, readable.rejected, key=lambda row: row.line), layout, tally)
             while recovered := list(islice(rows, BATCH_ROWS)):
                 places = list(map(layout.names.index, names))
                 yield make_text_batch([[row[place].replace(LINE_BREAK, "\n") or None for place in places] for row in recovered], names)
 
-    def number_rows(self, tally: Tally) -> Iterator[int]:
+    def number_rows(self, tally: InventoryTally) -> Iterator[int]:
         readable, rejected = self._readable_file, tally.rejected_lines[self.place]
         has_empty_rows = len(self._format.names) == 1
         with explain_errors(self.place, "the file cannot be read"), open_bytes(readable.path) as file:
@@ -175,11 +182,11 @@ class CsvFile(Source):
             visible = CsvFile(self.path, self._workspace, self._stated_delimiter, self._stated_encoding, sheet)
             with suppress(InventoryError):  # A cover page is no table.
                 columns = visible.columns()
-                if all(column_called(name, columns) in columns for name in mapped):
+                if all(resolve_column(name, columns) in columns for name in mapped):
                     return visible
         return self
 
-    def _recover_rows(self, rejected: Iterable[_Rejected], layout: _Format, tally: Tally) -> Iterator[list[str]]:
+    def _recover_rows(self, rejected: Iterable[_RejectedLine], layout: _Format, tally: InventoryTally) -> Iterator[list[str]]:
         """Yield the uneven rows that are unambiguous, and report the other lines."""
         uneven = UnevenRows(layout.names, self._deciding)
         is_recovered = tally.rejected_lines.setdefault(self.place, {})
@@ -198,9 +205,9 @@ class CsvFile(Source):
                 tally.lose_line(place, reason)
 
     @cached_property
-    def _saved_sheet(self) -> Sheet | None:
+    def _saved_sheet(self) -> SavedSheet | None:
         """The sheet that is read, if the file is a workbook."""
-        return save_sheet(self.path, self._stated_sheet, self._workspace.folder) if self.path.suffix.lower() in KINDS else None
+        return save_sheet(self.path, self._stated_sheet, self._workspace.folder) if self.path.suffix.lower() in WORKBOOK_SUFFIXES else None
 
     @cached_property
     def _format(self) -> _Format:
@@ -216,21 +223,21 @@ class CsvFile(Source):
                 hint = "save it as CSV or as an Excel workbook, or write `csv: {encoding: utf-16}` in the mapping"
                 raise InventoryError("the file is not text: it contains NUL bytes", self.place, hint)
             first_records = list(islice(read_records(path, encoding, None, None), RECORDS_SAMPLED))
-        header = header_of(first_records, self._stated_delimiter)
+        header = detect_header(first_records, self._stated_delimiter)
         if header is None:
             raise InventoryError("the file has no header", self.place, "export it again with its header")
         if header.is_missing:
-            ignored = "; the lines above it were ignored" if header.above else ""
-            self._notes.append(f"there is no header, so the rows begin on line {header.above + 1}{ignored}")
-        elif header.above:
-            self._notes.append(f"the header is on line {header.above + 1}; the lines above it were ignored")
-        is_unreadable = any(record.wrong and record.line == header.above + 1 for record in first_records)
+            ignored = "; the lines above it were ignored" if header.lines_above else ""
+            self._notes.append(f"there is no header, so the rows begin on line {header.lines_above + 1}{ignored}")
+        elif header.lines_above:
+            self._notes.append(f"the header is on line {header.lines_above + 1}; the lines above it were ignored")
+        is_unreadable = any(record.wrong and record.line == header.lines_above + 1 for record in first_records)
         return _Format(path, encoding, header, unique_names(header.names), is_unreadable)
 
     @cached_property
     def _readable_file(self) -> _ReadableFile:
         path, layout = self._format.path, self._format
-        through, folder = layout.header.through, self._workspace.folder
+        through, folder = layout.header.last_line, self._workspace.folder
         with explain_errors(self.place, "the file cannot be read"):
             if layout.encoding.codec == UTF_8.codec and is_simple_csv(path) and not has_later_secrets(path, layout.encoding, layout.header):
                 return _ReadableFile(path, through, 0)
@@ -244,11 +251,11 @@ class CsvFile(Source):
                     if record.line <= through:
                         continue
                     if record.wrong is not None:
-                        bad_lines.append(_Rejected(record.line, record.wrong))
+                        bad_lines.append(_RejectedLine(record.line, record.wrong))
                         continue
                     if REPLACEMENT in record.text:
                         if self._stated_encoding:
-                            bad_lines.append(_Rejected(record.line, _REASONS["INVALID ENCODING"]))
+                            bad_lines.append(_RejectedLine(record.line, _REASONS["INVALID ENCODING"]))
                             continue
                         replaced_lines += 1
                     gap = "\n" * (record.line - last_line - 1)  # Empty lines keep the line numbers in step with the original.
@@ -259,7 +266,7 @@ class CsvFile(Source):
         return _ReadableFile(clean_copy, 0, through, tuple(bad_lines))
 
 
-def _fetch_rejected(connection: Any, delimiter: str, offset: int) -> Iterator[_Rejected]:
+def _fetch_rejected(connection: Any, delimiter: str, offset: int) -> Iterator[_RejectedLine]:
     connection.execute(
         "SELECT line, min(error_type::VARCHAR), max(csv_line), bool_and(error_type IN ('MISSING COLUMNS', 'TOO MANY COLUMNS')) "
         "FROM rejected GROUP BY line ORDER BY line"
@@ -268,4 +275,4 @@ def _fetch_rejected(connection: Any, delimiter: str, offset: int) -> Iterator[_R
         for line, kind, text, is_uneven in rows:
             is_whole = is_uneven and len(text.encode()) < _REJECTED_BYTES
             cells = cells_of(text.strip("\r\n"), delimiter) if is_whole else []
-            yield _Rejected(line + offset, _REASONS.get(kind, kind.lower()), cells)
+            yield _RejectedLine(line + offset, _REASONS.get(kind, kind.lower()), cells)

@@ -14,15 +14,15 @@ from urllib.parse import quote
 from supportable.errors import InventoryError, Place, SupportableError, UsageError
 from supportable.files.installation import install_command
 from supportable.files.yaml_checks import typo_hint
-from supportable.fleet.inventory.formats.source import Source, make_text_batch
-from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.formats.source import RowSource, make_text_batch
+from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, summarise_error
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.sql_syntax import identifier
 
 
-def table_source(where: str, workspace: Workspace) -> Source:
+def table_source(where: str, workspace: Workspace) -> RowSource:
     """Return the source for a database URL; raise `UsageError` if it specifies no table."""
-    kind, address, table = table_named(where)
+    kind, address, table = split_table_url(where)
     if kind.startswith("postgres"):
         return PostgresqlTable(address, table)
     path = Path(address.partition(":")[2])
@@ -31,10 +31,10 @@ def table_source(where: str, workspace: Workspace) -> Source:
     return DuckdbTable(path, table, workspace) if kind == "duckdb" else SqliteTable(path, table)
 
 
-def table_named(where: str) -> tuple[str, str, str]:
+def split_table_url(where: str) -> tuple[str, str, str]:
     """Split a database URL into kind, database and table; raise `UsageError` if it specifies no table.
 
-    >>> table_named("sqlite:cmdb.db#servers")
+    >>> split_table_url("sqlite:cmdb.db#servers")
     ('sqlite', 'sqlite:cmdb.db', 'servers')
     """
     address, mark, table = where.rpartition("#")
@@ -45,7 +45,7 @@ def table_named(where: str) -> tuple[str, str, str]:
     return kind, address, table
 
 
-class _Table(Source):
+class _Table(RowSource):
     """A table or view, which may be written with its schema, and the connection to its database."""
 
     _connection: Any
@@ -84,7 +84,7 @@ class DuckdbTable(_Table):
         with explain_errors(self.place, "the table cannot be read"):
             return {row[0]: str(row[1]).lower() for row in self._connection.execute(f"DESCRIBE {self._name}").fetchall()}
 
-    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
+    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally) -> Iterator[Any]:  # noqa: ARG002
         with explain_errors(self.place, "the table cannot be read"):
             text = f"SELECT {', '.join(map(identifier, names))} FROM {self._name}"  # noqa: S608 - quoted
             for batch in self._connection.sql(text).to_arrow_reader(BATCH_ROWS):
@@ -105,26 +105,26 @@ class SqliteTable(_Table):
             self._refuse_if_missing("SELECT name FROM sqlite_master WHERE type IN ('table', 'view') ORDER BY 1")
         except sqlite3.Error as error:
             self._connection.close()
-            raise InventoryError(f"the file cannot be read as an SQLite database: {first_line(error)}", self.place) from None
+            raise InventoryError(f"the file cannot be read as an SQLite database: {summarise_error(error)}", self.place) from None
 
     def columns(self) -> dict[str, str]:
         rows = self._connection.execute("SELECT name, type FROM pragma_table_info(?)", (self._table.rpartition(".")[2],))
         return {name: kind.lower() or "any" for name, kind in rows}
 
-    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
+    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally) -> Iterator[Any]:  # noqa: ARG002
         select_list = ", ".join(f"CAST({identifier(name)} AS TEXT)" for name in names)
         try:
             cursor = self._connection.execute(f"SELECT {select_list} FROM {self._name}")  # noqa: S608 - quoted
             yield from _fetch_batches(cursor, names, tally)
         except sqlite3.Error as error:
-            raise InventoryError(f"the table cannot be read: {first_line(error)}", self.place) from None
+            raise InventoryError(f"the table cannot be read: {summarise_error(error)}", self.place) from None
 
 
 class PostgresqlTable(_Table):
     """One table or view of a PostgreSQL database, read as text in a single read-only transaction."""
 
     def __init__(self, url: str, table: str) -> None:
-        self._connection, place = connected(url, table, "the inventory", InventoryError)
+        self._connection, place = connect_postgresql(url, table, "the inventory", InventoryError)
         super().__init__(table, place)
         import psycopg
 
@@ -151,7 +151,7 @@ class PostgresqlTable(_Table):
         schema, _, name = self._table.rpartition(".")
         return dict(self._connection.execute(query, (name, schema or None, name)).fetchall())
 
-    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
+    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally) -> Iterator[Any]:  # noqa: ARG002
         select_list = ", ".join(f"{identifier(name)}::text" for name in names)
         try:
             with self._connection.cursor(name="inventory") as cursor:
@@ -163,10 +163,10 @@ class PostgresqlTable(_Table):
     def _error_of(self, error: Any) -> InventoryError:
         """Wrap the server's message about the statement, which contains no secrets."""
         message = error.diag.message_primary or "the connection to the server was lost"
-        return InventoryError(f"the table cannot be read: {first_line(Exception(message))}", self.place)
+        return InventoryError(f"the table cannot be read: {summarise_error(Exception(message))}", self.place)
 
 
-def connected(url: str, table: str, what: str, error_type: type[SupportableError]) -> tuple[Any, Place]:
+def connect_postgresql(url: str, table: str, what: str, error_type: type[SupportableError]) -> tuple[Any, Place]:
     """Connect to PostgreSQL in autocommit mode, and return the connection and the table's location for messages.
 
     `what` names the data in messages, such as "the inventory", and `error_type` is the type of error to raise.
@@ -187,7 +187,7 @@ def connected(url: str, table: str, what: str, error_type: type[SupportableError
         raise error_type(f"cannot be reached{safe_reason(str(error), parameters)}", place, hint) from None
 
 
-def _fetch_batches(cursor: Any, names: Sequence[str], tally: Tally) -> Iterator[Any]:
+def _fetch_batches(cursor: Any, names: Sequence[str], tally: InventoryTally) -> Iterator[Any]:
     while rows := cursor.fetchmany(BATCH_ROWS):
         tally.rows += len(rows)
         yield make_text_batch(rows, names)

@@ -14,13 +14,13 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from supportable.files.text_lines import DELIMITERS, LINE_BREAK, TableRecord, cells_of
-from supportable.fleet.inventory.columns.header_roles import roles_of
+from supportable.fleet.inventory.columns.header_roles import guess_roles
 from supportable.fleet.inventory.columns.name_columns import has_release
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.missing_header import FirstRow, is_caption
 from supportable.fleet.inventory.formats.secret_labels import is_certain_label, looks_like_secret, may_be_label
 from supportable.fleet.inventory.formats.subheaders import join_header_rows
-from supportable.fleet.inventory.mapping.column_names import column_at, column_called
+from supportable.fleet.inventory.mapping.column_names import column_at, resolve_column
 
 RECORDS_SAMPLED = 60
 
@@ -33,8 +33,8 @@ class Header(NamedTuple):
 
     delimiter: str
     names: tuple[str, ...]
-    above: int
-    through: int
+    lines_above: int
+    last_line: int
     empty: frozenset[int] = frozenset()
     upper: tuple[str, ...] = ()
     """The first row of a header of two rows."""
@@ -58,7 +58,7 @@ class Header(NamedTuple):
         if self.first_row is not None:
             # `srv01,RHEL 7` is data, but the mapping reads the column `srv01`: the names are `srv01` and `column 2`.
             cells = self.first_row.name_columns(mapped)
-            mapped_cells = {column_called(name, cells) for name in mapped}
+            mapped_cells = {resolve_column(name, cells) for name in mapped}
             return [cell if cell in mapped_cells else name for cell, name in zip(cells, names, strict=True)]
         if self.has_numbered_titles:
             # The second is `column 2` if a mapping calls it so and no column has that very title.
@@ -66,14 +66,14 @@ class Header(NamedTuple):
             return [column_at(index) if column_at(index) in positions else name for index, name in enumerate(names, 1)]
         # With `OS` above `Name` and `Version`, a mapping that reads `OS` gets the column that would be called `OS Name`.
         upper_names = unique_names(self.upper or self.note)[: len(names)]
-        mapped_by_upper_name = {column_called(name, upper_names) for name in mapped if column_called(name, names) not in names}
+        mapped_by_upper_name = {resolve_column(name, upper_names) for name in mapped if resolve_column(name, names) not in names}
         for index, name in enumerate(upper_names):
             if name in mapped_by_upper_name and is_secret_column(name) == is_secret_column(names[index]):
                 names[index] = name
         return names
 
 
-def header_of(first_records: Sequence[TableRecord], delimiter: str | None) -> Header | None:
+def detect_header(first_records: Sequence[TableRecord], delimiter: str | None) -> Header | None:
     """Detect the header, choosing the delimiter that yields the best one."""
     # A title may be wrapped in its cell.
     readable = [
@@ -88,7 +88,7 @@ def header_of(first_records: Sequence[TableRecord], delimiter: str | None) -> He
     if header is None:
         return None
     unreadable = [record for record in first_records if record.wrong is not None]
-    first_cells, *rows_below = (_split(record, header.delimiter) for record in readable if record.line > header.above)
+    first_cells, *rows_below = (_split(record, header.delimiter) for record in readable if record.line > header.lines_above)
     first_row = FirstRow(first_cells, rows_below)
     if _is_data(header, first_row, unreadable):
         return _make_missing_header(header, readable, unreadable)
@@ -101,13 +101,13 @@ def _make_missing_header(first_row: Header, readable: Sequence[TableRecord], unr
     # Short lines above the first full row are rows too, such as `srv00`, unless they are captions, such as `Our servers`.
     rows = []
     for record in readable:
-        is_title = record.line <= first_row.above and is_caption(_split(record, delimiter))
+        is_title = record.line <= first_row.lines_above and is_caption(_split(record, delimiter))
         if not is_title:
             rows.append(record)
     # A line that cannot be read may be a row too, so it is reported like one.
     above = min(record.line for record in (*rows, *unreadable)) - 1
     empty = first_row.empty - _find_filled_places([_split(row, delimiter) for row in rows])
-    return Header(delimiter, ("",) * len(first_row.names), above=above, through=above, empty=empty, first_row=first_row)
+    return Header(delimiter, ("",) * len(first_row.names), lines_above=above, last_line=above, empty=empty, first_row=first_row)
 
 
 def _find_filled_places(rows: Sequence[Sequence[str]]) -> set[int]:
@@ -119,8 +119,8 @@ def _rate_header(header: Header) -> tuple[bool, int, int]:
 
     Known titles count first, because a cell that lists programs may have more semicolons than the header has commas.
     """
-    known_titles = {name for names in roles_of(header.names).values() for name in names}
-    return len(known_titles) > 1, sum(map(bool, header.names)), -header.above
+    known_titles = {name for names in guess_roles(header.names).values() for name in names}
+    return len(known_titles) > 1, sum(map(bool, header.names)), -header.lines_above
 
 
 def _is_data(header: Header, row: FirstRow, unreadable: Sequence[TableRecord]) -> bool:
@@ -135,7 +135,7 @@ def _is_data(header: Header, row: FirstRow, unreadable: Sequence[TableRecord]) -
     if header.upper or row.has_known_title():
         return False
     # If the line just above cannot be read, it may have been the header. Otherwise shapes decide: `srv01,Ulm` above `srv02,Bonn`.
-    follows_lost_header = any(record.line == header.above for record in unreadable)
+    follows_lost_header = any(record.line == header.lines_above for record in unreadable)
     return follows_lost_header or row.resembles_rows_below()
 
 
@@ -161,7 +161,7 @@ def _find_header(records: Sequence[TableRecord], delimiter: str) -> Header | Non
     header = Header(delimiter, tuple(names), record.line - 1, record.line + record.lines - 1, empty, note=note)
     if at + 1 < len(rows) and (joined := join_header_rows(names, rows[at + 1])):
         lower = records[at + 1]
-        return header._replace(names=tuple(joined), through=lower.line + lower.lines - 1, upper=header.names)
+        return header._replace(names=tuple(joined), last_line=lower.line + lower.lines - 1, upper=header.names)
     return header
 
 
@@ -247,4 +247,4 @@ def _is_shaped_like_note(row: Sequence[str]) -> bool:
 def _count_known_titles(row: Sequence[str]) -> int:
     """Count the titles such as `Server` and `OS`. A cell with a digit, such as `server01`, is data."""
     words = [cell for cell in row if not any(map(str.isdigit, cell))]
-    return len({title for titles in roles_of(words).values() for title in titles})
+    return len({title for titles in guess_roles(words).values() for title in titles})

@@ -15,22 +15,22 @@ from typing import Any
 from supportable.errors import InventoryError
 from supportable.fleet.inventory.cells import any_filled, text_column
 from supportable.fleet.inventory.formats.csv_files import CsvFile
-from supportable.fleet.inventory.formats.source import Source, read_rows
-from supportable.fleet.inventory.formats.workbooks import KINDS
+from supportable.fleet.inventory.formats.source import RowSource, read_rows
+from supportable.fleet.inventory.formats.workbooks import WORKBOOK_SUFFIXES
 from supportable.fleet.inventory.formats.workspace import Workspace
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
-from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.mapping.model import Join
-from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
+from supportable.fleet.inventory.mapping.column_names import resolve_column
+from supportable.fleet.inventory.mapping.model import SheetJoin
+from supportable.fleet.inventory.report import SHOWN_AT_MOST, InventoryTally
 
 _SHEET_MARK = "_tab"
 """A workbook saved as one CSV file per sheet has files named `NAME_tabSHEET.csv`."""
 
 
-def other_sheet(source: Source, sheet: str, workspace: Workspace) -> CsvFile:
+def open_other_sheet(source: RowSource, sheet: str, workspace: Workspace) -> CsvFile:
     """Return another sheet of the same export; raise `InventoryError` if it does not exist."""
     path = Path(source.place.file)
-    if path.suffix.lower() in KINDS:
+    if path.suffix.lower() in WORKBOOK_SUFFIXES:
         return CsvFile(path, workspace, sheet=sheet)
     start, mark, _ = path.stem.rpartition(_SHEET_MARK)
     file_name = f"{start}{mark}{sheet}{path.suffix}"
@@ -39,7 +39,7 @@ def other_sheet(source: Source, sheet: str, workspace: Workspace) -> CsvFile:
     raise InventoryError(f"sheet `{sheet}` not found for `join`", source.place, "use the whole workbook, or remove `join`")
 
 
-def count_unmatched(join: Join, table: Any, tally: Tally) -> None:
+def count_unmatched(join: SheetJoin, table: Any, tally: InventoryTally) -> None:
     """Record the rows that got no value from the other sheet."""
     joined = [name for name in table.schema.names if name.startswith(f"{join.sheet}.")]
     if joined:
@@ -48,19 +48,21 @@ def count_unmatched(join: Join, table: Any, tally: Tally) -> None:
             tally.unmatched[join.sheet, join.column, text[:SHOWN_AT_MOST]] += rows
 
 
-class Joined(Source):
+class JoinedSource(RowSource):
     """A source extended with the columns of another sheet."""
 
-    def __init__(self, source: Source, join: Join, workspace: Workspace, mapped: Collection[str] = ()) -> None:
-        self.place, self.whole, self.unit = source.place, source.whole, source.unit
-        self.source, self.other = source, other_sheet(source, join.sheet, workspace)
+    def __init__(self, source: RowSource, join: SheetJoin, workspace: Workspace, mapped: Collection[str] = ()) -> None:
+        self.place, self.has_all_columns, self.unit = source.place, source.has_all_columns, source.unit
+        self.source, self.other = source, open_other_sheet(source, join.sheet, workspace)
         if isinstance(source, CsvFile):
             source.joined_sheet = join.sheet
         prefix = f"{join.sheet}."
         wanted = [join.matches, *(name.removeprefix(prefix) for name in mapped if name.startswith(prefix))]
         self.other.expect_columns(wanted, wanted)
         self._original_names = {f"{join.sheet}.{name}": name for name in self.other.columns()}
-        join = join._replace(column=column_called(join.column, source.columns()), matches=column_called(join.matches, self.other.columns()))
+        join = join._replace(
+            column=resolve_column(join.column, source.columns()), matches=resolve_column(join.matches, self.other.columns())
+        )
         self._join = join
         for name, columns in ((join.column, source.columns()), (join.matches, self.other.columns())):
             if name not in columns:
@@ -70,7 +72,7 @@ class Joined(Source):
     def columns(self) -> dict[str, str]:
         return self.source.columns() | {name: self.other.columns()[original] for name, original in self._original_names.items()}
 
-    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
+    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally) -> Iterator[Any]:
         cells = {name: self._read_cells_by_key(self._original_names[name]) for name in names if name in self._original_names}
         source_names = list(dict.fromkeys([*(name for name in names if name not in cells), self._join.column]))
         for batch in self.source.batches(source_names, lists, tally):
@@ -81,7 +83,7 @@ class Joined(Source):
                 columns[name] = pyarrow.array(list(cell_by_key.values()), pyarrow.string()).take(places)
             yield pyarrow.RecordBatch.from_arrays([columns[name] for name in names], names=list(names))
 
-    def number_rows(self, tally: Tally) -> Iterator[int]:
+    def number_rows(self, tally: InventoryTally) -> Iterator[int]:
         return self.source.number_rows(tally)
 
     def describe_missing_header(self) -> str | None:

@@ -18,8 +18,8 @@ from typing import Any
 from supportable.errors import InventoryError, Place
 from supportable.files.decoding import Encoding
 from supportable.files.text_lines import open_text
-from supportable.fleet.inventory.columns.header_roles import roles_of
-from supportable.fleet.inventory.formats.workspace import explain_errors, first_line
+from supportable.fleet.inventory.columns.header_roles import guess_roles
+from supportable.fleet.inventory.formats.workspace import explain_errors, summarise_error
 from supportable.fleet.inventory.mapping.known_exports import known_exports
 from supportable.fleet.left_out import Page, Paging
 
@@ -31,7 +31,7 @@ _CELL_KEYS = ("display_value", "value")
 """An object with one of these keys refers to another record, and that key's value becomes the cell."""
 
 
-def as_lines(path: Path, encoding: Encoding, folder: Path, key: str | None, key_columns: Collection[str]) -> tuple[Path, Page | None]:
+def to_json_lines(path: Path, encoding: Encoding, folder: Path, key: str | None, key_columns: Collection[str]) -> tuple[Path, Page | None]:
     """Return a file of JSON lines: `path` itself, or one in UTF-8 in `folder` with the rows of its document.
 
     `key` names the list to prefer, and `key_columns` are those by which a mapping identifies a system.
@@ -58,7 +58,7 @@ def as_lines(path: Path, encoding: Encoding, folder: Path, key: str | None, key_
     except (ValueError, RecursionError) as error:
         if is_surely_document or is_one_object:
             where = place._replace(line=getattr(error, "lineno", None))
-            raise InventoryError(f"the file is not valid JSON: {first_line(error)}", where, "export it again") from None
+            raise InventoryError(f"the file is not valid JSON: {summarise_error(error)}", where, "export it again") from None
         return path, None
     if document is None:
         return path, None
@@ -172,7 +172,7 @@ def _is_single_row(document: Any, lists: Mapping[str, list[Any]], key_columns: C
     # A mapping says where its rows are: `key: id` reads `{"id": "A", "machines": [...]}` as one deployment.
     if any(name in own_columns and name not in listed_columns for name in key_columns):
         return True
-    own_roles, listed_roles = roles_of(own_columns).keys(), roles_of(listed_columns).keys()
+    own_roles, listed_roles = guess_roles(own_columns).keys(), guess_roles(listed_columns).keys()
     if "system" in listed_roles:
         return False
     names_its_application = "product" in own_roles and "product" not in listed_roles

@@ -13,7 +13,7 @@ from typing import Any
 
 from supportable.files.decoding import Encoding
 from supportable.files.text_lines import cells_of, join_cells, open_text
-from supportable.fleet.inventory.columns.header_roles import roles_of
+from supportable.fleet.inventory.columns.header_roles import guess_roles
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.header import Header
 from supportable.fleet.inventory.formats.secret_labels import has_secret_word
@@ -64,7 +64,7 @@ def has_later_secrets(path: Path, encoding: Encoding, header: Header) -> bool:
     """Whether a file has a further header that names a secret."""
     later_tables = LaterTables(header)
     with open_text(path, encoding) as file:
-        for _ in range(header.through):
+        for _ in range(header.last_line):
             file.readline()
         while block := file.read(_BLOCK_CHARACTERS) + file.readline():
             for line in block.splitlines() if has_secret_word(block) else ():
@@ -87,4 +87,4 @@ def _is_header_with_secret(texts: Sequence[str]) -> bool:
     others = [text for text in filter(None, texts) if not is_secret_column(text)]
     if any(text.lower() in _ACCOUNT_HEADERS for text in others):
         return True
-    return not roles_of(others).keys().isdisjoint({"machine", "cluster", "system"})
+    return not guess_roles(others).keys().isdisjoint({"machine", "cluster", "system"})

@@ -11,8 +11,8 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.columns.header_roles import roles_of
-from supportable.fleet.inventory.columns.name_columns import RELEASES, has_release
+from supportable.fleet.inventory.columns.header_roles import guess_roles
+from supportable.fleet.inventory.columns.name_columns import RELEASE_FIELD_BY_ROLE, has_release
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.mapping.cell_values import is_numbered_name
 
@@ -63,7 +63,7 @@ class FirstRow:
     def has_known_title(self) -> bool:
         """Whether a cell is a well-known title such as `Server`, the name of a field, or the title of a secret."""
         words = [column.top for column in self._columns if column.may_have_plain_title()]
-        if roles_of(words):
+        if guess_roles(words):
             return True
         if any(word in FIELDS or is_secret_column(word) for word in words):
             return True
@@ -79,7 +79,7 @@ class FirstRow:
                 continue
             if column.has_releases(whole=False):
                 titles.append(column.top)
-        return not RELEASES.keys().isdisjoint(roles_of(titles))
+        return not RELEASE_FIELD_BY_ROLE.keys().isdisjoint(guess_roles(titles))
 
     def resembles_rows_below(self) -> bool:
         """Whether any cell looks like a value of its column."""

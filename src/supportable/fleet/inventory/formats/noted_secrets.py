@@ -30,14 +30,14 @@ from supportable.fleet.inventory.formats.secret_labels import (
     looks_like_secret,
     may_be_label,
 )
-from supportable.fleet.inventory.formats.source import Source
+from supportable.fleet.inventory.formats.source import RowSource
 from supportable.fleet.inventory.formats.unexplained_names import UnexplainedNames
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.inventory.mapping.column_names import column_called, is_untitled
+from supportable.fleet.inventory.mapping.column_names import is_untitled, resolve_column
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
-from supportable.fleet.inventory.mapping.model import NO_CLUSTER, Column, InventoryMapping
-from supportable.fleet.inventory.report import Tally, is_shown
+from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, Column, InventoryMapping
+from supportable.fleet.inventory.report import InventoryTally, is_shown
 from supportable.fleet.rows import INVENTORY
 from supportable.redaction.text import SECRET, redact_with_accounts
 
@@ -59,7 +59,7 @@ class ShownCells:
         names = UnexplainedNames(mapping, list_naming_columns(mapping))
         for table in _read_tables(inventory, _list_columns_to_read(inventory, mapping)):
             is_understood = find_understood_rows(table, mapping)
-            noted.update(count_noted(table, mapping, is_understood))
+            noted.update(count_noted_secrets(table, mapping, is_understood))
             # Without a column of facts, or with facts from elsewhere, a row that is not understood is nothing unusual.
             if list_fact_columns(table, mapping) and not mapping.lists and OS_RELEASE not in mapping.everywhere:
                 names.take(table, is_understood)
@@ -71,7 +71,7 @@ class ShownCells:
         self._noted = select_secrets(noted, _read_tables(inventory, [name for name, _ in noted]))
         self._cells = list(filter(None, in_unknown_rows | in_understood_rows))
         self._only_in_unknown_rows = {fold_name(text) for text in in_unknown_rows - in_understood_rows if text}
-        self.hidden_names = number_names(noted, self._noted, mapping)
+        self.hidden_names = number_secret_names(noted, self._noted, mapping)
         """By column, the placeholder for each name that may be a secret."""
         mapping_words = _list_own_words(mapping)
         # The server stores a noted secret as its placeholder.
@@ -121,7 +121,7 @@ def has_label(table: Any) -> bool:
     return any(_find_labels(texts).any() or _match_rows(texts, _ACCOUNT_NAME).any() for texts in columns)
 
 
-def count_noted(table: Any, mapping: InventoryMapping, is_understood: Any) -> Counter[tuple[str, str]]:
+def count_noted_secrets(table: Any, mapping: InventoryMapping, is_understood: Any) -> Counter[tuple[str, str]]:
     """Count, by column and text, the cells that follow a label, or are in a row that has a label for its name and is not understood."""
     columns = {name: text_column(table.column(name)).fill_null("") for name in table.schema.names}
     filled = {name: ~_match_rows(texts, "^$") for name, texts in columns.items()}
@@ -174,7 +174,7 @@ def select_secrets(suspects: Counter[tuple[str, str]], tables: Iterable[Any]) ->
     return {text for text, rows in unexplained.items() if rows >= 0}
 
 
-def number_names(noted: Iterable[tuple[str, str]], secrets: set[str], mapping: InventoryMapping) -> dict[str, dict[str, str]]:
+def number_secret_names(noted: Iterable[tuple[str, str]], secrets: set[str], mapping: InventoryMapping) -> dict[str, dict[str, str]]:
     """Return by column a placeholder for each secret among its names. Different names get different ones, or their systems would merge."""
     name_columns = list_naming_columns(mapping)
     placeholders: dict[str, dict[str, str]] = {}
@@ -200,14 +200,14 @@ def list_fact_columns(table: Any, mapping: InventoryMapping) -> list[Column]:
 
 def name_as_mapped(names: Sequence[str], mapping: InventoryMapping) -> list[str]:
     """Return the names of a file's columns as the mapping spells them."""
-    spellings = {column_called(name, names): name for name in mapping.columns_read()}
+    spellings = {resolve_column(name, names): name for name in mapping.columns_read()}
     return [spellings.get(name, name) for name in names]
 
 
-def read_columns(source: Source, names: Sequence[str], tally: Tally) -> Iterator[Any]:
+def read_columns(source: RowSource, names: Sequence[str], tally: InventoryTally) -> Iterator[Any]:
     """Yield batches with those of these columns that a file has, and that hold no lists."""
     columns = source.columns()
-    spellings = {column_called(name, columns): name for name in names}
+    spellings = {resolve_column(name, columns): name for name in names}
     present = [spelled for spelled in spellings if spelled in columns]
     for batch in source.batches(present, {}, tally) if present else ():
         flat = [field.name for field in batch.schema if not pyarrow.types.is_nested(field.type)]
@@ -217,7 +217,7 @@ def read_columns(source: Source, names: Sequence[str], tally: Tally) -> Iterator
 
 def _read_tables(inventory: Inventory, names: Sequence[str]) -> Iterator[Any]:
     for source in inventory.sources:
-        yield from read_columns(source, names, Tally())
+        yield from read_columns(source, names, InventoryTally())
 
 
 def list_parts(column: Column) -> tuple[str | None, ...]:
@@ -232,7 +232,7 @@ def _list_columns_to_read(inventory: Inventory, mapping: InventoryMapping) -> li
 
 
 def _takes_any_text(column: Column) -> bool:
-    return column.plain or (column.field is not None and column.field.kind == "text")
+    return column.is_verbatim or (column.field is not None and column.field.kind == "text")
 
 
 def _is_recognised(column: Column, text: str) -> bool:
@@ -254,7 +254,7 @@ def _has_mark_and_digit(text: str) -> bool:
 
 
 def _is_harmless(text: str, mapping_words: set[str]) -> bool:
-    return fold_name(text) in mapping_words or bool(re.match(NO_CLUSTER, text) or _ADDRESS_OR_BUILD.fullmatch(text))
+    return fold_name(text) in mapping_words or bool(re.match(NO_CLUSTER_PATTERN, text) or _ADDRESS_OR_BUILD.fullmatch(text))
 
 
 def _list_own_words(mapping: InventoryMapping) -> set[str]:

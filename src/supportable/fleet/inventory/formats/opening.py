@@ -4,7 +4,7 @@
 file that says what each column means, and which delimiter, encoding and sheet to use.
 
 Batches come in source order and are not cached, so an inventory can be read repeatedly. A malformed line is skipped and counted in the
-`Tally` that the caller passes; a file that cannot be read at all is an error.
+`InventoryTally` that the caller passes; a file that cannot be read at all is an error.
 """
 
 from __future__ import annotations
@@ -20,15 +20,15 @@ from supportable.errors import InventoryError, Place, UsageError
 from supportable.files.yaml_checks import typo_hint
 from supportable.fleet.inventory.columns.secret_columns import SecretCells, is_secret_column
 from supportable.fleet.inventory.formats.csv_files import CsvFile
-from supportable.fleet.inventory.formats.joins import Joined
+from supportable.fleet.inventory.formats.joins import JoinedSource
 from supportable.fleet.inventory.formats.parquet_and_json import AS_TEXT, JsonLines, ParquetFile
-from supportable.fleet.inventory.formats.source import Source
-from supportable.fleet.inventory.formats.workbooks import KINDS as WORKBOOKS
+from supportable.fleet.inventory.formats.source import RowSource
+from supportable.fleet.inventory.formats.workbooks import WORKBOOK_SUFFIXES as WORKBOOKS
 from supportable.fleet.inventory.formats.workspace import Workspace
 from supportable.fleet.inventory.lazy_libraries import pyarrow
-from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.mapping.model import ROW_NUMBER, InventoryMapping, Join
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.mapping.column_names import resolve_column
+from supportable.fleet.inventory.mapping.model import ROW_NUMBER, InventoryMapping, SheetJoin
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.left_out import Page
 
 SUFFIXES = {".parquet": "parquet", ".csv": "csv", ".tsv": "csv", ".jsonl": "json", ".ndjson": "json", ".json": "json"}
@@ -39,7 +39,9 @@ _DATABASES = ("duckdb:", "sqlite:", "postgresql://", "postgres://")
 _SUPPORTED_FORMATS = (
     f".parquet, .csv, .tsv, .txt, .jsonl, .ndjson and .json, text also with .gz, workbooks ({', '.join(WORKBOOKS)}) and Ansible facts"
 )
-FORMS = "a file, a folder or a glob, `FILE.xlsx#SHEET`, `duckdb:FILE#TABLE`, `sqlite:FILE#TABLE` or `postgresql://USER@HOST/DATABASE#TABLE`"
+INVENTORY_FORMS = (
+    "a file, a folder or a glob, `FILE.xlsx#SHEET`, `duckdb:FILE#TABLE`, `sqlite:FILE#TABLE` or `postgresql://USER@HOST/DATABASE#TABLE`"
+)
 
 
 class RawBatch(NamedTuple):
@@ -48,7 +50,7 @@ class RawBatch(NamedTuple):
     columns: Any
     """A `pyarrow.RecordBatch` with exactly the columns asked for, in that order."""
     place: Place
-    chosen: Any = None
+    searched: Any = None
     """The same rows, with the columns that `choose` selected in `Inventory.batches`."""
 
 
@@ -59,7 +61,7 @@ class Inventory(AbstractContextManager["Inventory"]):
     """All sources of one inventory; use it in a `with` block."""
 
     def __init__(
-        self, where: str, sources: Sequence[Source], ignored: Sequence[str], workspace: Workspace, *, names_sheet: bool = False
+        self, where: str, sources: Sequence[RowSource], ignored: Sequence[str], workspace: Workspace, *, names_sheet: bool = False
     ) -> None:
         self.where = where
         self.names_sheet = names_sheet
@@ -89,12 +91,12 @@ class Inventory(AbstractContextManager["Inventory"]):
         return column_types
 
     def batches(
-        self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally, choose: ChooseColumns | None = None
+        self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally, choose: ChooseColumns | None = None
     ) -> Iterator[RawBatch]:
         """Yield the rows of these columns; raises `InventoryError` where a file does not have one of them.
 
         `lists` names the keys to read in the columns that hold lists of objects. `choose` selects more among the columns of each file,
-        which become `RawBatch.chosen`. Every inventory can be asked for `ROW_NUMBER`, whose cells are `row 1`, `row 2` and so on.
+        which become `RawBatch.searched`. Every inventory can be asked for `ROW_NUMBER`, whose cells are `row 1`, `row 2` and so on.
         """
         if ROW_NUMBER not in names or ROW_NUMBER in self.columns():
             yield from self._source_batches(names, lists, tally, choose)
@@ -107,14 +109,14 @@ class Inventory(AbstractContextManager["Inventory"]):
             yield raw._replace(columns=raw.columns.append_column(ROW_NUMBER, numbers).select(list(names)))
 
     def _source_batches(
-        self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally, choose: ChooseColumns | None
+        self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally, choose: ChooseColumns | None
     ) -> Iterator[RawBatch]:
         for source in self.sources:
             columns = source.columns()
-            spelled_names = [column_called(name, columns) for name in names]  # As this file spells them.
+            spelled_names = [resolve_column(name, columns) for name in names]  # As this file spells them.
             missing = [name for name in spelled_names if name not in columns]
-            if missing and source.whole:
-                raise missing_column(missing[0], columns, source.place, self.missing_headers.get(source.place))
+            if missing and source.has_all_columns:
+                raise missing_column_error(missing[0], columns, source.place, self.missing_headers.get(source.place))
             parts = {spelled_names[names.index(name)]: members for name, members in lists.items()}
             chosen_names = _choose_columns(source, choose, parts) if choose else []
             extra_names = [name for name in chosen_names if name not in spelled_names]
@@ -127,7 +129,7 @@ class Inventory(AbstractContextManager["Inventory"]):
                 chosen_places = [batch.schema.names.index(name) for name in chosen_names]
                 yield RawBatch(requested, source.place, batch.select(chosen_places))
             if missing:
-                raise missing_column(missing[0], columns, source.place)
+                raise missing_column_error(missing[0], columns, source.place)
 
     def expect_mapping(self, mapping: InventoryMapping) -> None:
         """Tell the sources which columns a mapping reads, and which of them decide an answer. Call it before `batches`."""
@@ -146,9 +148,9 @@ class Inventory(AbstractContextManager["Inventory"]):
         """The CSV files and sheets that have no header, each with the words for that."""
         return {source.place: words for source in self.sources if (words := source.describe_missing_header())}
 
-    def joined(self, join: Join, mapped: Collection[str] = ()) -> Inventory:
+    def joined(self, join: SheetJoin, mapped: Collection[str] = ()) -> Inventory:
         """Return the inventory with the columns of a second sheet; closing either closes both."""
-        sources = [Joined(source, join, self.workspace, mapped) for source in self.sources]
+        sources = [JoinedSource(source, join, self.workspace, mapped) for source in self.sources]
         return Inventory(self.where, sources, self.ignored, self.workspace, names_sheet=self.names_sheet)
 
     def close(self) -> None:
@@ -160,7 +162,7 @@ class Inventory(AbstractContextManager["Inventory"]):
         self.close()
 
 
-def _choose_columns(source: Source, choose: ChooseColumns, lists: Collection[str]) -> list[str]:
+def _choose_columns(source: RowSource, choose: ChooseColumns, lists: Collection[str]) -> list[str]:
     if not isinstance(source, JsonLines):
         return choose(list(source.columns()))
     # Of a mapped list, only the mapped members are read, so it is needed once more.
@@ -191,11 +193,11 @@ def open_inventory(
         if are_ansible_facts(files):
             return Inventory(where, [AnsibleFacts(where, files)], (), workspace)
         paths, ignored = _split_off_ignored(where, files)
-        sources: list[Source] = []
+        sources: list[RowSource] = []
         for path in paths:
-            if kind_of(path) == "parquet":
+            if format_of_file(path) == "parquet":
                 sources.append(ParquetFile(path))
-            elif kind_of(path) == "csv":
+            elif format_of_file(path) == "csv":
                 tab = "\t" if ".tsv" in path.suffixes else None
                 sources.append(CsvFile(path, workspace, delimiter or tab, encoding, sheet))
             else:
@@ -261,7 +263,7 @@ def open_mapped(where: str, mapping: InventoryMapping) -> Inventory:
     return inventory
 
 
-def missing_column(name: str, columns: dict[str, str], place: Place, missing_header: str | None = None) -> InventoryError:
+def missing_column_error(name: str, columns: dict[str, str], place: Place, missing_header: str | None = None) -> InventoryError:
     """Return the error for a column that the mapping names and a file does not have."""
     if missing_header:
         hint = "add a first line with the titles, or call the columns `column 1`, `column 2` and so on in the mapping"
@@ -288,26 +290,26 @@ def _split_off_ignored(where: str, files: list[Path]) -> tuple[list[Path], list[
     """Return the inventory files among those that were found, and the files that are ignored."""
     path = Path(where)
     if path.exists() and not path.is_dir():
-        if not kind_of(path):
+        if not format_of_file(path):
             raise UsageError(f"`{path.name}` is not in a supported format", Place(where), f"supported formats: {_SUPPORTED_FORMATS}")
         return files, []
     table_files = _tables_among(files)
     if not table_files and path.is_dir():
         raise UsageError("this folder contains no inventory files", Place(where), f"supported formats: {_SUPPORTED_FORMATS}")
     if not table_files:
-        raise UsageError(f"inventory `{where}` not found", hint=f"specify {FORMS}")
+        raise UsageError(f"inventory `{where}` not found", hint=f"specify {INVENTORY_FORMS}")
     return table_files, list(map(str, sorted({*files} - {*table_files})))
 
 
 def _tables_among(files: Sequence[Path]) -> list[Path]:
     """Select the inventory files: skip `.txt` notes, and keep only the list of machines from an RVTools export."""
-    supported = filter(kind_of, files)
+    supported = filter(format_of_file, files)
     tables = [file for file in supported if file.suffix.lower() != ".txt"]
     rvtools_machines = [table for table in tables if table.stem.endswith("_tabvInfo")]
     return rvtools_machines or tables
 
 
-def kind_of(path: Path) -> str | None:
+def format_of_file(path: Path) -> str | None:
     """Return the format of a file by its name: `parquet`, `json`, or `csv`, which includes workbooks."""
     name = path.name.lower()
     if name.endswith(_COMPRESSED):

@@ -2,7 +2,7 @@
 
 Each key of a JSON line is a column, and its value is read as text: `{"host": "db1", "cpus": 4}` gives "db1" and "4". The columns in
 `lists` are the exception: they hold lists of objects, such as a cluster's nodes. A line that is not an object is skipped, and reported
-to the `Tally` with its line number.
+to the `InventoryTally` with its line number.
 """
 
 from __future__ import annotations
@@ -17,12 +17,12 @@ from urllib.parse import unquote
 from supportable.errors import InventoryError, Place
 from supportable.files.decoding import UTF_8
 from supportable.files.text_lines import REPLACEMENT, describe_reading, encoding_of, open_text
-from supportable.fleet.inventory.formats.json_documents import as_lines, is_oversized
-from supportable.fleet.inventory.formats.source import Source
-from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line, literal
+from supportable.fleet.inventory.formats.json_documents import is_oversized, to_json_lines
+from supportable.fleet.inventory.formats.source import RowSource
+from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, literal, summarise_error
 from supportable.fleet.inventory.lazy_libraries import numpy, parquet, pyarrow
-from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.mapping.column_names import resolve_column
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.sql_syntax import identifier
 
 AS_TEXT = "|text:"
@@ -33,7 +33,7 @@ _SAMPLE_LINES = 10_000
 _NULL_PARTITION = "__HIVE_DEFAULT_PARTITION__"
 
 
-class ParquetFile(Source):
+class ParquetFile(RowSource):
     """One Parquet file, with the columns that its partition folders state."""
 
     def __init__(self, path: Path) -> None:
@@ -48,7 +48,7 @@ class ParquetFile(Source):
         types = {name: str(kind) for name, kind in zip(schema.names, schema.types, strict=True)}
         return types | dict.fromkeys(self._read_partitions(schema.names), "string")
 
-    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
+    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally) -> Iterator[Any]:  # noqa: ARG002
         with explain_errors(self.place, "the file cannot be read as Parquet"):
             schema = parquet.read_schema(self.path)
             partitions = self._read_partitions(schema.names)
@@ -68,12 +68,12 @@ class ParquetFile(Source):
             name, equals, value = map(unquote, folder.name.partition("="))
             if not name or not equals:
                 break
-            if column_called(name, stored_names) not in stored_names:
+            if resolve_column(name, stored_names) not in stored_names:
                 values.setdefault(name, None if value == _NULL_PARTITION else value)
         return dict(reversed(values.items()))
 
 
-class JsonLines(Source):
+class JsonLines(RowSource):
     """A JSON Lines file. For a single JSON document, each row counts as a line."""
 
     def __init__(self, path: Path, workspace: Workspace, key: str | None = None, key_columns: Collection[str] = ()) -> None:
@@ -82,7 +82,7 @@ class JsonLines(Source):
         self._workspace = workspace
         with explain_errors(self.place, "the file cannot be read"):
             self._encoding = encoding_of(path)
-        self._lines, self.page = as_lines(path, self._encoding, workspace.folder, key, key_columns)
+        self._lines, self.page = to_json_lines(path, self._encoding, workspace.folder, key, key_columns)
         self._encoding_of_lines = self._encoding if self._lines == path else UTF_8
         self.unit = "line" if self._lines == path else "row"
 
@@ -110,7 +110,7 @@ class JsonLines(Source):
                     if column_types.get(name) != "list":
                         column_types[name] = "list" if isinstance(value, list) else "text"
             if number + len(lines) > _SAMPLE_LINES:
-                self.whole = False
+                self.has_all_columns = False
                 break
         if not sampled_lines:
             raise InventoryError("the file is empty", self.place, "remove it, or export it again")
@@ -119,7 +119,7 @@ class JsonLines(Source):
         return column_types
 
     def _refuse_single_list(self) -> None:
-        """Raise if the file is one JSON list, which `as_lines` did not convert to lines."""
+        """Raise if the file is one JSON list, which `to_json_lines` did not convert to lines."""
         with explain_errors(self.place, "the file cannot be read"), open_text(self._lines, self._encoding_of_lines, "\n") as file:
             if file.read(1) != "[":
                 return
@@ -133,12 +133,12 @@ class JsonLines(Source):
         keys = dict.fromkeys(self.columns())
         query = "SELECT DISTINCT unnest(CASE WHEN json_valid(line) THEN json_keys(line) END) FROM block ORDER BY 1"
         with explain_errors(self.place, "the file cannot be read as JSON lines"), self._workspace.connect() as connection:
-            for first, lines in () if self.whole else self._read_blocks():
+            for first, lines in () if self.has_all_columns else self._read_blocks():
                 connection.register("block", pyarrow.table({"line": _number_lines(first, lines)[0]}))
                 keys |= {key: None for (key,) in connection.execute(query).fetchall()}
         return list(keys)
 
-    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
+    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally) -> Iterator[Any]:
         """Yield the rows of these columns as text, skipping lines that are not JSON objects."""
         query, checks = json_query(names, lists)
         has_right_shape = " AND ".join(["json_type(line) = 'OBJECT'", *checks])
@@ -163,7 +163,7 @@ class JsonLines(Source):
         if note := describe_reading(self._encoding, replaced_lines):
             tally.note(f"{self.path.name}: {note}")
 
-    def number_rows(self, tally: Tally) -> Iterator[int]:
+    def number_rows(self, tally: InventoryTally) -> Iterator[int]:
         skipped = {place.line for place in tally.malformed if place.file == self.place.file}
         for first, lines in self._read_blocks():
             for number, line in enumerate(lines, first):
@@ -192,11 +192,11 @@ def _number_lines(first: int, lines: list[str]) -> tuple[Any, Any]:
     return pyarrow.array([lines[number - first] for number in numbers], pyarrow.string()), pyarrow.array(numbers, pyarrow.int64())
 
 
-def _report_broken_line(line: str, place: Place, lists: Collection[str], tally: Tally) -> None:
+def _report_broken_line(line: str, place: Place, lists: Collection[str], tally: InventoryTally) -> None:
     try:
         row = json.loads(line)
     except (ValueError, RecursionError) as error:
-        tally.lose_line(place, f"a line that is not JSON: {first_line(error)}", kind="a line that is not JSON")
+        tally.lose_line(place, f"a line that is not JSON: {summarise_error(error)}", kind="a line that is not JSON")
         return
     cells = row if isinstance(row, dict) else {}
     wrong = [name for name in lists if not _is_list_of_objects_or_none(cells.get(name))]

@@ -10,14 +10,14 @@ from typing import Any
 from supportable.errors import Place
 from supportable.fleet.inventory.cells import texts_if_any
 from supportable.fleet.inventory.lazy_libraries import pyarrow
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 
 
-class Source(ABC):
+class RowSource(ABC):
     """One file or table. For JSON Lines, only the columns in the first lines are known."""
 
     place: Place
-    whole = True
+    has_all_columns = True
     """Whether `columns` is known to be complete, so that any other column is missing."""
     unit = "row"
     """What `number_rows` counts."""
@@ -27,13 +27,13 @@ class Source(ABC):
         """Return the columns with their types."""
 
     @abstractmethod
-    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
+    def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: InventoryTally) -> Iterator[Any]:
         """Yield record batches of the columns `names`, and count the rows, also those that are skipped, in `tally`.
 
         For each column that holds lists of objects, `lists` names the keys to read in those objects.
         """
 
-    def number_rows(self, tally: Tally) -> Iterator[int]:  # noqa: ARG002
+    def number_rows(self, tally: InventoryTally) -> Iterator[int]:  # noqa: ARG002
         """Yield the line or number of each row that `batches` gave when it filled this tally."""
         return count(1)
 
@@ -48,11 +48,11 @@ class Source(ABC):
         """Release any open resources."""
 
 
-def read_rows(source: Source, names: Sequence[str]) -> Iterator[dict[str, str | None]]:
+def read_rows(source: RowSource, names: Sequence[str]) -> Iterator[dict[str, str | None]]:
     """Yield the rows of a source as texts. A cell is `None` if it is empty, holds no text, or the source lacks its column."""
     present = [name for name in names if name in source.columns()]
     empty_row = dict.fromkeys(names)
-    for batch in source.batches(present, {}, Tally()) if present else ():
+    for batch in source.batches(present, {}, InventoryTally()) if present else ():
         columns = [texts_if_any(column).to_pylist() for column in batch.columns]
         yield from (empty_row | dict(zip(present, row, strict=True)) for row in zip(*columns, strict=True))
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, roles_of
+from supportable.fleet.inventory.columns.header_roles import guess_roles, is_about_other_thing
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 
 
@@ -43,7 +43,7 @@ def _is_surely_lower_header(lower: Sequence[str], ungrouped: Sequence[int], grou
     if any(lower[index] for index in ungrouped):
         return False
     has_digits = any(map(str.isdigit, "".join(lower)))
-    if has_digits or not roles_of(lower):
+    if has_digits or not guess_roles(lower):
         return False
     # Below `Password`, the cell might be a password, and would be shown as a column's name.
     return not any(map(is_secret_column, groups.values()))
@@ -73,10 +73,10 @@ def _name_column(group: str, name: str, *, is_unique: bool) -> str:
     if not is_unique:
         return full_name
     # A role is what a well-known title stands for. `Name` and `Version` say too little without their group.
-    roles = roles_of([name]).keys()
+    roles = guess_roles([name]).keys()
     if roles - {"machine", "program", "version"} and not is_about_other_thing(group):
         return name
     if "machine" not in roles:
         return full_name
-    group_has_meaning = roles_of([group]) or roles_of([full_name])
+    group_has_meaning = guess_roles([group]) or guess_roles([full_name])
     return full_name if group_has_meaning else name

@@ -12,7 +12,7 @@ from functools import lru_cache
 
 from supportable.fleet.inventory.columns.name_columns import has_release
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
-from supportable.fleet.inventory.row_kinds import NO_ROW, has_no_text
+from supportable.fleet.inventory.row_kinds import FOOTER_PATTERN, has_no_text
 
 
 class UnevenRows:
@@ -60,4 +60,4 @@ class UnevenRows:
 
 def is_footer(cells: Sequence[str]) -> bool:
     """Whether a line begins with a label such as `Total`, and has only numbers after it."""
-    return bool(cells) and re.match(NO_ROW, cells[0]) is not None and has_no_text(cells[1:])
+    return bool(cells) and re.match(FOOTER_PATTERN, cells[0]) is not None and has_no_text(cells[1:])

@@ -21,13 +21,13 @@ from supportable.files.text_lines import LINE_BREAK
 from supportable.files.yaml_checks import typo_hint
 from supportable.fleet.inventory.formats.sheet_gaps import EMPTY_ROWS_AT_MOST, close_gaps
 
-KINDS = (".xlsx", ".xlsm", ".xls", ".xlsb", ".ods")
-ROUNDED = "text from numbers"
+WORKBOOK_SUFFIXES = (".xlsx", ".xlsm", ".xls", ".xlsb", ".ods")
+ROUNDED_TYPE = "text from numbers"
 """The type of a column in which `8.1` was a number, and so may have been typed as `8.10`."""
 _COMPOUND_FILE = bytes.fromhex("d0cf11e0a1b11ae1")
 
 
-class Sheet(NamedTuple):
+class SavedSheet(NamedTuple):
     """A sheet saved as CSV, and the other non-empty sheets. `rounded` holds the columns that contain a number such as 8.1."""
 
     path: Path
@@ -56,7 +56,7 @@ class _LoadedSheet(NamedTuple):
         return bool(self.cells.height > 1)
 
 
-def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
+def save_sheet(path: Path, name: str | None, folder: Path) -> SavedSheet:
     """Save one sheet as CSV in `folder`: the named sheet, or else the first of `sheets_to_choose_from`."""
     with _open_workbook(path) as book:
         titles = list(_list_worksheets(book))
@@ -80,7 +80,7 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     # If a sheet was named, the others were not loaded, and so are not known to be empty.
     empty_sheets = {title for title, sheet in sheets.items() if not sheet.has_rows}
     others = [title for title in titles if title not in (chosen_title, *empty_sheets)]
-    return Sheet(csv_path, chosen_title, tuple(others), _find_rounded_columns(rows))
+    return SavedSheet(csv_path, chosen_title, tuple(others), _find_rounded_columns(rows))
 
 
 def _find_rounded_columns(rows: Sequence[list[Any]]) -> frozenset[int]:
@@ -105,7 +105,7 @@ def list_hidden_sheets(path: Path) -> list[str]:
         return [title for title, is_visible in _list_worksheets(book).items() if not is_visible]
 
 
-def other_tables(path: Path, read_titles: Sequence[str]) -> list[str]:
+def list_other_sheets(path: Path, read_titles: Sequence[str]) -> list[str]:
     """Return the sheets besides those that were read, hidden ones included. The other sheets of RVTools only repeat its machines."""
     with _open_workbook(path) as book:
         others = [title for title in _list_worksheets(book) if title not in read_titles]

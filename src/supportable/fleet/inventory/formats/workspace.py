@@ -80,9 +80,9 @@ def explain_errors(place: Place, what: str) -> Iterator[None]:
     except duckdb.IOException as error:
         if "No space left" in str(error):
             raise InventoryError("the disk is full", place, "free some disk space and try again; nothing was written") from None
-        raise InventoryError(f"{what}: {first_line(error)}", place) from None
+        raise InventoryError(f"{what}: {summarise_error(error)}", place) from None
     except (duckdb.Error, pyarrow.ArrowException, OSError, EOFError, UnicodeError, zlib.error) as error:
-        why = getattr(error, "strerror", None) or first_line(error)
+        why = getattr(error, "strerror", None) or summarise_error(error)
         raise InventoryError(f"{what}: {why}", place) from None
 
 
@@ -115,7 +115,7 @@ def registered_batches(connection: Any, name: str, schema: Any, batches: Iterato
             connection.unregister(name)
 
 
-def first_line(error: BaseException) -> str:
+def summarise_error(error: BaseException) -> str:
     """Return the first line of a library's error message, without its prefix and full stop."""
     line = next(iter(describe_parse_error(error).strip().splitlines()), type(error).__name__)
     head, colon, rest = line.partition(" Error: ")

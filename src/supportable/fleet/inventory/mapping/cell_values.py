@@ -38,18 +38,18 @@ from supportable.facts.written_dates import iso_date
 from supportable.fleet.inventory.mapping.installed_software import may_be_other_program, name_engine, names_only_parts
 from supportable.policy.tables.exports import exports
 
-Meaning = Mapping[str, Value | Absence]
+CellFacts = Mapping[str, Value | Absence]
 """Values by full field name, with `ABSENT` for a field that is known to be absent."""
 
-NOTHING: Meaning = {}
-NO_VALUE = frozenset(
+NO_FACTS: CellFacts = {}
+PLACEHOLDER_WORDS = frozenset(
     {"none", "no", "null", "nil", "n/a", "na", "-", "?", "kein", "keine", "keins", "keines", "keiner", "ohne", "without", "nothing"}
 )
 """Words that mean "not filled in". For a Boolean field, `no` and `none` are real values."""
 WHOLE_WITH_POINT = re.compile(r"^([0-9]+)[.,](?:0|00|0000+)$")
 """An integer that was exported as a decimal, such as `2.0` or `2,00`."""
 _NOT_KNOWN = frozenset({"unknown", "unbekannt", "inconnu", "desconocido", "not available", "tbd", "#n/a"})
-_NOTHING_BOUGHT = NO_VALUE - {"null", "nil", "n/a", "na", "-", "?"}
+_NOTHING_BOUGHT = PLACEHOLDER_WORDS - {"null", "nil", "n/a", "na", "-", "?"}
 _DECIMAL_COMMA = re.compile(r"(?<!\S)(\d\d?),(\d\d?)$")  # `7,9`
 _BUILD_AFTER_VERSION = re.compile(r"(?i)(?<=\d\.\d),? build[- ]\d+$")  # The end of `VMware ESXi 7.0.3 build-21930508`
 _NAME_AND_NUMBER = re.compile(r"[^\W\d].*\d")
@@ -66,12 +66,12 @@ class CellValue(NamedTuple):
     """The facts of a cell, `None` if it is not recognised. With `has_unread`, it states something that gave no fact.
 
     In a column of operating systems, `RHEL 8.6` has only facts, `RHEL 8.6 hardened` has facts and an unread part, `Acme OS 3` has only
-    an unread part, and `n/a` has neither. Empty facts (`NOTHING`) mean that the cell is understood, and sets no field.
+    an unread part, and `n/a` has neither. Empty facts (`NO_FACTS`) mean that the cell is understood, and sets no field.
 
     `choices` describes what the unread part could mean, if it is ambiguous.
     """
 
-    facts: Meaning | None
+    facts: CellFacts | None
     has_unread: bool = False
     choices: str = ""
     is_release_set: bool = False
@@ -80,7 +80,7 @@ class CellValue(NamedTuple):
     """What was assumed to read it, which the answer must show."""
 
     @property
-    def whole(self) -> Meaning | None:
+    def whole(self) -> CellFacts | None:
         """The facts, if they account for all of the text."""
         return None if self.has_unread else self.facts
 
@@ -103,7 +103,7 @@ def _read_cell(text: str, field: str, settable: tuple[str, ...], dates: str | No
     """Apply the first rule that fits. The special cases come first, and any other text is parsed as an everyday name."""
     definition = FIELDS[field]
     # `None` in a column of extended support says that nothing was bought.
-    if field in EXTENDED_RELEASES and (fold_name(text) in _NOTHING_BOUGHT or truth_of(text) is False):
+    if field in EXTENDED_RELEASES and (fold_name(text) in _NOTHING_BOUGHT or read_yes_or_no(text) is False):
         return CellValue({field: ABSENT})
     if is_placeholder(text) and definition.kind != "text":
         means_false = definition.kind == "boolean" and fold_name(text) in ("no", "none")
@@ -112,7 +112,7 @@ def _read_cell(text: str, field: str, settable: tuple[str, ...], dates: str | No
     if len(text) > _LETTERS_AT_MOST and definition.kind != "text":
         return CellValue(None, has_unread=True)
     if definition.kind in ("text", "date"):
-        literal = own_value(definition, text, dates)
+        literal = parse_canonical(definition, text, dates)
         return CellValue(None, has_unread=True) if literal is None else CellValue({field: literal})
     if field == OS_RELEASE and (server := _server_by_build(text)):
         return CellValue({field: server})  # `Windows NT Server 10.0.17763` is Windows Server 2019.
@@ -128,12 +128,12 @@ def _read_program(text: str, field: str, settable: tuple[str, ...]) -> CellValue
     """Read the name of an application. A driver, a tool or an operating system is none; the search for releases finds the system."""
     is_one_name = len(split_list(text)) == 1
     if is_one_name and names_only_parts(text):
-        return CellValue(NOTHING)
+        return CellValue(NO_FACTS)
     cell = _read_everyday_name(text, field, settable)
     if is_one_name and cell.has_unread:
         plain_releases = [release.releases[0] for release in list_running(text) if release.is_alone]
         if any(OS_RELEASE in release and WORKLOAD_RELEASE not in release for release in plain_releases):
-            return CellValue(NOTHING)
+            return CellValue(NO_FACTS)
     return cell
 
 
@@ -141,7 +141,7 @@ def _read_everyday_name(text: str, field: str, settable: tuple[str, ...]) -> Cel
     """Parse a text such as `RHEL 8.6`, and keep the facts that the column may set."""
     value = read_value(without_point(text.strip()) if FIELDS[field].kind == "integer" else text, field)
     neighbour = _SHARES_COLUMN_WITH.get(field, "")
-    if value.unread and neighbour in settable and truth_of(text) is None:
+    if value.unread and neighbour in settable and read_yes_or_no(text) is None:
         # `AG` is no cluster software, but a topology. `yes` is not tried: under `Hypervisor`, it would read as "virtual".
         as_neighbour = read_value(text, neighbour)
         if not as_neighbour.unread:
@@ -170,7 +170,7 @@ def _read_everyday_name(text: str, field: str, settable: tuple[str, ...]) -> Cel
     return CellValue(None, has_unread=True, choices=choices, is_release_set=has_numbered_choices and field == OS_RELEASE)
 
 
-def _list_droppable_fields(value: WrittenValue, facts: Meaning, settable: Collection[str]) -> set[str]:
+def _list_droppable_fields(value: WrittenValue, facts: CellFacts, settable: Collection[str]) -> set[str]:
     """Return the fields that a cell may state without setting them, and still count as fully read."""
     # A detail such as the full version is left to the column that is mapped to it.
     fields: set[str] = set()
@@ -186,7 +186,7 @@ def _list_droppable_fields(value: WrittenValue, facts: Meaning, settable: Collec
     return fields
 
 
-def read_host(text: str) -> Meaning | None:
+def read_host(text: str) -> CellFacts | None:
     """Return the facts of a host, if a cell for the operating system names only a hypervisor with its version."""
     facts = read_cell(_BUILD_AFTER_VERSION.sub("", text), OS_RELEASE, _HOST_FIELDS).whole
     return facts if facts and facts.keys() == set(_HOST_FIELDS) else None
@@ -210,7 +210,7 @@ def names_only_application(text: str) -> bool:
     return OS_RELEASE not in as_linux.facts or bool(as_linux.unread)
 
 
-def _names_two_applications(facts: Meaning) -> bool:
+def _names_two_applications(facts: CellFacts) -> bool:
     """Whether the release in a cell belongs to another product than the one that the cell names."""
     product, release = facts.get(WORKLOAD_PRODUCT), facts.get(WORKLOAD_RELEASE)
     own_releases = FIELDS[WORKLOAD_RELEASE].family(str(product))
@@ -298,10 +298,10 @@ def fields_stated_with(field: str) -> frozenset[str]:
     return frozenset(other for other in others if other in FIELDS or other in TOPICS)
 
 
-def own_value(field: Field, text: str, dates: str | None = None) -> Value | None:
+def parse_canonical(field: Field, text: str, dates: str | None = None) -> Value | None:
     """Parse a cell as a canonical value of the field, or return `None`. `dates` is the order of day, month and year, if stated.
 
-    >>> own_value(FIELDS["contracts.until"], "2026-01-31 00:00:00"), own_value(FIELDS["contracts.until"], "1/2/26", "dmy")
+    >>> parse_canonical(FIELDS["contracts.until"], "2026-01-31 00:00:00"), parse_canonical(FIELDS["contracts.until"], "1/2/26", "dmy")
     ('2026-01-31', '2026-02-01')
     """
     typed_text = text.strip()
@@ -343,16 +343,16 @@ def is_placeholder(text: str) -> bool:
     >>> is_placeholder("n/a"), is_placeholder("--"), is_placeholder("0")
     (True, True, False)
     """
-    return fold_name(text) in NO_VALUE or fold_name(text) in _NOT_KNOWN or not text.strip(" -_.?")
+    return fold_name(text) in PLACEHOLDER_WORDS or fold_name(text) in _NOT_KNOWN or not text.strip(" -_.?")
 
 
-def truth_of(text: str) -> bool | None:
+def read_yes_or_no(text: str) -> bool | None:
     """Return the meaning of a word for yes or no.
 
-    >>> truth_of("Y"), truth_of("nein"), truth_of("maybe")
+    >>> read_yes_or_no("Y"), read_yes_or_no("nein"), read_yes_or_no("maybe")
     (True, False, None)
     """
     # Any Boolean field without names of its own reads these words.
     field = "cluster.failback"
-    truth = (read_cell(text, field, (field,)).whole or NOTHING).get(field)
+    truth = (read_cell(text, field, (field,)).whole or NO_FACTS).get(field)
     return truth if isinstance(truth, bool) else None

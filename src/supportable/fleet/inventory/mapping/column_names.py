@@ -16,10 +16,10 @@ def is_untitled(name: str) -> bool:
     return re.fullmatch(r"column \d+", name) is not None
 
 
-def column_called(name: str, columns: Iterable[str]) -> str:
+def resolve_column(name: str, columns: Iterable[str]) -> str:
     """Resolve a column name: an exact match, or else the only column that differs just in case, spaces and `_`.
 
-    >>> column_called("os_version", ["OS Version", "OS"]), column_called("OS", ["os", "Os"])
+    >>> resolve_column("os_version", ["OS Version", "OS"]), resolve_column("OS", ["os", "Os"])
     ('OS Version', 'OS')
     """
     known = list(columns)

@@ -22,15 +22,15 @@ def known_exports() -> Mapping[str, Any]:
     return dict(yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)))  # noqa: S506 - both loaders are safe
 
 
-def expression(table: str, name: str) -> str:
+def export_pattern(table: str, name: str) -> str:
     """Return the regular expression under `table` and `name` in the file, without its spaces and as one group."""
     return f"(?:{known_exports()[table][name].replace(' ', '')})"
 
 
-def desktop_named(text: str) -> str | None:
+def find_desktop(text: str) -> str | None:
     """Return the desktop system that a text names.
 
-    >>> desktop_named("Microsoft Windows 11 Pro"), desktop_named("Windows 10.0.17763")
+    >>> find_desktop("Microsoft Windows 11 Pro"), find_desktop("Windows 10.0.17763")
     ('Windows desktop', None)
     """
     return next((entry["name"] for entry in known_exports()["desktops"] if re.search(entry["pattern"], text)), None)
@@ -39,7 +39,7 @@ def desktop_named(text: str) -> str | None:
 @partial(per_catalogue, maxsize=4096)
 def uncovered_system(text: str) -> str | None:
     """Return the name of the operating system in a text if no vendor policy here covers it, as for `Microsoft Windows 11 Pro`."""
-    if desktop := desktop_named(text):
+    if desktop := find_desktop(text):
         return desktop
     words = (word for system in systems_without_policy() for word in system.words)
     named = next((word for word in words if re.search(rf"(?i)\b{re.escape(word)}(?![a-z])", text)), None)

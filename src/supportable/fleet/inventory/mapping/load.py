@@ -19,7 +19,7 @@ from supportable.files.yaml_nodes import YamlMapping
 from supportable.fleet.inventory.mapping.model import InventoryMapping, NamesTable
 from supportable.fleet.inventory.mapping.parse import parse_mapping
 
-READ_AS_WORDS = {
+FIELDS_BY_NAME_TABLE = {
     "products": (
         "workload.product", "workload.release", "workload.edition", "workload.service_pack", "workload.cumulative_update",
         "workload.update_rollup", "workload.topology",
@@ -34,14 +34,14 @@ READ_AS_WORDS = {
     "exchange-editions": ("workload.edition",),
 }  # fmt: skip
 """The built-in tables that recognise everyday names, and the fields that each can set."""
-OR_ELSE = "---   # Only one of the two mappings is right. Delete the other, and this line.\n"
+CHOICE_SEPARATOR = "---   # Only one of the two mappings is right. Delete the other, and this line.\n"
 """Stands between two proposed mappings. Each begins with a comment that says how it reads the rows."""
 
 
 @per_catalogue
-def load_names() -> MappingProxyType[str, NamesTable]:
+def load_name_tables() -> MappingProxyType[str, NamesTable]:
     """Return the built-in name tables, by name."""
-    tables = {name: NamesTable(name, {}, fields) for name, fields in READ_AS_WORDS.items()}
+    tables = {name: NamesTable(name, {}, fields) for name, fields in FIELDS_BY_NAME_TABLE.items()}
     by_id = NamesTable("linux-releases", {name: release.facts for name, release in linux_releases().items()})
     return MappingProxyType({**tables, by_id.name: by_id})
 
@@ -66,7 +66,7 @@ def read_mapping(text: str, file: str) -> InventoryMapping:
     hint = "start with `mapping: NAME`; see `docs/fleets/mappings.md` for an example"
     mapping = None
     if isinstance(tree, YamlMapping):
-        mapping = parse_mapping(tree, load_names(), problems)
+        mapping = parse_mapping(tree, load_name_tables(), problems)
     elif tree is not None:
         problems.add("a mapping file must consist of keys and values", tree.place, hint)
     elif not problems:
@@ -78,12 +78,12 @@ def read_mapping(text: str, file: str) -> InventoryMapping:
 
 def read_first_choice(proposal: str) -> InventoryMapping:
     """Parse a proposed mapping, or the first of the two between which it leaves the choice."""
-    return read_mapping(proposal.partition(OR_ELSE)[0], "the proposed mapping")
+    return read_mapping(proposal.partition(CHOICE_SEPARATOR)[0], "the proposed mapping")
 
 
 def list_choices(text: str) -> dict[str, str]:
     """Return the two mappings between which a proposal leaves the choice, by their first comment; none for any other text."""
-    first, _, second = text.partition(OR_ELSE)
+    first, _, second = text.partition(CHOICE_SEPARATOR)
     if not first.strip() or not second.strip():
         return {}
     return {mapping.partition("\n")[0].removeprefix("# "): mapping for mapping in (first, second)}

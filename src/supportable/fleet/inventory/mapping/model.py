@@ -26,19 +26,19 @@ from supportable.facts.field_names import NODE_FIELD_OF, SERVICE, TOPOLOGY, WORK
 from supportable.facts.fields import FIELDS, LISTINGS, Field, fold_name, topics_in
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.mapping.cell_values import (
-    NOTHING,
+    NO_FACTS,
+    CellFacts,
     CellValue,
-    Meaning,
     has_releases,
     names_only_application,
     read_cell,
-    truth_of,
+    read_yes_or_no,
     with_subject,
 )
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.listed_programs import list_programs
 
-NO_CLUSTER = r"(?i)^(-+|–|\?|null|none|no|nein|n/a|#n/a|#nv|keine?r?|aucun|\(empty\)|stand-?alone)$"
+NO_CLUSTER_PATTERN = r"(?i)^(-+|–|\?|null|none|no|nein|n/a|#n/a|#nv|keine?r?|aucun|\(empty\)|stand-?alone)$"
 """Matches a cluster cell that means "no cluster". Arrow and Python interpret the expression identically."""
 NOT_CLUSTERED = ("no cluster", "not clustered")
 """More such cells. They count only if a mapping lists them under `no_cluster`, so that saved mappings keep their grouping."""
@@ -63,14 +63,14 @@ class NamesTable(NamedTuple):
     """
 
     name: str
-    entries: Mapping[str, Meaning]
+    entries: Mapping[str, CellFacts]
     targets: tuple[str, ...] = ()
 
     @property
     def fields(self) -> tuple[str, ...]:
-        return in_order({field for meaning in self.entries.values() for field in meaning} | set(self.targets))
+        return sort_fields({field for meaning in self.entries.values() for field in meaning} | set(self.targets))
 
-    def meaning(self, text: str, *, whole: bool = False) -> Meaning | None:
+    def meaning(self, text: str, *, whole: bool = False) -> CellFacts | None:
         """Return the meaning of a name, or `None` if it is not recognised. With `whole`, every word must be recognised."""
         if (entry := self.entries.get(fold_name(text))) or not self.targets:
             return entry or None
@@ -102,14 +102,14 @@ class Column(NamedTuple):
     name: str
     fields: tuple[str, ...]
     """The one field that the column holds (or `nodes.name`), or all fields of its name table."""
-    translations: Mapping[str, Meaning] = {}
+    translations: Mapping[str, CellFacts] = {}
     """The mapping's own words, case-folded like those in `unknown` and `absent`."""
     unknown: frozenset[str] = frozenset()
     absent: frozenset[str] = frozenset()
     item: int | None = None
     """The item that the column describes, if a row has several: 2 for the second node, or `EVERY_ITEM`."""
     place: Place = Place("")
-    reads: tuple[str, ...] = ()
+    name_fields: tuple[str, ...] = ()
     """With a name table, the fields that a text without a translation can set."""
     version_column: str | None = None
     """A column whose text is appended to this one's."""
@@ -123,11 +123,11 @@ class Column(NamedTuple):
     """A column that is read where this one is empty."""
     exact_column: str | None = None
     """A column that is read instead of this one where it names a known release."""
-    of: str | None = None
+    version_of: str | None = None
     """The product or system whose releases the column holds as bare numbers."""
-    rounded: bool = False
+    is_rounded: bool = False
     """Whether a workbook stores its versions as numbers, so that `8.1` may have been typed as `8.10`."""
-    also: tuple[str, ...] = ()
+    further_fields: tuple[str, ...] = ()
     """Further fields that a cell can set where no other column does, such as the fence agent in a column about fencing."""
     is_extra: bool = False
     """Whether only the names of products that have releases are read, because the column is about something else too."""
@@ -153,26 +153,26 @@ class Column(NamedTuple):
 
     @property
     def settable(self) -> tuple[str, ...]:
-        return (*self.fields, *self.also)
+        return (*self.fields, *self.further_fields)
 
     @property
     def main_field(self) -> str:
         """The field that the cells were written for."""
-        return (self.reads or self.fields)[0]
+        return (self.name_fields or self.fields)[0]
 
     @property
     def lists_programs(self) -> bool:
         return self.main_field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE)
 
     @property
-    def plain(self) -> bool:
+    def is_verbatim(self) -> bool:
         """Whether the texts are used verbatim, because there are too many distinct ones to translate."""
         if len(self.fields) != 1 or self.translations:
             return False
         return self.field is None or self.field.kind == "text"
 
-    def meaning(self, text: str) -> Meaning | None:
-        """Return the meaning of a cell: `NOTHING` for a word that means unknown, or `None` if the text is not recognised.
+    def meaning(self, text: str) -> CellFacts | None:
+        """Return the meaning of a cell: `NO_FACTS` for a word that means unknown, or `None` if the text is not recognised.
 
         >>> Column("cluster_sw", ("cluster.service",)).meaning(" MSCS ")
         {'cluster.service': 'mscs'}
@@ -193,9 +193,9 @@ class Column(NamedTuple):
                 cell = cell._replace(facts={**facts, **cell.facts})
         if not self.ignore_others:
             return cell
-        if self.reads:
-            return CellValue(cell.facts or NOTHING, assumption=cell.assumption)
-        return CellValue(cell.whole or NOTHING)
+        if self.name_fields:
+            return CellValue(cell.facts or NO_FACTS, assumption=cell.assumption)
+        return CellValue(cell.whole or NO_FACTS)
 
     def has_own_meaning(self, text: str) -> bool:
         return any(fold_name(text) in own_words for own_words in (self.unknown, self.absent, self.translations))
@@ -215,7 +215,7 @@ class Column(NamedTuple):
             others.insert(0, first)
         return ListedCell(cell, first, self.list_beside(others, cell.facts or {}))
 
-    def list_beside(self, others: list[str], main: Meaning) -> list[str]:
+    def list_beside(self, others: list[str], main: CellFacts) -> list[str]:
         """Return those of these names that count as programs beside the `main` application."""
         names: list[str] = []
         for name in others:
@@ -224,16 +224,16 @@ class Column(NamedTuple):
                 # These names are read again without the mapping, so its own words and bare versions are spelled out.
                 names.append(name if read_application(name) else name_application(facts))
             elif not self.has_own_meaning(name) and not self._can_go_unmentioned(name, main):
-                names.append(with_subject(self.of, name))
+                names.append(with_subject(self.version_of, name))
         return names
 
-    def _can_go_unmentioned(self, name: str, main: Meaning) -> bool:
+    def _can_go_unmentioned(self, name: str, main: CellFacts) -> bool:
         """Whether a further program can go unmentioned: software without end dates, such as `DNS`.
 
         A role of the operating system, such as `IIS 10`, is mentioned, because it depends on which system the machine runs.
         """
         cell = self._read_name(name)
-        if cell.facts == NOTHING:
+        if cell.facts == NO_FACTS:
             return True  # A driver or an update, or a name that an extra column passes over.
         if has_dates(Program(name, Source(self.name))):
             return False
@@ -251,21 +251,21 @@ class Column(NamedTuple):
         """Read one name by the first rule that fits: the mapping's own words, then the name table, then the values of the one field."""
         folded = fold_name(text)
         if folded == "" or folded in self.unknown:
-            return CellValue(NOTHING)
+            return CellValue(NO_FACTS)
         if folded in self.absent:
             return CellValue({self.fields[0]: absent_value(self.fields[0])})
         if folded in self.translations:
             return CellValue(self.translations[folded])
         if self.is_mixed and names_only_application(text.strip()) != (self.main_field == WORKLOAD_PRODUCT):
-            return CellValue(NOTHING)  # The other `Column` of this name reads the cell.
-        if self.reads:
+            return CellValue(NO_FACTS)  # The other `Column` of this name reads the cell.
+        if self.name_fields:
             cell = self._read_everyday_name(text.strip())
-            return CellValue(NOTHING) if self._is_left_to_search(text.strip(), cell) else cell
+            return CellValue(NO_FACTS) if self._is_left_to_search(text.strip(), cell) else cell
         if self.field is None:
             return CellValue({self.fields[0]: text.strip()}) if is_name_of_item(self.fields[0]) else CellValue(None, has_unread=True)
         if text.strip() == "none" and self.field.kind not in ("text", "boolean"):
             return CellValue({self.field.name: absent_value(self.field.name)})
-        if self.field.name == "cluster.service" and truth_of(text):
+        if self.field.name == "cluster.service" and read_yes_or_no(text):
             # "Clustered: yes" leaves the software open, and is not the name of one.
             return CellValue(None)
         return read_cell(text, self.field.name, self.settable, self.dates)
@@ -275,13 +275,13 @@ class Column(NamedTuple):
         if not (self.is_extra and self.lists_programs):
             return False
         # With `of: SQL Server`, even `2099` is meant as a release.
-        is_bare_version = self.of is not None and text.startswith(tuple("123456789"))
-        return not is_bare_version and not has_releases((cell.whole or NOTHING).get(WORKLOAD_PRODUCT))
+        is_bare_version = self.version_of is not None and text.startswith(tuple("123456789"))
+        return not is_bare_version and not has_releases((cell.whole or NO_FACTS).get(WORKLOAD_PRODUCT))
 
     def _read_everyday_name(self, text: str) -> CellValue:
         """Read a text as a name, dropping a minor release that may have lost a trailing zero."""
-        cell = read_cell(with_subject(self.of, text), self.reads[0], self.settable)
-        if cell.facts and self.rounded and _MAY_LACK_ZERO.search(text):
+        cell = read_cell(with_subject(self.version_of, text), self.name_fields[0], self.settable)
+        if cell.facts and self.is_rounded and _MAY_LACK_ZERO.search(text):
             return cell._replace(facts={field: value for field, value in cell.facts.items() if field != "nodes.os.minor_release"})
         return cell
 
@@ -311,7 +311,7 @@ class Completeness(NamedTuple):
     place: Place = Place("")
 
 
-class Members(NamedTuple):
+class MembersFile(NamedTuple):
     """A second file that assigns nodes to clusters, for inventories without a cluster column."""
 
     file: str
@@ -320,7 +320,7 @@ class Members(NamedTuple):
     place: Place = Place("")
 
 
-class Join(NamedTuple):
+class SheetJoin(NamedTuple):
     """A second sheet to read, joined where its `matches` column equals the main table's `column`."""
 
     sheet: str
@@ -345,14 +345,14 @@ class InventoryMapping(NamedTuple):
     sheet: str | None = None
     leave_out: tuple[tuple[str, frozenset[str]], ...] = ()
     """Rows to exclude: a column, and the case-folded values that exclude a row."""
-    members: Members | None = None
-    everywhere: Meaning = MappingProxyType({})
+    members: MembersFile | None = None
+    everywhere: CellFacts = MappingProxyType({})
     """Facts about deployments and nodes that apply wherever no column provides a value."""
     without_key: str | None = None
     """How to handle a machine without a cluster; `None` skips the row and counts it as lost."""
     instance: tuple[str, ...] = ()
     """The columns that tell apart several instances of one machine or cluster; each is a deployment."""
-    join: Join | None = None
+    join: SheetJoin | None = None
     is_proposed: bool = False
     """Whether the mapping was generated for this run, so that nobody has reviewed it."""
     owner: str | None = None
@@ -414,14 +414,14 @@ class InventoryMapping(NamedTuple):
         fields = {field for field in settable if listing_of(field) == listing}
         if listing is None and self.infer_cluster_software:
             fields.add(SERVICE)
-        return in_order(fields | {field for field in self.everywhere if listing_of(field) == listing})
+        return sort_fields(fields | {field for field in self.everywhere if listing_of(field) == listing})
 
     def item_fields_of(self, listing: str) -> tuple[str, ...]:
         """Return the fields that a listing has in the normal form. Rows of nodes may each have their own version of the application."""
         fields = set(self.fields_of(listing))
         if listing == "nodes" and self.rows == "node":
             fields |= {NODE_FIELD_OF[field] for field in self.fields_of(None) if field in NODE_FIELD_OF}
-        return in_order(fields)
+        return sort_fields(fields)
 
     @property
     def possible_topics(self) -> list[str]:
@@ -461,7 +461,7 @@ def absent_value(field: str) -> Value | Absence:
     return ABSENT if none_is is None else none_is
 
 
-def in_order(fields: set[str]) -> tuple[str, ...]:
+def sort_fields(fields: set[str]) -> tuple[str, ...]:
     """Return fields in the order of the catalogue; names of items come first."""
     item_names = sorted(filter(is_name_of_item, fields))
     return (*item_names, *(field for field in FIELDS if field in fields), *topics_in(fields))

@@ -19,7 +19,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import fold_name
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
-from supportable.fleet.inventory.mapping.cell_values import Meaning, read_cell
+from supportable.fleet.inventory.mapping.cell_values import CellFacts, read_cell
 from supportable.fleet.inventory.mapping.model import CLUSTER_SIGNS, Column, Completeness, InventoryMapping, NamesTable, listing_of
 from supportable.fleet.inventory.mapping.parse_columns import complete_columns, is_ignored, parse_columns
 from supportable.fleet.inventory.mapping.parse_fields import MAPPED_LISTINGS, TRUTHS, parse_allowed_fields, parse_field, parse_value
@@ -27,8 +27,8 @@ from supportable.fleet.inventory.mapping.parse_layout import parse_csv, parse_da
 from supportable.fleet.inventory.mapping.yaml_values import optional_word_at, pairs_at, parse_labels, word_at, words_at
 
 WITHOUT_KEY = ("alone", "above", "left-out")
-ROWS = ("deployment", "node")
-_TOP = (
+ROW_KINDS = ("deployment", "node")
+_TOP_KEYS = (
     "mapping", "rows", "key", "without_key", "clusters", "complete", "labels", "leave_out", "everywhere", "csv", "sheet", "dates",
     "columns", "names", "instance", "join", "owner", "infer_cluster_software", "no_cluster",
 )  # fmt: skip
@@ -36,8 +36,8 @@ _TOP = (
 
 def parse_mapping(tree: YamlMapping, built_in: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping:
     """Parse a mapping on top of the built-in name tables."""
-    check_keys(tree, _TOP, problems)
-    rows = word_at(tree, "rows", problems, ROWS)
+    check_keys(tree, _TOP_KEYS, problems)
+    rows = word_at(tree, "rows", problems, ROW_KINDS)
     tables = _parse_name_tables(tree, built_in, problems)
     columns, list_columns = parse_columns(tree, tables, rows, problems)
     delimiter, encoding = parse_csv(tree, problems)
@@ -87,7 +87,7 @@ def _parse_name_tables(tree: YamlMapping, built_in: Mapping[str, NamesTable], pr
         if not isinstance(node, YamlMapping):
             problems.add(f"the name table `{key.text}` must be a mapping", node.place, "write `NAME: {FIELD: VALUE}` for each name")
             continue
-        entries: dict[str, Meaning] = {}
+        entries: dict[str, CellFacts] = {}
         table = tables.get(key.text, NamesTable(key.text, {}))
         for name, facts in node.pairs:
             if fold_name(name.text) in entries:
@@ -107,7 +107,7 @@ def _parse_name_tables(tree: YamlMapping, built_in: Mapping[str, NamesTable], pr
     return tables
 
 
-def _parse_meaning(facts: YamlMapping, problems: Problems) -> Meaning:
+def _parse_meaning(facts: YamlMapping, problems: Problems) -> CellFacts:
     """Parse the fields that one name sets; all must belong to the deployment, or all to one listing."""
     meaning: dict[str, Value | Absence] = {}
     if not facts.pairs:
@@ -187,7 +187,7 @@ def _check_consistency(mapping: InventoryMapping, problems: Problems) -> None:
             problems.add(f"`complete` refers to {complete.listing}, but no column maps to them", complete.place, hint)
 
 
-def _parse_everywhere(tree: YamlMapping, tables: Mapping[str, NamesTable], problems: Problems) -> Meaning:
+def _parse_everywhere(tree: YamlMapping, tables: Mapping[str, NamesTable], problems: Problems) -> CellFacts:
     """Parse `everywhere`: facts for the whole fleet, in canonical (`cluster.service: mscs`) or everyday spelling (`WSFC`)."""
     facts: dict[str, Value | Absence] = {}
     for key, node in pairs_at(tree, "everywhere", problems):

@@ -19,16 +19,16 @@ from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OS_EXTEN
 from supportable.facts.fields import FIELDS, TOPICS, Field, fold_name
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
-from supportable.fleet.inventory.mapping.cell_values import Meaning, fields_stated_with, implied_fields
+from supportable.fleet.inventory.mapping.cell_values import CellFacts, fields_stated_with, implied_fields
 from supportable.fleet.inventory.mapping.model import (
     EVERY_ITEM,
     ITEMS_AT_MOST,
     Column,
     ListColumn,
     NamesTable,
-    in_order,
     is_name_of_item,
     listing_of,
+    sort_fields,
 )
 from supportable.fleet.inventory.mapping.parse_fields import (
     FIELDS_HINT,
@@ -72,7 +72,7 @@ def parse_columns(
             problems.add(message, node.place, hint)
         elif not isinstance(node, YamlMapping) or node.get("also") is None:
             columns.append(column)
-        elif OS_RELEASE in column.reads and inside is None:
+        elif OS_RELEASE in column.name_fields and inside is None:
             also = parse_allowed_fields(node, "also", (KERNEL, WORKLOAD_PRODUCT), problems)
             columns += _widen_os_column(column, also, tables["products"])
         else:
@@ -150,7 +150,7 @@ def _parse_column(key: YamlScalar, node: YamlNode, tables: Mapping[str, NamesTab
 
 def _add_field(column: Column, node: YamlMapping, definition: Field, problems: Problems) -> Column:
     """Complete a column that sets one field, with the words that stand for its values."""
-    values: dict[str, Meaning] = {}
+    values: dict[str, CellFacts] = {}
     for word, value_node in pairs_at(node, "values", problems):
         value = parse_value(definition, value_node, problems)
         if fold_name(word.text) in values:
@@ -185,7 +185,7 @@ def _add_name_table(column: Column, node: YamlMapping, tables: Mapping[str, Name
     return column._replace(
         fields=fields,
         translations=entries,
-        reads=targets,
+        name_fields=targets,
         version_column=versions[0] if versions else None,
         minor_column=versions[1] if len(versions) > 1 else None,
         ignore_others=_ignores_others(node, problems),
@@ -193,7 +193,7 @@ def _add_name_table(column: Column, node: YamlMapping, tables: Mapping[str, Name
         is_installed=is_installed,
         fallback_column=optional_word_at(node, "or", problems),
         exact_column=optional_word_at(node, "exact", problems),
-        of=optional_word_at(node, "of", problems),
+        version_of=optional_word_at(node, "of", problems),
     )
 
 
@@ -218,10 +218,15 @@ def _parse_item(node: YamlMapping, problems: Problems) -> int | None:
 
 def _widen_os_column(column: Column, also: Sequence[str], products: NamesTable) -> list[Column]:
     """Apply `also` to a column of operating systems. If some of its cells name applications, a second `Column` reads those."""
-    column = column._replace(also=(KERNEL,) if KERNEL in also else (), is_mixed=WORKLOAD_PRODUCT in also)
+    column = column._replace(further_fields=(KERNEL,) if KERNEL in also else (), is_mixed=WORKLOAD_PRODUCT in also)
     if not column.is_mixed:
         return [column]
-    return [column, column._replace(fields=products.targets, reads=products.targets, translations={}, also=(), item=None, is_extra=True)]
+    return [
+        column,
+        column._replace(
+            fields=products.targets, name_fields=products.targets, translations={}, further_fields=(), item=None, is_extra=True
+        ),
+    ]
 
 
 def _copy_for_application(column: Column, node: YamlMapping, problems: Problems, *, is_nested: bool) -> list[Column]:
@@ -236,7 +241,7 @@ def _copy_for_application(column: Column, node: YamlMapping, problems: Problems,
         return []
     if word_at(node, "also", problems, (field,)) != field:
         return []
-    translations: dict[str, Meaning] = {}
+    translations: dict[str, CellFacts] = {}
     for word, meaning in column.translations.items():
         offer = meaning[OS_EXTENDED_SUPPORT]
         translations[word] = {field: offer} if offer is ABSENT or offer in FIELDS[field].values else {}
@@ -245,15 +250,17 @@ def _copy_for_application(column: Column, node: YamlMapping, problems: Problems,
 
 def complete_columns(columns: Sequence[Column], dates: str | None, *, rows_are_nodes: bool = False) -> tuple[Column, ...]:
     """Give each column the date format, and the further fields that its cells can set."""
-    return tuple(column._replace(dates=dates, also=_list_further_fields(column, rows_are_nodes=rows_are_nodes)) for column in columns)
+    return tuple(
+        column._replace(dates=dates, further_fields=_list_further_fields(column, rows_are_nodes=rows_are_nodes)) for column in columns
+    )
 
 
 def _list_further_fields(column: Column, *, rows_are_nodes: bool) -> tuple[str, ...]:
     """Return the fields that a cell can set besides the column's own, such as the version in a column for `nodes.hypervisor`."""
     # A row of a node has facts of both the node and its cluster.
     listings = (None, "nodes") if rows_are_nodes and column.listing is None else (column.listing,)
-    extra_fields = set(column.also)
-    for field in column.reads or column.fields:
+    extra_fields = set(column.further_fields)
+    for field in column.name_fields or column.fields:
         if is_name_of_item(field):
             continue
         for other in fields_stated_with(field):
@@ -262,4 +269,4 @@ def _list_further_fields(column: Column, *, rows_are_nodes: bool) -> tuple[str, 
         for other in implied_fields(field):
             if listing_of(other) == column.listing and other not in TOPICS:
                 extra_fields.add(other)
-    return in_order(extra_fields.difference(column.fields))
+    return sort_fields(extra_fields.difference(column.fields))

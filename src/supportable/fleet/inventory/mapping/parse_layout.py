@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar, as_list
-from supportable.fleet.inventory.mapping.model import Join, Members
+from supportable.fleet.inventory.mapping.model import MembersFile, SheetJoin
 from supportable.fleet.inventory.mapping.yaml_values import pairs_at, word_at
 
 ENCODINGS = ("utf-8", "windows-1252", "latin-1", "utf-16")
@@ -51,7 +51,7 @@ def parse_dates(tree: YamlMapping, problems: Problems) -> str | None:
     return order or None
 
 
-def parse_members(tree: YamlMapping, rows: str, problems: Problems) -> Members | None:
+def parse_members(tree: YamlMapping, rows: str, problems: Problems) -> MembersFile | None:
     """Return the file that assigns machines to clusters."""
     node = tree.get("clusters")
     if node is None:
@@ -61,10 +61,10 @@ def parse_members(tree: YamlMapping, rows: str, problems: Problems) -> Members |
         problems.add(f"`clusters` {what}", node.place, "write `rows: node` and `clusters: {file: FILE, node: COLUMN, cluster: COLUMN}`")
         return None
     check_keys(node, ("file", "node", "cluster"), problems)
-    return Members(word_at(node, "file", problems), word_at(node, "node", problems), word_at(node, "cluster", problems), node.place)
+    return MembersFile(word_at(node, "file", problems), word_at(node, "node", problems), word_at(node, "cluster", problems), node.place)
 
 
-def parse_join(tree: YamlMapping, problems: Problems) -> Join | None:
+def parse_join(tree: YamlMapping, problems: Problems) -> SheetJoin | None:
     """Return the second sheet that `join` names, with the two columns that link it to the first."""
     node = tree.get("join")
     if not isinstance(node, YamlMapping):
@@ -72,7 +72,7 @@ def parse_join(tree: YamlMapping, problems: Problems) -> Join | None:
             problems.add("`join` needs a sheet and two columns", node.place, "write `join: {sheet: NAME, column: COLUMN, matches: COLUMN}`")
         return None
     check_keys(node, ("sheet", "column", "matches"), problems)
-    return Join(word_at(node, "sheet", problems), word_at(node, "column", problems), word_at(node, "matches", problems), node.place)
+    return SheetJoin(word_at(node, "sheet", problems), word_at(node, "column", problems), word_at(node, "matches", problems), node.place)
 
 
 def parse_key(tree: YamlMapping, problems: Problems) -> tuple[str, ...]:

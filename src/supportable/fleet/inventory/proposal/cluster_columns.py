@@ -13,18 +13,18 @@ import re
 from collections.abc import Mapping, Sequence
 
 from supportable.facts.fields import family_of
-from supportable.fleet.inventory.columns.header_roles import is_listed, lists_guests, spellings
-from supportable.fleet.inventory.columns.key_columns import Row, names_cluster
-from supportable.fleet.inventory.mapping.known_exports import expression
+from supportable.fleet.inventory.columns.header_roles import header_spellings, is_known_header, lists_guests
+from supportable.fleet.inventory.columns.key_columns import SampleRow, names_cluster
+from supportable.fleet.inventory.mapping.known_exports import export_pattern
 
 USUAL_NODES, MOST_NODES = 16, 64
 
-Group = dict[str | None, object]
+ReleaseByMachine = dict[str | None, object]
 """The machines that share a value, each with its release."""
 
 
 def rejected_cluster_columns(
-    roles: Mapping[str, Sequence[str]], rows: Sequence[Row], os_releases: Sequence[object], headers: Sequence[str]
+    roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], os_releases: Sequence[object], headers: Sequence[str]
 ) -> dict[str, str]:
     """Return the columns that do not identify failover clusters, with reasons. `os_releases` holds each row's release or `None`."""
     machines = [name for name in roles.get("machine", ()) if name not in roles.get("cluster", ())]
@@ -48,10 +48,10 @@ def rejected_cluster_columns(
         has_usual_sizes = are_mostly_small and max(sizes) >= 2
         if _list_members(groups_by_column[column]) in unrelated_groupings:
             reasons[column] = "it groups unrelated machines, like a cluster of hypervisor hosts"
-        elif not is_listed(column, "cluster") and not has_usual_sizes:
+        elif not is_known_header(column, "cluster") and not has_usual_sizes:
             # The header is not a known one for clusters, so the groups have to show it.
             reasons[column] = f"it does not form groups of 2 to {USUAL_NODES} machines"
-        elif max(sizes, default=0) == 1 and re.fullmatch(expression("parts", "machine or cluster"), spellings(column)[-1]):
+        elif max(sizes, default=0) == 1 and re.fullmatch(export_pattern("parts", "machine or cluster"), header_spellings(column)[-1]):
             reasons[column] = "each value belongs to one machine"
     return reasons
 
@@ -61,50 +61,52 @@ def possible_host_clusters(headers: Sequence[str]) -> list[str]:
     return list(filter(_says_only_cluster, headers)) if _has_guest_columns(headers) or lists_guests(headers) else []
 
 
-def may_name_host_clusters(column: str, machine: str | None, headers: Sequence[str], rows: Sequence[Row]) -> bool:
+def may_name_host_clusters(column: str, machine: str | None, headers: Sequence[str], rows: Sequence[SampleRow]) -> bool:
     """Whether anything suggests that a column names clusters of hypervisor hosts, however alike the machines in them are."""
     if not _says_only_cluster(column):
         return False
     other_headers = [name for name in headers if name != machine]
-    has_hosts = machine is not None and any(spellings(name)[0] == "host" for name in other_headers)
-    has_guests = spellings(machine or "")[-1] in ("vm", "vmname", "virtualmachine", "guest")
+    has_hosts = machine is not None and any(header_spellings(name)[0] == "host" for name in other_headers)
+    has_guests = header_spellings(machine or "")[-1] in ("vm", "vmname", "virtualmachine", "guest")
     names = {row.get(column) or "" for row in rows}
-    is_named_after_hosts = re.search(expression("parts", "cluster of hosts"), " ".join(names).lower()) is not None
+    is_named_after_hosts = re.search(export_pattern("parts", "cluster of hosts"), " ".join(names).lower()) is not None
     if has_hosts or has_guests or is_named_after_hosts:
         return True
     return column in possible_host_clusters(headers)
 
 
 def _has_guest_columns(headers: Sequence[str]) -> bool:
-    return any(re.fullmatch(expression("parts", "guests"), spellings(name)[0]) for name in headers)
+    return any(re.fullmatch(export_pattern("parts", "guests"), header_spellings(name)[0]) for name in headers)
 
 
 def _says_only_cluster(header: str) -> bool:
     """Whether a header says "cluster" without saying of what."""
-    forms = spellings(header)
+    forms = header_spellings(header)
     return forms[-1] in ("cluster", "clusters") or forms[0] == "clusterid"
 
 
-def _group_machines(column: str, machine: str, owners: Sequence[str], rows: Sequence[Row], os_releases: Sequence[object]) -> list[Group]:
+def _group_machines(
+    column: str, machine: str, owners: Sequence[str], rows: Sequence[SampleRow], os_releases: Sequence[object]
+) -> list[ReleaseByMachine]:
     """Group the machines by their cell in `column`. Equal cells of different owners form different groups."""
-    groups: dict[tuple[str | None, ...], Group] = {}
+    groups: dict[tuple[str | None, ...], ReleaseByMachine] = {}
     for row, system in zip(rows, os_releases, strict=True):
         if names_cluster(row[column]):
             groups.setdefault((row[column], *(row[name] for name in owners)), {})[row[machine]] = system
     return list(groups.values())
 
 
-def _list_members(groups: Sequence[Group]) -> set[frozenset[str | None]]:
+def _list_members(groups: Sequence[ReleaseByMachine]) -> set[frozenset[str | None]]:
     return {frozenset(group) for group in groups}
 
 
-def _are_mostly_unrelated(groups: Sequence[Group], *, of_guests: bool) -> bool:
+def _are_mostly_unrelated(groups: Sequence[ReleaseByMachine], *, of_guests: bool) -> bool:
     """Whether at least half of the machines are in groups that cannot be failover clusters."""
     unrelated = sum(len(group) for group in groups if _is_unrelated(group, of_guests=of_guests))
     return 2 * unrelated >= sum(map(len, groups)) > 0
 
 
-def _is_unrelated(group: Group, *, of_guests: bool) -> bool:
+def _is_unrelated(group: ReleaseByMachine, *, of_guests: bool) -> bool:
     """Whether machines are too many or too different for a failover cluster. In a list of guests, any difference is enough."""
     releases = set(group.values()) - {None}
     if len(group) > MOST_NODES:

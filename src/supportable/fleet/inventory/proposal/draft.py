@@ -15,17 +15,17 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.files.yaml_text import quoted
-from supportable.fleet.inventory.columns.field_columns import ColumnProfile, Proposal, proposal_of
-from supportable.fleet.inventory.columns.header_roles import spellings, tool_of
-from supportable.fleet.inventory.columns.key_columns import KeyProposal, Row, names_cluster, proposed_key
-from supportable.fleet.inventory.columns.name_columns import RELEASES, NameStrategy, choose_strategies, find_extra_strategies
-from supportable.fleet.inventory.columns.value_roles import TABLES, facts_in, is_flag, roles_from_profiles, without_columns
+from supportable.fleet.inventory.columns.field_columns import ColumnProfile, FieldProposal, propose_field
+from supportable.fleet.inventory.columns.header_roles import header_spellings, identify_export
+from supportable.fleet.inventory.columns.key_columns import KeyProposal, SampleRow, names_cluster, propose_key
+from supportable.fleet.inventory.columns.name_columns import RELEASE_FIELD_BY_ROLE, NameStrategy, choose_strategies, find_extra_strategies
+from supportable.fleet.inventory.columns.value_roles import TABLE_BY_ROLE, is_flag, read_as_role, roles_from_profiles, without_columns
 from supportable.fleet.inventory.mapping.cell_values import WHOLE_WITH_POINT
-from supportable.fleet.inventory.mapping.known_exports import expression
+from supportable.fleet.inventory.mapping.known_exports import export_pattern
 from supportable.fleet.inventory.mapping.model import NODE_NAME, ROW_NUMBER
 from supportable.fleet.inventory.proposal.cluster_columns import rejected_cluster_columns
 from supportable.fleet.inventory.proposal.column_lines import (
-    Line,
+    ColumnLine,
     is_field_name,
     line_of_extra,
     lines_of_fields,
@@ -34,7 +34,7 @@ from supportable.fleet.inventory.proposal.column_lines import (
     lines_of_others,
     lines_of_presence,
     lines_of_strategies,
-    with_attributes,
+    with_updates_and_editions,
 )
 from supportable.fleet.inventory.proposal.purchase_columns import lines_of_purchases
 
@@ -42,7 +42,7 @@ NAMES_LISTED = 200
 _INSTANCES_AT_MOST = 8
 """With more rows per machine, the inventory lists all installed software, where client libraries are named like servers."""
 _KEY_SHARE = 0.6
-NO_NAME = re.compile(r"(?i)[\d.:/,; ]+|[\da-f:-]{17,}")
+NUMBER_OR_ADDRESS = re.compile(r"(?i)[\d.:/,; ]+|[\da-f:-]{17,}")
 """Numbers, addresses and UUIDs."""
 _DATE = re.compile(r"(\d{4}([-./])\d\d?\2\d\d?|\d\d?([-./ ])(\d\d?|[^\W\d]{3,9}\.?)\3(\d\d){1,2}|[^\W\d]{3,9}\.? \d\d?, \d{4})([ T].*)?")
 """`2018-10-09`, `9.10.2018`, `09-Oct-18` or `Oct 9, 2018`, with or without a time."""
@@ -57,24 +57,24 @@ class MappingDraft(NamedTuple):
     """The columns that may have each role."""
     strategies: dict[str, NameStrategy]
     """The column that was chosen for `system`, `product`, `service` and `platform`, and how to read it."""
-    others: Mapping[str, Proposal]
+    field_proposals: Mapping[str, FieldProposal]
     """The field that a column may hold, judged by that column alone."""
-    spread: bool
+    has_node_columns: bool
     """Whether the nodes of a cluster stand in numbered columns of one row."""
     key: KeyProposal
-    doubted: Mapping[str, str]
+    rejected_clusters: Mapping[str, str]
     """The columns that only seem to name clusters, each with the reason."""
     instance: list[str]
     labels: list[str]
     node_count: str | None
-    lines: dict[str, Line]
+    lines: dict[str, ColumnLine]
     """The entry under `columns` for each mapped column."""
-    taken: set[str]
+    used_columns: set[str]
     """The columns that are used in another way, such as for the key or a label."""
 
     @property
-    def free(self) -> list[ColumnProfile]:
-        used = self.taken.union(self.lines)
+    def unused_profiles(self) -> list[ColumnProfile]:
+        used = self.used_columns.union(self.lines)
         return [profile for profile in self.profiles if profile.name not in used]
 
     @property
@@ -86,7 +86,7 @@ class MappingDraft(NamedTuple):
         return self.key.rows == "node" or any("item: " in line.target for line in self.lines.values())
 
 
-def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[Row], *, host_version: str | None) -> MappingDraft:
+def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], *, host_version: str | None) -> MappingDraft:
     """Give each column its use. `host_version` is the column of a joined sheet with the hypervisor's version.
 
     The steps fill `draft.lines` and `draft.taken` in place, so `draft.free` shrinks: an earlier step has the first choice of columns.
@@ -96,28 +96,28 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[Row], *, hos
     key, roles, strategies, lines = draft.key, draft.roles, draft.strategies, draft.lines
     # The columns that the layout has chosen, and those whose header is the name of a field.
     if key.machine:
-        lines[key.machine] = Line("nodes.name")
+        lines[key.machine] = ColumnLine("nodes.name")
     lines.update(lines_of_strategies(strategies, roles, key.rows))
     lines.update(lines_of_fields(named_after_fields, key.rows))
     # Columns that are recognised one by one: yes or no, extended support, and then any other field.
     lines.update(lines_of_flags(roles, rows, key.rows, ask_software=not key.groups_machines and "service" not in strategies))
-    lines.update(lines_of_purchases(draft.free, strategies, key.rows))
-    others = with_attributes(draft.others, draft.profiles, strategies, roles)
-    lines.update(lines_of_others(draft.free, others, lines, key.rows))
+    lines.update(lines_of_purchases(draft.unused_profiles, strategies, key.rows))
+    others = with_updates_and_editions(draft.field_proposals, draft.profiles, strategies, roles)
+    lines.update(lines_of_others(draft.unused_profiles, others, lines, key.rows))
 
     has_cluster_name = any("cluster.name" in line.target for line in lines.values())
     if key.groups_machines and key.key[-1] in roles["cluster"] and not has_cluster_name:
         lines.setdefault(key.key[-1], _write_cluster_name_line(key.key[-1], rows))
     if host_version is not None:
-        lines[host_version] = Line("{names: hypervisors}")
+        lines[host_version] = ColumnLine("{names: hypervisors}")
     else:
-        lines.update(lines_of_host_versions(draft.free, key.rows))
+        lines.update(lines_of_host_versions(draft.unused_profiles, key.rows))
 
     # Further columns that name releases, such as a second database.
-    unused = draft.free
-    if tool_of(draft.headers).hypervisor:
+    unused = draft.unused_profiles
+    if identify_export(draft.headers).hypervisor:
         # The other columns of a hypervisor's export describe the hosts.
-        of_guests = {name for role in (*RELEASES, "notes") for name in roles.get(role, ())}
+        of_guests = {name for role in (*RELEASE_FIELD_BY_ROLE, "notes") for name in roles.get(role, ())}
         unused = [profile for profile in unused if profile.name in of_guests]
     for role, strategy in find_extra_strategies(unused, roles, rows):
         if role == "product" and strategy.column in roles.get(role, ()) and "of" not in strategy.options:
@@ -125,22 +125,22 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[Row], *, hos
             lines.update(lines_of_strategies({role: strategy}, roles, key.rows))
         else:
             lines[strategy.column] = line_of_extra(role, strategy, key.rows)
-        draft.taken.update(strategy.columns)
+        draft.used_columns.update(strategy.columns)
     # As a last resort, a column such as `SQL installed` shows the application without its release.
-    has_application = any(TABLES["product"] in line.target or "workload." in line.target for line in lines.values())
+    has_application = any(TABLE_BY_ROLE["product"] in line.target or "workload." in line.target for line in lines.values())
     if not has_application:
-        lines.update(lines_of_presence(draft.free))
-    return draft._replace(others=others)
+        lines.update(lines_of_presence(draft.unused_profiles))
+    return draft._replace(field_proposals=others)
 
 
-def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[Row]) -> MappingDraft:
+def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[SampleRow]) -> MappingDraft:
     """Return a draft without lines: the columns that name the products, and those that group the rows."""
     headers = [profile.name for profile in profiles]
     # Most columns of a hypervisor's export describe the hosts, such as their cluster and management version.
     proposals = {}
-    for profile in () if tool_of(headers).hypervisor else profiles:
+    for profile in () if identify_export(headers).hypervisor else profiles:
         # The publisher `VMware, Inc.` of a program is not the hypervisor.
-        if not profile.describes_programs and (proposal := proposal_of(profile)):
+        if not profile.describes_programs and (proposal := propose_field(profile)):
             proposals[profile.name] = proposal
     roles, others, has_node_columns = _detect_numbered_nodes(roles_from_profiles(profiles), proposals)
     strategies = choose_strategies(roles, rows, headers)
@@ -152,7 +152,7 @@ def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[Row]) -> Mappin
     # The software was chosen first, because a `Cluster` with unrelated operating systems is no failover cluster, and so no key.
     rejected_clusters = rejected_cluster_columns(roles, rows, _list_releases("system", strategies, rows), headers)
     roles["cluster"] = [column for column in roles.get("cluster", ()) if column not in rejected_clusters]
-    key = proposed_key(roles, rows)
+    key = propose_key(roles, rows)
     if key is None:
         fullest = max((profile.filled for profile in profiles), default=0)
         key_candidates = [profile for profile in profiles if profile.name not in software_columns]
@@ -182,7 +182,7 @@ def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[Row]) -> Mappin
         labels,
         node_count,
         lines={},
-        taken=used_columns,
+        used_columns=used_columns,
     )
 
 
@@ -191,11 +191,11 @@ def _find_installed_column(profiles: Sequence[ColumnProfile], roles: Mapping[str
     marked = [profile.name for profile in profiles if profile.lists_installed]
     # GLPI, which takes its data from an agent, writes all headers as `GROUP - FIELD`.
     of_glpi = [name for name in roles.get("product", ()) if " - " in name]
-    in_one_cell = [name for name in of_glpi if re.fullmatch(expression("parts", "installed software"), spellings(name)[0])]
+    in_one_cell = [name for name in of_glpi if re.fullmatch(export_pattern("parts", "installed software"), header_spellings(name)[0])]
     return next(iter((*marked, *in_one_cell)), None)
 
 
-def _choose_labels(roles: Mapping[str, Sequence[str]], key: KeyProposal, rows: Sequence[Row]) -> list[str]:
+def _choose_labels(roles: Mapping[str, Sequence[str]], key: KeyProposal, rows: Sequence[SampleRow]) -> list[str]:
     """Return the columns by which reports group systems. The first counts as the owner, so the environment is never the only one."""
 
     def first(columns: Iterable[str]) -> list[str]:
@@ -216,8 +216,8 @@ def _choose_labels(roles: Mapping[str, Sequence[str]], key: KeyProposal, rows: S
 
 
 def _detect_numbered_nodes(
-    roles: dict[str, list[str]], others: dict[str, Proposal]
-) -> tuple[dict[str, list[str]], dict[str, Proposal], bool]:
+    roles: dict[str, list[str]], others: dict[str, FieldProposal]
+) -> tuple[dict[str, list[str]], dict[str, FieldProposal], bool]:
     """Return the adjusted roles and proposals, and whether a row has several nodes, under headers such as `Node 1` and `Node 2`."""
     of_nodes = {name: proposal for name, proposal in others.items() if proposal.listing == "nodes"}
     numbered = {name: proposal for name, proposal in of_nodes.items() if proposal.item is not None}
@@ -231,13 +231,13 @@ def _detect_numbered_nodes(
     return roles, others | unnumbered, False
 
 
-def _list_releases(role: str, strategies: Mapping[str, NameStrategy], rows: Sequence[Row]) -> list[object]:
+def _list_releases(role: str, strategies: Mapping[str, NameStrategy], rows: Sequence[SampleRow]) -> list[object]:
     """Return the release of the system, or of the product, that each row gives."""
     if role not in strategies:
         return [None] * len(rows)
     texts = [strategies[role].text(row) for row in rows]
     frequent = Counter(filter(None, texts)).most_common(NAMES_LISTED)
-    releases = {text: facts_in(role, text).get(RELEASES[role]) for text, _ in frequent}
+    releases = {text: read_as_role(role, text).get(RELEASE_FIELD_BY_ROLE[role]) for text, _ in frequent}
     return [releases.get(text or "") for text in texts]
 
 
@@ -245,7 +245,7 @@ def _choose_instance_columns(
     key: KeyProposal,
     roles: Mapping[str, Sequence[str]],
     strategies: Mapping[str, NameStrategy],
-    rows: Sequence[Row],
+    rows: Sequence[SampleRow],
     releases: Sequence[object],
 ) -> list[str]:
     """Return the columns that distinguish instances: their name, or the product if one machine has several releases."""
@@ -266,18 +266,18 @@ def _choose_instance_columns(
     return strategies["product"].columns
 
 
-def _write_cluster_name_line(column: str, rows: Sequence[Row]) -> Line:
+def _write_cluster_name_line(column: str, rows: Sequence[SampleRow]) -> ColumnLine:
     """Map the key to `cluster.name`, so that a cluster with only one listed node is still known to be a cluster."""
     texts = filter(None, {row[column] for row in rows})
     placeholders = sorted(text for text in texts if not names_cluster(text))
     target = f"{{field: cluster.name, unknown: [{', '.join(map(quoted, placeholders))}]}}" if placeholders else "cluster.name"
-    return Line(target, comment="delete this line if you change the key")
+    return ColumnLine(target, comment="delete this line if you change the key")
 
 
 def _key_from_profiles(
     profiles: Sequence[ColumnProfile],
     roles: Mapping[str, Sequence[str]],
-    others: Mapping[str, Proposal],
+    others: Mapping[str, FieldProposal],
     has_node_columns: bool,
     fullest: int,
 ) -> KeyProposal:
@@ -293,7 +293,7 @@ def _key_from_profiles(
     cluster_columns = [name for name in roles.get("cluster", ()) if name in candidates]
     unique_columns = [name for name in candidates if _identifies_rows(usable[name], fullest)]
     # Names make a better key than numbers and addresses.
-    unique_columns.sort(key=lambda name: all(NO_NAME.fullmatch(text) for text, _ in usable[name].values))
+    unique_columns.sort(key=lambda name: all(NUMBER_OR_ADDRESS.fullmatch(text) for text, _ in usable[name].values))
     key = next(iter((*cluster_columns, *unique_columns, *machine_columns)), None)
     if key is None:
         return KeyProposal("node", (ROW_NUMBER,), ROW_NUMBER, "no column identifies a system: the rows are numbered")
@@ -306,7 +306,11 @@ def _key_from_profiles(
         # `Thing, OS`: the unique cells of `Thing` are taken for the names of machines.
         return KeyProposal("node", (key,), key, "no cluster column found: each row is checked on its own")
     profile = usable[key]
-    why = "one row per deployment" if profile.different == profile.filled else f"{profile.different} deployments in {profile.filled} rows"
+    why = (
+        "one row per deployment"
+        if profile.distinct_count == profile.filled
+        else f"{profile.distinct_count} deployments in {profile.filled} rows"
+    )
     if machine_columns and not has_node_columns:
         return KeyProposal("node", (key,), machine_columns[0], why)
     # `Thing, Node 1, Node 2`, or `Thing, Quorum`, where no column has an operating system or an application.

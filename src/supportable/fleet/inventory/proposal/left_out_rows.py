@@ -13,9 +13,9 @@ from collections.abc import Mapping, Sequence
 from supportable.evidence.names.atoms import squash_name
 from supportable.files.yaml_text import key_text, quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
-from supportable.fleet.inventory.columns.key_columns import Row
+from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.shown_cells import show_cell
-from supportable.fleet.inventory.mapping.known_exports import desktop_named, known_exports
+from supportable.fleet.inventory.mapping.known_exports import find_desktop, known_exports
 from supportable.pages.numbers import many
 
 _ExcludedValues = Mapping[str, Mapping[str, int]]
@@ -23,7 +23,7 @@ _ExcludedValues = Mapping[str, Mapping[str, int]]
 
 
 def left_out_lines(
-    roles: Mapping[str, Sequence[str]], profiles: Sequence[ColumnProfile], rows: Sequence[Row], system: str | None
+    roles: Mapping[str, Sequence[str]], profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], system: str | None
 ) -> list[str]:
     """Return the lines. `roles` lists the columns by what they seem to hold, and `system` is the column of operating systems."""
     values = {profile.name: profile.values for profile in profiles}
@@ -34,7 +34,7 @@ def left_out_lines(
         retired[name] = {text: count for text, count in values[name] if means_retired(text)}
     if system is not None:
         systems = Counter(filter(None, (row[system] for row in rows)))
-        desktops[system] = {text: count for text, count in systems.most_common() if desktop_named(text) and show_cell(text) == text}
+        desktops[system] = {text: count for text, count in systems.most_common() if find_desktop(text) and show_cell(text) == text}
 
     lines = []
     offered = {"retired machines": retired, "desktops": desktops}

@@ -19,13 +19,13 @@ from supportable.facts.fields import family_of, fold_name
 from supportable.facts.programs import Program
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.header_roles import lists_guests
-from supportable.fleet.inventory.columns.key_columns import Row
-from supportable.fleet.inventory.columns.shown_cells import Show
-from supportable.fleet.inventory.columns.value_roles import TABLES, facts_in
+from supportable.fleet.inventory.columns.key_columns import SampleRow
+from supportable.fleet.inventory.columns.shown_cells import ShowCell
+from supportable.fleet.inventory.columns.value_roles import TABLE_BY_ROLE, read_as_role
 from supportable.fleet.inventory.mapping.cell_values import is_placeholder, read_host
 from supportable.fleet.inventory.mapping.installed_software import has_dates
-from supportable.fleet.inventory.mapping.known_exports import desktop_named, uncovered_system
-from supportable.fleet.inventory.proposal.column_lines import EMPTY, Line
+from supportable.fleet.inventory.mapping.known_exports import find_desktop, uncovered_system
+from supportable.fleet.inventory.proposal.column_lines import EMPTY_CELL, ColumnLine
 from supportable.fleet.inventory.proposal.draft import NAMES_LISTED, MappingDraft
 from supportable.fleet.inventory.report import is_shown
 from supportable.fleet.rows import INVENTORY
@@ -44,9 +44,9 @@ _OTHER_APPLICATIONS = (
 )
 
 
-def write_names_block(draft: MappingDraft, rows: Sequence[Row], show: Show) -> list[str]:
+def write_names_block(draft: MappingDraft, rows: Sequence[SampleRow], show: ShowCell) -> list[str]:
     """Return the block `names`, with the unrecognised texts for the user to fill in; an empty entry stays unknown."""
-    suggestions = {TABLES["system"]: _suggest_systems(draft, rows)}
+    suggestions = {TABLE_BY_ROLE["system"]: _suggest_systems(draft, rows)}
     block: list[str] = []
     hidden_count = 0
     for table, texts in _unrecognised_by_table(draft.lines.values()).items():
@@ -74,24 +74,24 @@ def write_names_block(draft: MappingDraft, rows: Sequence[Row], show: Show) -> l
     return block
 
 
-def _unrecognised_by_table(lines: Iterable[Line]) -> dict[str, dict[str, tuple[str, int]]]:
+def _unrecognised_by_table(lines: Iterable[ColumnLine]) -> dict[str, dict[str, tuple[str, int]]]:
     """Return each text that a name could explain, once whatever its case, with its number of rows."""
     by_table: dict[str, dict[str, tuple[str, int]]] = {}
     for line in lines:
         if line.table is None:
             continue
         for text, rows in line.unrecognised:
-            if is_placeholder(text) or EMPTY.fullmatch(text):
+            if is_placeholder(text) or EMPTY_CELL.fullmatch(text):
                 continue
             # A program such as `Node.js 18.20.8` is in no table of names, but has end dates all the same.
-            if has_dates(Program(text, INVENTORY)) or (line.table == TABLES["system"] and uncovered_system(text)):
+            if has_dates(Program(text, INVENTORY)) or (line.table == TABLE_BY_ROLE["system"] and uncovered_system(text)):
                 continue
             texts = by_table.setdefault(line.table, {})
             texts.setdefault(fold_name(text), (text, rows))
     return by_table
 
 
-def _suggest_systems(draft: MappingDraft, rows: Sequence[Row]) -> dict[str, tuple[str, str]]:
+def _suggest_systems(draft: MappingDraft, rows: Sequence[SampleRow]) -> dict[str, tuple[str, str]]:
     """Return an entry for `names`, with its reason, for each bare version of Windows and each hypervisor among the systems."""
     if "system" not in draft.strategies:
         return {}
@@ -116,7 +116,7 @@ def _guess_server_releases(texts: Iterable[str]) -> dict[str, str]:
     server_families = {family_of(release) for _, release in server_builds().values()}
     names_by_version = {version: name for export in exports() for version, name in export.shared_versions.items()}
     for text in texts:
-        if desktop_named(text):
+        if find_desktop(text):
             return {}
         if version_and_build := _version_in(text):
             version, build = version_and_build
@@ -128,7 +128,7 @@ def _guess_server_releases(texts: Iterable[str]) -> dict[str, str]:
             release = builds.get(build) or next(iter(builds.values()), None)
             release_by_text[text] = name_of(OS_RELEASE, release) if release else names_by_version.get(f"{version}.{build}")
         else:
-            names_a_server |= family_of(facts_in("system", text).get(OS_RELEASE)) in server_families
+            names_a_server |= family_of(read_as_role("system", text).get(OS_RELEASE)) in server_families
     if not names_a_server:
         return {}
     return {text: name for text, name in release_by_text.items() if name}

@@ -11,13 +11,13 @@ from collections.abc import Sequence
 from typing import Any
 
 from supportable.errors import MappingError
-from supportable.fleet.inventory.columns.key_columns import Row, clusters_in_words, names_cluster
+from supportable.fleet.inventory.columns.key_columns import SampleRow, describe_clusters, names_cluster
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.secret_labels import has_password_mark
 from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.mapping.model import ROW_NUMBER
-from supportable.fleet.inventory.proposal.profiles import rows_of
+from supportable.fleet.inventory.proposal.profiles import read_first_rows
 from supportable.fleet.inventory.report import NOT_SHOWN
 from supportable.redaction.text import redact
 
@@ -35,7 +35,7 @@ def cluster_previews(inventory: Inventory, proposed: str) -> list[dict[str, Any]
     if ROW_NUMBER in mapping.key:
         mapping = mapping._replace(key=(), columns=())
     columns = list(dict.fromkeys([*mapping.key, *filter(None, [mapping.machine]), *list(inventory.columns())[:_COLUMNS_AT_MOST]]))
-    rows = rows_of(inventory, columns, ROWS_AT_MOST)
+    rows = read_first_rows(inventory, columns, ROWS_AT_MOST)
     for column in hidden_names.keys() & columns:
         for row in rows:
             row[column] = hidden_names[column].get(row[column] or "", row[column])
@@ -50,7 +50,7 @@ def cluster_previews(inventory: Inventory, proposed: str) -> list[dict[str, Any]
     return previews
 
 
-def _preview(key: Sequence[str], machine: str | None, rows: Sequence[Row]) -> dict[str, Any] | None:
+def _preview(key: Sequence[str], machine: str | None, rows: Sequence[SampleRow]) -> dict[str, Any] | None:
     """Return the preview for one key, or `None` if no two rows share it."""
     groups: dict[str, list[str]] = {}
     for row in rows:
@@ -61,7 +61,7 @@ def _preview(key: Sequence[str], machine: str | None, rows: Sequence[Row]) -> di
     sizes: Counter[str | None] = Counter({name: len(members) for name, members in groups.items()})
     if max(sizes.values(), default=0) < 2:
         return None
-    summary = clusters_in_words(sizes, len(rows) - sizes.total())
+    summary = describe_clusters(sizes, len(rows) - sizes.total())
     if len(rows) == ROWS_AT_MOST:
         summary += f", in the first {len(rows)} rows"
     clusters = []

@@ -19,34 +19,34 @@ from supportable.files.yaml_text import key_text
 from supportable.fleet.answered import ranked
 from supportable.fleet.inventory.cells import count_texts, text_column
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
-from supportable.fleet.inventory.columns.header_roles import tool_of
-from supportable.fleet.inventory.columns.key_columns import Row
+from supportable.fleet.inventory.columns.header_roles import identify_export
+from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.name_columns import (
-    RELEASES,
+    RELEASE_FIELD_BY_ROLE,
     choose_strategies,
     major_and_minor_columns,
     names_release,
     version_columns,
 )
 from supportable.fleet.inventory.columns.scanner_lists import find_program_column, mark_programs
-from supportable.fleet.inventory.columns.secret_columns import describe_left_out
-from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell
+from supportable.fleet.inventory.columns.secret_columns import describe_secret_columns
+from supportable.fleet.inventory.columns.shown_cells import ShowCell, hide_cell
 from supportable.fleet.inventory.columns.value_roles import roles_from_profiles
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.source import read_rows
 from supportable.fleet.inventory.lazy_libraries import pyarrow
-from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.mapping.load import OR_ELSE, read_mapping
-from supportable.fleet.inventory.mapping.model import Join
+from supportable.fleet.inventory.mapping.column_names import resolve_column
+from supportable.fleet.inventory.mapping.load import CHOICE_SEPARATOR, read_mapping
+from supportable.fleet.inventory.mapping.model import SheetJoin
 from supportable.fleet.inventory.proposal.cluster_columns import possible_host_clusters
-from supportable.fleet.inventory.proposal.writing import proposed_mapping
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.proposal.writing import write_mapping
+from supportable.fleet.inventory.report import InventoryTally
 
 ROWS_SAMPLED = 200_000
 ROWS_COMPARED = 50_000
 _DIFFERENT_AT_MOST = 20_000
-_FREQUENT = 30
+_VALUES_KEPT = 30
 
 
 def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> tuple[ColumnProfile, ...]:
@@ -61,7 +61,7 @@ def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> t
         if not names:
             continue
         source_rows = 0
-        for batch in source.batches(names, {}, Tally()):
+        for batch in source.batches(names, {}, InventoryTally()):
             for name, column in zip(names, batch.columns, strict=True):
                 try:
                     texts = text_column(column)
@@ -78,12 +78,12 @@ def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> t
         rows += source_rows
     profiles = []
     for name, kind in types.items():
-        frequent = ranked(value_counts[name])[:_FREQUENT]
-        profiles.append(ColumnProfile(name, kind, frequent, different=len(value_counts[name]), filled=filled[name], rows=rows))
+        frequent = ranked(value_counts[name])[:_VALUES_KEPT]
+        profiles.append(ColumnProfile(name, kind, frequent, distinct_count=len(value_counts[name]), filled=filled[name], rows=rows))
     return tuple(profiles)
 
 
-def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS_COMPARED) -> list[dict[str, str | None]]:
+def read_first_rows(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS_COMPARED) -> list[dict[str, str | None]]:
     """Return the first rows of these columns, which are needed to see how rows group together."""
     return list(islice(chain.from_iterable(read_rows(source, names) for source in inventory.sources), rows_at_most))
 
@@ -102,29 +102,31 @@ def propose_mapping(inventory: Inventory, *, shows_cells: bool = True) -> str:
     choose = partial(_choose_shown, inventory) if shows_cells else lambda _: hide_cell
     if programs is None:
         return _write_proposal(inventory, profiles, rows, choose)
-    whole_rows = rows_of(inventory, [profile.name for profile in profiles if profile.values])
+    whole_rows = read_first_rows(inventory, [profile.name for profile in profiles if profile.values])
     as_programs = _write_proposal(inventory, mark_programs(profiles, programs, whole_rows), whole_rows, choose)
     if programs.is_certain:
         return as_programs
     name, host = key_text(programs.name), key_text(programs.host)
     as_machines = _write_proposal(inventory, profiles, rows, choose)
-    return f"# `{name}` has the programs on each `{host}`\n{as_programs}{OR_ELSE}# `{name}` has the names of machines\n{as_machines}"
+    return (
+        f"# `{name}` has the programs on each `{host}`\n{as_programs}{CHOICE_SEPARATOR}# `{name}` has the names of machines\n{as_machines}"
+    )
 
 
 def _write_proposal(
-    inventory: Inventory, profiles: Sequence[ColumnProfile], rows: Sequence[Row], choose_shown: Callable[[str], Show]
+    inventory: Inventory, profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], choose_shown: Callable[[str], ShowCell]
 ) -> str:
     table_or_file = inventory.where.rpartition("#")[2] or inventory.where
     name = Path(table_or_file).name.split(".")[0] or "inventory"
-    proposal = proposed_mapping(name, profiles, rows, _find_hosts_sheet(inventory), inventory.sheet, choose_shown)
+    proposal = write_mapping(name, profiles, rows, _find_hosts_sheet(inventory), inventory.sheet, choose_shown)
     if inventory.missing_headers:
         proposal += "# The inventory has no header, so columns are named by position. Map each one that describes the systems.\n"
     if secrets := inventory.secret_columns():
-        proposal += f"# {describe_left_out(secrets)}\n"
+        proposal += f"# {describe_secret_columns(secrets)}\n"
     return proposal
 
 
-def _choose_shown(inventory: Inventory, proposal: str) -> Show:
+def _choose_shown(inventory: Inventory, proposal: str) -> ShowCell:
     """Return the function that says what may be shown of an inventory's cells, given its proposed mapping as YAML."""
     try:
         return ShownCells(inventory, read_mapping(proposal, "")).show_anywhere
@@ -134,7 +136,7 @@ def _choose_shown(inventory: Inventory, proposal: str) -> Show:
 
 def _explain_missing_rows(inventory: Inventory) -> InventoryError:
     """Return the error for an inventory that has no rows, or only rows that are skipped."""
-    tally = Tally()
+    tally = InventoryTally()
     for source in inventory.sources:
         # Reading any column fills the tally.
         first_column = list(source.columns())[:1]
@@ -145,7 +147,7 @@ def _explain_missing_rows(inventory: Inventory) -> InventoryError:
     return InventoryError("the inventory has no rows", Place(inventory.where), "export it again with its rows")
 
 
-def machines_with_releases(inventory: Inventory) -> tuple[int, int]:
+def count_machines_with_releases(inventory: Inventory) -> tuple[int, int]:
     """Count the sampled machines for which a proposed mapping would find a release, and the rows that only repeat one of them."""
     profiles = profile_columns(inventory)
     roles = roles_from_profiles(profiles)
@@ -159,7 +161,7 @@ def machines_with_releases(inventory: Inventory) -> tuple[int, int]:
     return max((strategy.release_rows for strategy in strategies.values()), default=0), len(rows) - len(distinct_rows)
 
 
-def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]]) -> Sequence[Row]:
+def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]]) -> Sequence[SampleRow]:
     """Return the first rows of the columns that may have a role or hold versions."""
     column_names = [column for columns in roles.values() for column in columns]
     filled = [profile.name for profile in profiles if profile.values]
@@ -169,17 +171,17 @@ def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile], roles:
     for major, minor in major_and_minor_columns(filled):
         column_names += [major, minor]
     column_names += possible_host_clusters([profile.name for profile in profiles])
-    return rows_of(inventory, list(dict.fromkeys(column_names)))
+    return read_first_rows(inventory, list(dict.fromkeys(column_names)))
 
 
-def _find_hosts_sheet(inventory: Inventory) -> tuple[Join, str] | None:
+def _find_hosts_sheet(inventory: Inventory) -> tuple[SheetJoin, str] | None:
     """Return the join to the sheet of hosts and its version column, if the export has them."""
     columns = inventory.columns()
-    for sheet, column, matches, version in tool_of(list(columns)).hosts:
-        join = Join(sheet, column_called(column, columns), matches)
+    for sheet, column, matches, version in identify_export(list(columns)).hosts:
+        join = SheetJoin(sheet, resolve_column(column, columns), matches)
         with suppress(InventoryError):
             of_both = inventory.joined(join).columns() if join.column in columns else {}
-            if (name := column_called(f"{sheet}.{version}", of_both)) in of_both:
+            if (name := resolve_column(f"{sheet}.{version}", of_both)) in of_both:
                 return join, name
     return None
 
@@ -191,7 +193,7 @@ def likely_release_column(inventory: Inventory) -> str | None:
     values = {profile.name: profile.values for profile in profiles if profile.values}
     releases: dict[str, int] = {}
     versions: list[str] = []
-    for role in RELEASES:
+    for role in RELEASE_FIELD_BY_ROLE:
         for name in roles.get(role, ()):
             releases[name] = sum(count for text, count in values[name] if names_release(role, text, whole=False))
         versions += roles.get(f"{role} version", ())

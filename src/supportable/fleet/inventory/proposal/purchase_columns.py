@@ -21,15 +21,15 @@ from supportable.facts.fields import FIELDS
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import header_words, is_about_other_thing
-from supportable.fleet.inventory.mapping.cell_values import is_placeholder, read_cell, truth_of
-from supportable.fleet.inventory.mapping.known_exports import expression
-from supportable.fleet.inventory.proposal.column_lines import Line
+from supportable.fleet.inventory.mapping.cell_values import is_placeholder, read_cell, read_yes_or_no
+from supportable.fleet.inventory.mapping.known_exports import export_pattern
+from supportable.fleet.inventory.proposal.column_lines import ColumnLine
 
 _FIELDS = {"system": OS_EXTENDED_SUPPORT, "product": APPLICATION_EXTENDED_SUPPORT}
 _ABOUT_SUPPORT = re.compile(r"(?:ext|extended|erweiterter) ?support|support ?(?:extension|contract)")
 
 
-def lines_of_purchases(profiles: Sequence[ColumnProfile], roles: Collection[str], row_kind: str) -> dict[str, Line]:
+def lines_of_purchases(profiles: Sequence[ColumnProfile], roles: Collection[str], row_kind: str) -> dict[str, ColumnLine]:
     """Return the line of each column that tells what was bought. `roles` holds `system` and `product` if they are read."""
     fields_by_column = {profile: _fields_of(profile.name, roles) for profile in profiles if _tells_purchases(profile)}
     columns_per_field = Counter(field for fields in fields_by_column.values() for field in fields)
@@ -58,7 +58,7 @@ def _is_about_support(header: str) -> bool:
 
 
 def _role_of(word: str) -> str | None:
-    fitting = [role for role in _FIELDS if re.fullmatch(expression("parts", role), word.lower())]
+    fitting = [role for role in _FIELDS if re.fullmatch(export_pattern("parts", role), word.lower())]
     return fitting[0] if len(fitting) == 1 else None
 
 
@@ -68,7 +68,7 @@ def _tells_purchases(profile: ColumnProfile) -> bool:
         return False
     if _is_about_support(profile.name):
         return any(isinstance(_read_offer(text), str) for text in texts)
-    is_yes_or_no = all(is_placeholder(text) or truth_of(text) is not None for text in texts)
+    is_yes_or_no = all(is_placeholder(text) or read_yes_or_no(text) is not None for text in texts)
     return is_yes_or_no and _offer_in_header(profile.name) is not None
 
 
@@ -85,14 +85,14 @@ def _fields_of(header: str, roles: Collection[str]) -> list[str]:
     return fields
 
 
-def _write_line(profile: ColumnProfile, fields: Sequence[str], row_kind: str, *, is_shared: bool) -> Line:
+def _write_line(profile: ColumnProfile, fields: Sequence[str], row_kind: str, *, is_shared: bool) -> ColumnLine:
     """Return a column's line. With `is_shared`, another column has the same fields, so "no" does not mean that nothing was bought."""
     parts = [f"field: {fields[0]}", *(f"also: {field}" for field in fields[1:])]
     header_offer = _offer_in_header(profile.name)
     bought, unknown, unrecognised = [], [], []
     for text, rows in profile.values:
         offer = _read_offer(text)
-        is_bought = bool(header_offer and truth_of(text))
+        is_bought = bool(header_offer and read_yes_or_no(text))
         is_unknown = is_shared if offer is ABSENT else is_placeholder(text)
         if is_bought:
             bought.append(f"{quoted(text)}: {header_offer}")
@@ -106,4 +106,4 @@ def _write_line(profile: ColumnProfile, fields: Sequence[str], row_kind: str, *,
         parts.append(f"unknown: [{', '.join(unknown)}]")
     if row_kind == "deployment" and fields[0] == OS_EXTENDED_SUPPORT:
         parts.append("item: all")  # The row is a whole cluster, and the cell applies to all its nodes.
-    return Line(f"{{{', '.join(parts)}}}", unrecognised=tuple(unrecognised))
+    return ColumnLine(f"{{{', '.join(parts)}}}", unrecognised=tuple(unrecognised))

@@ -68,8 +68,8 @@ def _describe_subject(column: Column, columns: Sequence[Column]) -> str:
         fields = [other.main_field for other in columns if other.name == column.name]
         products = [_PURCHASES[field] for field in fields if field in _PURCHASES]
         return f"extended support for the {' and the '.join(products)}"
-    if column.of is not None:
-        return f"release of {column.of}"
+    if column.version_of is not None:
+        return f"release of {column.version_of}"
     if column.main_field in _MAIN_FIELDS:
         # The only releases that a proposal fills in are bare versions of Windows (`names_block.py`).
         has_versions = any("nodes.os.release" in meaning for meaning in column.translations.values())

@@ -19,16 +19,16 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 from supportable.facts.field_names import TOPOLOGY
 from supportable.files.yaml_text import key_text, keys_text, quoted
-from supportable.fleet.inventory.columns.field_columns import ColumnProfile, Proposal
-from supportable.fleet.inventory.columns.header_roles import lists_guests, tool_of
-from supportable.fleet.inventory.columns.key_columns import Row
-from supportable.fleet.inventory.columns.name_columns import RELEASES, possible_subjects, version_columns
-from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell
-from supportable.fleet.inventory.columns.value_roles import TABLES, facts_in
-from supportable.fleet.inventory.mapping.model import Join
+from supportable.fleet.inventory.columns.field_columns import ColumnProfile, FieldProposal
+from supportable.fleet.inventory.columns.header_roles import identify_export, lists_guests
+from supportable.fleet.inventory.columns.key_columns import SampleRow
+from supportable.fleet.inventory.columns.name_columns import RELEASE_FIELD_BY_ROLE, possible_subjects, version_columns
+from supportable.fleet.inventory.columns.shown_cells import ShowCell, hide_cell
+from supportable.fleet.inventory.columns.value_roles import TABLE_BY_ROLE, read_as_role
+from supportable.fleet.inventory.mapping.model import SheetJoin
 from supportable.fleet.inventory.proposal.cluster_columns import may_name_host_clusters
-from supportable.fleet.inventory.proposal.column_lines import Line
-from supportable.fleet.inventory.proposal.draft import NO_NAME, MappingDraft, draft_mapping
+from supportable.fleet.inventory.proposal.column_lines import ColumnLine
+from supportable.fleet.inventory.proposal.draft import NUMBER_OR_ADDRESS, MappingDraft, draft_mapping
 from supportable.fleet.inventory.proposal.left_out_rows import left_out_lines
 from supportable.fleet.inventory.proposal.names_block import write_names_block
 from supportable.pages.numbers import many
@@ -50,13 +50,13 @@ _FLEET_QUESTIONS = {
 _DAY = re.compile(r"(\d\d?)([-./])(\d\d?)\2\d\d")  # `31.01.2026` or `1/2/26`
 
 
-def proposed_mapping(
+def write_mapping(
     name: str,
     profiles: Sequence[ColumnProfile],
-    rows: Sequence[Row] = (),
-    hosts: tuple[Join, str] | None = None,
+    rows: Sequence[SampleRow] = (),
+    hosts: tuple[SheetJoin, str] | None = None,
     sheet: str | None = None,
-    choose_shown: Callable[[str], Show] = lambda _: hide_cell,
+    choose_shown: Callable[[str], ShowCell] = lambda _: hide_cell,
 ) -> str:
     """Return a starter mapping as YAML. `hosts` is the join to the sheet of hosts, and its version column.
 
@@ -73,22 +73,22 @@ def proposed_mapping(
     text += left_out_lines(draft.roles, draft.profiles, rows, system.column if system else None)
     text += _date_lines(draft.profiles, draft.lines)
     lacks_software = draft.key.groups_machines and _lacks_cluster_software(draft.profiles, draft.lines)
-    hypervisor = tool_of(draft.headers).hypervisor if draft.has_nodes else None
+    hypervisor = identify_export(draft.headers).hypervisor if draft.has_nodes else None
     text += _inference_lines(draft, rows)
     text += _everywhere_lines(draft.lines.values(), hypervisor, lacks_software=lacks_software)
     without_cells = [*text, *_column_lines(draft.lines, draft.headers, hide_cell), *write_names_block(draft, rows, hide_cell)]
     show = choose_shown("\n".join(without_cells))
     text += _column_lines(draft.lines, draft.headers, show)
-    if not draft.spread and not any(reading.release_rows for reading in draft.strategies.values()):
-        text += _release_offers(draft.free, draft.key.rows)
+    if not draft.has_node_columns and not any(reading.release_rows for reading in draft.strategies.values()):
+        text += _release_offers(draft.unused_profiles, draft.key.rows)
     text += write_names_block(draft, rows, show)
-    if draft.free:
+    if draft.unused_profiles:
         text.append("# Not mapped:")
-        text += [_describe_unmapped(profile, draft.others.get(profile.name)) for profile in draft.free]
+        text += [_describe_unmapped(profile, draft.field_proposals.get(profile.name)) for profile in draft.unused_profiles]
     return "\n".join(text) + "\n"
 
 
-def _layout_lines(draft: MappingDraft, join: Join | None) -> Iterator[str]:
+def _layout_lines(draft: MappingDraft, join: SheetJoin | None) -> Iterator[str]:
     """Yield the lines that say how rows form systems."""
     key = draft.key
     if key.rows == "deployment" and not draft.has_nodes:
@@ -103,13 +103,13 @@ def _layout_lines(draft: MappingDraft, join: Join | None) -> Iterator[str]:
         yield f"join: {{{join_options}}}   # each machine is checked with the release of its host"
     if draft.node_count is not None and draft.has_nodes:
         yield f"complete: {{nodes: {{count: {key_text(draft.node_count)}}}}}"
-    elif draft.spread or (key.rows == "node" and key.groups_machines):
+    elif draft.has_node_columns or (key.rows == "node" and key.groups_machines):
         yield "# complete: {nodes: true}   # if the rows list every node of each cluster; or {count: COLUMN}"
     if draft.labels:
         yield f"labels: [{', '.join(map(key_text, draft.labels))}]"
 
 
-def _column_lines(lines: Mapping[str, Line], headers: Sequence[str], show: Show) -> list[str]:
+def _column_lines(lines: Mapping[str, ColumnLine], headers: Sequence[str], show: ShowCell) -> list[str]:
     """Return the columns in the order of the inventory; those of a second sheet come last."""
     names = [name for name in dict.fromkeys([*headers, *lines]) if name in lines]
     entries = [f"  {key_text(name)}: {lines[name].target}{_format_remark(lines[name], show)}" for name in names]
@@ -122,10 +122,10 @@ def _release_offers(unused_profiles: Sequence[ColumnProfile], kind: str) -> list
     for profile in unused_profiles:
         if not profile.values or not version_columns([profile.name]):
             continue
-        for role in RELEASES:
+        for role in RELEASE_FIELD_BY_ROLE:
             if subjects := possible_subjects(role, profile):
                 item_option = ", item: all" if kind == "deployment" and role == "system" else ""
-                offers.append(f"  # {key_text(profile.name)}: {{names: {TABLES[role]}, of: {key_text(subjects[0])}{item_option}}}")
+                offers.append(f"  # {key_text(profile.name)}: {{names: {TABLE_BY_ROLE[role]}, of: {key_text(subjects[0])}{item_option}}}")
                 offers[-1] += f"   # are these releases of {' or '.join(subjects)}?"
     return ["  # No release column was found. Which column contains the operating system or the application?", *offers]
 
@@ -133,17 +133,17 @@ def _release_offers(unused_profiles: Sequence[ColumnProfile], kind: str) -> list
 def _key_lines(draft: MappingDraft) -> Iterator[str]:
     key = draft.key
     yield f"key: {keys_text(key.key)}   # {key.why}"
-    if key.without is not None:
-        meaning = _WITHOUT_KEY_COMMENTS[key.without] if key.groups_machines else "a machine without a customer is checked too"
-        yield f"without_key: {key.without}   # {meaning}"
+    if key.without_key is not None:
+        meaning = _WITHOUT_KEY_COMMENTS[key.without_key] if key.groups_machines else "a machine without a customer is checked too"
+        yield f"without_key: {key.without_key}   # {meaning}"
     if key.no_cluster:
         yield f"no_cluster: [{', '.join(key.no_cluster)}]   # these are not the names of clusters"
-    for column, why in draft.doubted.items():
+    for column, why in draft.rejected_clusters.items():
         yield f"# key: {key_text(column)}   # not used: {why}"
     if key.groups_machines:
         return
     for profile in _possible_cluster_columns(draft)[:3]:
-        yield f"# key: {key_text(profile.name)}   # if this is the cluster: {profile.different} values in {profile.filled} rows"
+        yield f"# key: {key_text(profile.name)}   # if this is the cluster: {profile.distinct_count} values in {profile.filled} rows"
     yield "# clusters: {file: FILE.csv, node: COLUMN, cluster: COLUMN}   # a second file that assigns machines to clusters"
 
 
@@ -155,37 +155,37 @@ def _possible_cluster_columns(draft: MappingDraft) -> list[ColumnProfile]:
     # If the headers are recognised, a column with very few distinct values is more likely a type or a location.
     too_few = 4 if draft.roles.get("machine") else 1
     possible = []
-    for profile in draft.free:
-        if profile.name in with_role or profile.different <= too_few:
+    for profile in draft.unused_profiles:
+        if profile.name in with_role or profile.distinct_count <= too_few:
             continue
-        rows_per_value = profile.filled / profile.different
-        if 1.5 <= rows_per_value <= 8 and not any(NO_NAME.fullmatch(text) for text, _ in profile.values):
+        rows_per_value = profile.filled / profile.distinct_count
+        if 1.5 <= rows_per_value <= 8 and not any(NUMBER_OR_ADDRESS.fullmatch(text) for text, _ in profile.values):
             possible.append(profile)
-    return sorted(possible, key=lambda profile: -profile.different)
+    return sorted(possible, key=lambda profile: -profile.distinct_count)
 
 
-def _inference_lines(draft: MappingDraft, rows: Sequence[Row]) -> Iterator[str]:
+def _inference_lines(draft: MappingDraft, rows: Sequence[SampleRow]) -> Iterator[str]:
     """Have the cluster software inferred for the systems that a column shows to be failover clusters."""
     signs = []
     name_columns = [column for column, line in draft.lines.items() if "cluster.name" in line.target]
     if name_columns and not may_name_host_clusters(name_columns[0], draft.key.machine, draft.headers, rows):
         signs.append("cluster.name")
-    if any(line.table in (TABLES["service"], TABLES["product"]) or TOPOLOGY in line.target for line in draft.lines.values()):
+    if any(line.table in (TABLE_BY_ROLE["service"], TABLE_BY_ROLE["product"]) or TOPOLOGY in line.target for line in draft.lines.values()):
         signs.append(TOPOLOGY)
     if signs and draft.has_nodes:
         yield f"infer_cluster_software: [{', '.join(signs)}]   # such a cluster has its usual software, unless one is stated"
 
 
-def _lacks_cluster_software(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> bool:
+def _lacks_cluster_software(profiles: Sequence[ColumnProfile], lines: Mapping[str, ColumnLine]) -> bool:
     """Whether no column has the cluster software, or some of its cells have only a kind of high availability."""
     for profile in profiles:
-        if profile.name in lines and lines[profile.name].table == TABLES["service"]:
-            meanings = (facts_in("service", text) for text, _ in profile.values)
+        if profile.name in lines and lines[profile.name].table == TABLE_BY_ROLE["service"]:
+            meanings = (read_as_role("service", text) for text, _ in profile.values)
             return any(meaning and "cluster.service" not in meaning for meaning in meanings)
     return True
 
 
-def _everywhere_lines(lines: Iterable[Line], hypervisor: str | None, *, lacks_software: bool) -> list[str]:
+def _everywhere_lines(lines: Iterable[ColumnLine], hypervisor: str | None, *, lacks_software: bool) -> list[str]:
     """Write `everywhere`, the facts for the whole fleet: a question for each that most answers need and no column provides.
 
     `hypervisor` is known if the inventory was exported from one, and is then stated without asking.
@@ -213,7 +213,7 @@ def _everywhere_lines(lines: Iterable[Line], hypervisor: str | None, *, lacks_so
     return yaml_lines
 
 
-def _date_lines(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> list[str]:
+def _date_lines(profiles: Sequence[ColumnProfile], lines: Mapping[str, ColumnLine]) -> list[str]:
     """Set the date format if a day above 12 reveals it, and otherwise ask."""
     has_date_field = any("_on" in line.target or ".until" in line.target for line in lines.values())
     if not has_date_field:
@@ -233,7 +233,7 @@ def _date_lines(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) ->
     return [f"dates: {day_first if first_is_day else month_first}"]
 
 
-def _format_remark(line: Line, show: Show) -> str:
+def _format_remark(line: ColumnLine, show: ShowCell) -> str:
     """Return the comment for a line. For a single-field column, it lists the unrecognised values."""
     if line.table is not None or not line.unrecognised:
         return f"   # {line.comment}" if line.comment else ""
@@ -243,11 +243,11 @@ def _format_remark(line: Line, show: Show) -> str:
     return f"   # not recognised: {', '.join(values)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
 
 
-def _describe_unmapped(profile: ColumnProfile, proposal: Proposal | None) -> str:
+def _describe_unmapped(profile: ColumnProfile, proposal: FieldProposal | None) -> str:
     """Return the comment on a column that is not mapped: the field that it might hold, and how full it is."""
     hint = f" (as {proposal.table or proposal.field})" if proposal is not None else ""
     if profile.values:
-        values = f"{many(profile.different, 'value')} in {many(profile.filled, 'row')}"
+        values = f"{many(profile.distinct_count, 'value')} in {many(profile.filled, 'row')}"
     elif profile.filled:
         values = "a list or structure"
     else:

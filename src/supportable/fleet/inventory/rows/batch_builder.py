@@ -1,6 +1,6 @@
 """Build the Arrow batches of the *normal form*: the table with one row per deployment (a cluster or machine) that `fleet/rows.py` defines.
 
-What goes in are `Cells`, the values of one field for all rows. A mapping for the name and the system of each node gives columns such as
+What goes in are `FieldCells`, the values of one field for all rows. A mapping for the name and the system of each node gives columns such as
 `key`, `nodes` (a list of structs, one per node) and `nodes|complete` (whether no node is missing). Such a list is called a *listing*.
 A field that can be known to be absent has a second column, such as `cluster.service|absent`.
 """
@@ -16,25 +16,25 @@ from supportable.facts.deployment import derive
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import NODE_FIELD_OF, NODES, OS_RELEASE, SERVICE
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.cells import Cells, FieldCoder, unknown_cells
+from supportable.fleet.inventory.cells import FieldCells, FieldCoder, unknown_cells
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import may_be_absent
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, Column, InventoryMapping, is_name_of_item
-from supportable.fleet.inventory.report import Tally
-from supportable.fleet.inventory.rows.everywhere import Everywhere, find_silent_rows
+from supportable.fleet.inventory.report import InventoryTally
+from supportable.fleet.inventory.rows.everywhere import FleetWideFacts, find_unstated_rows
 from supportable.fleet.rows import DOUBTS, INFERRED_MARK, KEY, absent_column, complete_column, doubted_deployment
 
 
 class BatchBuilder:
     """Builds the batches for one mapping, and fills gaps with its facts for the whole fleet and with inferred cluster software."""
 
-    def __init__(self, mapping: InventoryMapping, codes: dict[str, FieldCoder], everywhere: Everywhere, tally: Tally) -> None:
+    def __init__(self, mapping: InventoryMapping, codes: dict[str, FieldCoder], everywhere: FleetWideFacts, tally: InventoryTally) -> None:
         self._mapping, self._codes, self._everywhere = mapping, codes, everywhere
         self._inference = SoftwareInference(mapping.infer_cluster_software, tally)
         self.may_be_absent = _list_absent_fields(mapping)
         self.schema = self._make_schema()
 
-    def build_batch(self, keys: Any, cells: dict[str, Cells], listings: Sequence[tuple[str, Any]]) -> Any:
+    def build_batch(self, keys: Any, cells: dict[str, FieldCells], listings: Sequence[tuple[str, Any]]) -> Any:
         """Return a batch from the deployments' keys, their own cells, and the columns that `build_listing` gave."""
         columns = {KEY: keys}
         for field in (*self._mapping.label_columns, *self._mapping.fields_of(None)):
@@ -45,10 +45,10 @@ class BatchBuilder:
         columns |= dict(listings)
         self._everywhere.fill(columns, cells, None)
         if self._mapping.infer_cluster_software:
-            self._inference.fill(columns, find_silent_rows(SERVICE, columns, cells))
+            self._inference.fill(columns, find_unstated_rows(SERVICE, columns, cells))
         return pyarrow.RecordBatch.from_pydict(columns)
 
-    def build_listing(self, listing: str, cells: dict[str, Cells], offsets: Any, complete: Any) -> list[tuple[str, Any]]:
+    def build_listing(self, listing: str, cells: dict[str, FieldCells], offsets: Any, complete: Any) -> list[tuple[str, Any]]:
         """Return the two columns of a listing. `cells` has the items of all deployments, and `offsets` where those of each begin."""
         item_count = int(offsets[-1])
         members: dict[str, Any] = {}
@@ -62,7 +62,7 @@ class BatchBuilder:
         item_lists = pyarrow.ListArray.from_arrays(pyarrow.array(offsets, pyarrow.int32()), items, mask=pyarrow.array(is_unknown))
         return [(listing, item_lists), (complete_column(listing), pyarrow.array(complete))]
 
-    def build_field(self, field: str, cells: Cells | None, rows: int) -> list[tuple[str, Any]]:
+    def build_field(self, field: str, cells: FieldCells | None, rows: int) -> list[tuple[str, Any]]:
         """Return a field's column of values, and its `|absent` column if it has one. Without `cells`, all values are unknown."""
         cells = cells or unknown_cells(field, rows)
         values = cells.texts if cells.codes is None else self._codes[field].decoded(cells.codes)
@@ -105,7 +105,7 @@ class SoftwareInference:
     these in `infer_cluster_software`, because its "cluster" column may only group the guests of some hypervisors.
     """
 
-    def __init__(self, signs: Sequence[str], tally: Tally) -> None:
+    def __init__(self, signs: Sequence[str], tally: InventoryTally) -> None:
         self._signs, self._tally = signs, tally
         self._infer = lru_cache(maxsize=4096)(_infer)
 
@@ -127,7 +127,7 @@ class SoftwareInference:
         releases = pyarrow.ListArray.from_arrays(nodes.offsets, nodes.values.field(OS_RELEASE)).to_pylist()
         own_cells = [columns[name].filter(row_mask).to_pylist() for name in (KEY, *names)]
         for of_nodes, key, *cells in zip(releases, *own_cells, strict=True):
-            yield self._infer(tuple(zip(names, cells, strict=True)), frozenset(of_nodes), self._tally.disputed.get(key, frozenset()))
+            yield self._infer(tuple(zip(names, cells, strict=True)), frozenset(of_nodes), self._tally.marks_by_key.get(key, frozenset()))
 
 
 def _holds_choices(column: str) -> bool:

@@ -13,9 +13,9 @@ from typing import Any
 
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE, VIRTUAL
-from supportable.fleet.inventory.cells import Cells, distinct_texts, encoded_column
+from supportable.fleet.inventory.cells import FieldCells, encoded_column, format_as_texts
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.inventory.mapping.cell_values import Meaning
+from supportable.fleet.inventory.mapping.cell_values import CellFacts
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping, listing_of
 from supportable.fleet.rows import absent_column
 
@@ -23,7 +23,7 @@ _ON_WINDOWS: dict[object, bool] = {"mscs": True, "pacemaker": False}
 """Whether cluster software runs only on Windows or never does; a list of all machines contains both kinds."""
 
 
-class Everywhere:
+class FleetWideFacts:
     """The facts for a whole fleet. A marker column for each fact records the rows in which the inventory mentions it."""
 
     def __init__(self, mapping: InventoryMapping) -> None:
@@ -35,20 +35,20 @@ class Everywhere:
         """Return the names of the marker columns for deployments, or for the items of a listing."""
         return [_name_marker(field) for field in self._marked_fields if listing_of(field) == listing]
 
-    def markers_for(self, column: Column, array: Any) -> dict[str, Cells]:
+    def markers_for(self, column: Column, array: Any) -> dict[str, FieldCells]:
         fields = [field for field in column.settable if field in self._marked_fields]
         if not fields:
             return {}
         encoded = encoded_column(array)
         meaning = self._meanings.setdefault(column.identity, lru_cache(4096)(column.meaning))
-        meanings = [meaning(text) for text in distinct_texts(encoded.dictionary)]
+        meanings = [meaning(text) for text in format_as_texts(encoded.dictionary)]
         markers = {}
         for field in fields:
             flags = ["x" if _mentions(field, meaning, column) else None for meaning in meanings]
-            markers[_name_marker(field)] = Cells(texts=pyarrow.array(flags, pyarrow.string()).take(encoded.indices))
+            markers[_name_marker(field)] = FieldCells(texts=pyarrow.array(flags, pyarrow.string()).take(encoded.indices))
         return markers
 
-    def fill(self, columns: dict[str, Any], cells: Mapping[str, Cells], listing: str | None) -> None:
+    def fill(self, columns: dict[str, Any], cells: Mapping[str, FieldCells], listing: str | None) -> None:
         """Put the facts into `columns`, in place: those of deployments or, with a `listing` such as `nodes`, those of its items."""
         # Order matters: first whether a machine is virtual, then its hypervisor, then the hypervisor's details.
         fields = [field for field in self._facts if listing_of(field) == listing]
@@ -69,7 +69,7 @@ class Everywhere:
                 columns[field] = pc.if_else(is_unstated, pyarrow.scalar(value, columns[field].type), columns[field])
 
 
-def find_silent_rows(field: str, columns: Mapping[str, Any], cells: Mapping[str, Cells]) -> Any:
+def find_unstated_rows(field: str, columns: Mapping[str, Any], cells: Mapping[str, FieldCells]) -> Any:
     """Return a mask of the rows in which neither the inventory nor `everywhere` says anything about a field that has a marker."""
     is_unstated = columns[field].is_null()
     if _name_marker(field) in cells:
@@ -77,7 +77,7 @@ def find_silent_rows(field: str, columns: Mapping[str, Any], cells: Mapping[str,
     return pc.and_not(is_unstated, columns[absent_column(field)]) if absent_column(field) in columns else is_unstated
 
 
-def _mentions(field: str, meaning: Meaning | None, column: Column) -> bool:
+def _mentions(field: str, meaning: CellFacts | None, column: Column) -> bool:
     """Whether a cell says anything about a field. An unrecognised one is about its column's fields; a cloud has its own hypervisor."""
     if meaning is None:
         return field in column.fields

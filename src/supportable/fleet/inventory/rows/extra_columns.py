@@ -13,15 +13,17 @@ from collections.abc import Sequence
 from typing import Any
 
 from supportable.facts.field_names import OS_RELEASE
-from supportable.fleet.inventory.cells import UNKNOWN, Cells, FieldCoder, rows_by_text, text_column
+from supportable.fleet.inventory.cells import UNKNOWN, FieldCells, FieldCoder, rows_by_text, text_column
 from supportable.fleet.inventory.lazy_libraries import numpy, pc
 from supportable.fleet.inventory.mapping.cell_values import with_subject
 from supportable.fleet.inventory.mapping.model import Column
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.rows import unread_mark
 
 
-def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], coder: FieldCoder, tally: Tally, keys: Any) -> Any:
+def select_extra_cells(
+    column: Column, array: Any, earlier: Sequence[FieldCells], coder: FieldCoder, tally: InventoryTally, keys: Any
+) -> Any:
     """Return the column with only the cells to use, and record the others in the tally under the `keys` of their rows.
 
     `earlier` has the operating systems of the other columns, as the numbers that `coder` assigns.
@@ -32,7 +34,7 @@ def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], cod
         cell = column.read(text)
         system = (cell.facts or {}).get(OS_RELEASE)
         # With `of: RHEL`, even `99` is meant as a release.
-        is_bare_version = column.of is not None and text.startswith(tuple("123456789"))
+        is_bare_version = column.version_of is not None and text.startswith(tuple("123456789"))
         if system is None and not is_bare_version:
             continue
         differs, repeats = numpy.zeros(len(rows), bool), numpy.zeros(len(rows), bool)
@@ -46,7 +48,7 @@ def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], cod
         is_only_recorded = differs | (~repeats & is_unclear)
         is_used[rows[~repeats & ~is_only_recorded]] = True
         if is_only_recorded.any():
-            shown = tally.show(with_subject(column.of, text), text)
+            shown = tally.show(with_subject(column.version_of, text), text)
             tally.add_marks([unread_mark(OS_RELEASE, shown)], keys.take(rows[is_only_recorded]).to_pylist())
             tally.unchecked[column.name, shown] += int(is_only_recorded.sum())
     return pc.if_else(is_used, texts, None)

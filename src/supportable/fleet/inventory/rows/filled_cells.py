@@ -10,16 +10,16 @@ from typing import Any
 
 from supportable.fleet.inventory.cells import is_among, text_column
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
-from supportable.fleet.inventory.mapping.cell_values import NO_VALUE, truth_of
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.mapping.cell_values import PLACEHOLDER_WORDS, read_yes_or_no
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 
 
-def values_by_column(fleet: MappedRows) -> dict[str, int]:
+def count_usable_values(fleet: MappedRows) -> dict[str, int]:
     """Return how many cells of each column are neither empty, a placeholder nor unrecognised. Call it after all rows were read."""
     counts = Counter(fleet.tally.partly_read)
     columns = list(fleet.mapping.columns_read())
-    for raw in fleet.inventory.batches(columns, fleet.lists, Tally()):
+    for raw in fleet.inventory.batches(columns, fleet.lists, InventoryTally()):
         for name in columns:
             counts[name] += _count_filled(raw.columns.column(name))
     for unknown in fleet.report().unknown_names:
@@ -31,5 +31,5 @@ def _count_filled(column: Any) -> int:
     if pyarrow.types.is_nested(column.type):
         return len(column.drop_null())
     texts = pc.utf8_lower(text_column(column)).drop_null()
-    placeholders = [word for word in NO_VALUE if truth_of(word) is None]
+    placeholders = [word for word in PLACEHOLDER_WORDS if read_yes_or_no(word) is None]
     return int(is_among(texts, placeholders).false_count)

@@ -19,7 +19,7 @@ from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, explain_errors, registered_batches
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.listed_items import read_listings
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.rows.node_rows import NodeRows, find_run_starts
@@ -71,7 +71,7 @@ def batches_of_nodes(fleet: MappedRows) -> Iterator[Any]:
 def _find_shared_keys(fleet: MappedRows) -> Any:
     """Return the keys that occur in more than one row, reading only the key columns."""
 
-    batches = fleet.inventory.batches(list(fleet.mapping.key), {}, Tally())
+    batches = fleet.inventory.batches(list(fleet.mapping.key), {}, InventoryTally())
     keys = (pyarrow.RecordBatch.from_arrays([fleet.keys(raw)], names=["k"]) for raw in batches)
     connection = fleet.inventory.workspace.connection
     with explain_errors(Place(str(fleet.inventory.where)), "the keys cannot be compared"):
@@ -97,7 +97,7 @@ def _merge_stored_rows(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
 
 def _merge_deployment(fleet: MappedRows, rows: list[dict[str, Any]]) -> dict[str, Any]:
     if len(rows) > 1:
-        fleet.tally.duplicate(str(rows[0][KEY]), len(rows))
+        fleet.tally.count_duplicate(str(rows[0][KEY]), len(rows))
         rows = clear_side_rows(rows, fleet.programs)
         rows = _merge_only_node(fleet, rows)
     merged, disagreements = merge_rows(rows)

@@ -16,13 +16,13 @@ from typing import Any
 from supportable.facts.field_names import HYPERVISOR, VIRTUAL
 from supportable.facts.fields import fold_name
 from supportable.fleet.inventory.cells import text_column
-from supportable.fleet.inventory.formats.joins import Joined
+from supportable.fleet.inventory.formats.joins import JoinedSource
 from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
 from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST, read_host
-from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.mapping.model import InventoryMapping, Join, in_order
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.mapping.column_names import resolve_column
+from supportable.fleet.inventory.mapping.model import InventoryMapping, SheetJoin, sort_fields
+from supportable.fleet.inventory.report import InventoryTally
 
 _AS_HOST = "|host "
 """Before the cell with a host's version, it says that the row is the host itself, and no guest of it."""
@@ -40,7 +40,7 @@ class IdleHosts:
             host_columns = [column for column in mapping.columns if column.name.startswith(self._prefix)]
             self._version_column = next((column.name for column in host_columns if column.main_field == HYPERVISOR), "")
         sources = inventory.sources if self._version_column else ()
-        self._hosts = {source.place: source.list_joined_rows() for source in sources if isinstance(source, Joined)}
+        self._hosts = {source.place: source.list_joined_rows() for source in sources if isinstance(source, JoinedSource)}
         self._with_guests: set[str] = set()
 
     def extend_mapping(self) -> InventoryMapping:
@@ -51,15 +51,17 @@ class IdleHosts:
         columns = []
         for column in self._mapping.columns:
             is_extended = bool(meanings) and column.name == self._version_column
-            also = in_order({*column.also, IS_HOST, VIRTUAL}.difference(column.fields))
-            columns.append(column._replace(translations={**column.translations, **meanings}, also=also) if is_extended else column)
+            also = sort_fields({*column.further_fields, IS_HOST, VIRTUAL}.difference(column.fields))
+            columns.append(
+                column._replace(translations={**column.translations, **meanings}, further_fields=also) if is_extended else column
+            )
         return self._mapping._replace(columns=tuple(columns))
 
-    def note_guests(self, table: Any, join: Join) -> None:
+    def note_guests(self, table: Any, join: SheetJoin) -> None:
         hosts = text_column(table.column(join.column)).drop_null().unique().to_pylist()
         self._with_guests.update(host.lower() for host in hosts)
 
-    def list_rows(self, names: Sequence[str], tally: Tally) -> Iterator[RawBatch]:
+    def list_rows(self, names: Sequence[str], tally: InventoryTally) -> Iterator[RawBatch]:
         """Yield the rows of the other hosts with these columns, once all guests are known."""
         schema = pyarrow.schema([(name, pyarrow.string()) for name in names])
         for place, hosts in self._hosts.items():
@@ -80,4 +82,4 @@ class IdleHosts:
         return row | {mapping.machine or "": host, self._version_column: version}
 
     def _get_cell(self, cells: Mapping[str, str | None], name: str) -> str | None:
-        return cells.get(column_called(name.removeprefix(self._prefix), cells))
+        return cells.get(resolve_column(name.removeprefix(self._prefix), cells))

@@ -11,15 +11,15 @@ from supportable.evidence.names.applications import read_application, write_prog
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import map_texts, rows_by_text, text_column
-from supportable.fleet.inventory.mapping.cell_values import NOTHING
+from supportable.fleet.inventory.mapping.cell_values import NO_FACTS
 from supportable.fleet.inventory.mapping.installed_software import has_dates, is_client_package, names_release
 from supportable.fleet.inventory.mapping.model import Column
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_version
 from supportable.fleet.rows import INVENTORY
 
 
-def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: ProgramMarks, tally: Tally) -> Any:
+def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: ProgramMarks, tally: InventoryTally) -> Any:
     """Record the programs of a column, and return it with only the names of cluster software, which are facts like any other."""
     texts = text_column(array)
     versions = text_column(table.column(column.version_column)) if column.version_column else None
@@ -49,7 +49,7 @@ def _find_dated(column: Column, text: str, version: str | None) -> Program | Non
     # The mapping may translate the name without its version.
     mapped_text = next(filter(column.has_own_meaning, (text, as_typed.name)), None)
     cell = column.read(mapped_text or text)
-    if cell.facts == NOTHING or is_client_package(as_typed):
+    if cell.facts == NO_FACTS or is_client_package(as_typed):
         return None
     if cell.facts is None or WORKLOAD_RELEASE not in cell.facts:
         return as_typed if has_dates(as_typed) and mapped_text is None else None

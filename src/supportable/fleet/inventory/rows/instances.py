@@ -10,7 +10,7 @@ from typing import Any
 
 from supportable.fleet.inventory.cells import is_among, text_column
 from supportable.fleet.inventory.lazy_libraries import pc
-from supportable.fleet.inventory.mapping.cell_values import NO_VALUE
+from supportable.fleet.inventory.mapping.cell_values import PLACEHOLDER_WORDS
 from supportable.fleet.inventory.mapping.known_exports import known_exports
 
 
@@ -19,7 +19,7 @@ def with_instances(keys: Any, columns: Sequence[Any]) -> Any:
     texts = pc.utf8_trim_whitespace(pc.binary_join_element_wise(*(text_column(column).fill_null("") for column in columns), " "))
     names = pc.replace_substring_regex(texts, r"^.*\\", "")
     folded, folded_keys = pc.utf8_lower(names), pc.utf8_lower(keys)
-    unnamed = {"", *NO_VALUE, *map(str.lower, known_exports()["default_instances"])}
+    unnamed = {"", *PLACEHOLDER_WORDS, *map(str.lower, known_exports()["default_instances"])}
     # The key may be `db1\SALES` or `db1_SALES` already.
     endings = [pc.replace_substring_regex(folded_keys, rf"^.*{separator}", "") for separator in (r"\\", "_")]
     is_in_key = pc.or_(*(pc.equal(ending, folded) for ending in endings))

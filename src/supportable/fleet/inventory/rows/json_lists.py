@@ -9,10 +9,12 @@ from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
 from supportable.fleet.inventory.formats.parquet_and_json import json_is_list, json_list
 from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.model import ROW_INDEX
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 
 
-def parse_json_lists(raw: RawBatch, keys: Any, name: str, members: tuple[str, ...], inventory: Inventory, tally: Tally) -> tuple[Any, Any]:
+def parse_json_lists(
+    raw: RawBatch, keys: Any, name: str, members: tuple[str, ...], inventory: Inventory, tally: InventoryTally
+) -> tuple[Any, Any]:
     """Return the rows and their keys, with the column `name` as lists of structs that have these `members`.
 
     Only a column of text is changed. Rows whose text is no list of objects are dropped, and recorded in the tally.

@@ -17,18 +17,18 @@ from supportable.errors import Place
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.formats.opening import RawBatch
 from supportable.fleet.inventory.lazy_libraries import numpy, pc
-from supportable.fleet.inventory.mapping.model import NO_CLUSTER, InventoryMapping
-from supportable.fleet.inventory.report import SOME_ALONE, Tally
+from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, InventoryMapping
+from supportable.fleet.inventory.report import PARTLY_UNGROUPED, InventoryTally
 from supportable.fleet.inventory.row_kinds import rows_without_text
 from supportable.pages.numbers import many
 
 OWN_KEY = "|key"
 
 
-class Keyless:
+class KeyFiller:
     """Fills in missing keys, remembering each file's last key between batches."""
 
-    def __init__(self, mapping: InventoryMapping, tally: Tally) -> None:
+    def __init__(self, mapping: InventoryMapping, tally: InventoryTally) -> None:
         self._mapping, self._tally = mapping, tally
         self._last_keys: dict[tuple[Place, str], str | None] = {}
         self._empty_cells = 0
@@ -57,14 +57,14 @@ class Keyless:
             # Emptied only now, so that it is neither filled from above nor read as `cluster.name`.
             clusters = pc.if_else(pc.equal(pc.utf8_lower(clusters), word), None, clusters)
             table = _replace_column(table, cluster_column, clusters)
-        has_no_cluster = pc.and_(has_machine, pc.match_substring_regex(clusters, NO_CLUSTER).fill_null(True))
+        has_no_cluster = pc.and_(has_machine, pc.match_substring_regex(clusters, NO_CLUSTER_PATTERN).fill_null(True))
         if not has_no_cluster.true_count:
             return table
         if setting == "left-out":
             reason = f"excluded by the mapping: no cluster in `{cluster_column}`"
             self._tally.set_aside(raw.place, reason, reason, has_no_cluster.true_count, lost=False)
             return table.filter(pc.invert(has_no_cluster))
-        self._tally.note_grouping(SOME_ALONE)
+        self._tally.note_grouping(PARTLY_UNGROUPED)
         return table.append_column(OWN_KEY, pc.if_else(has_no_cluster, machines, clusters))
 
     def _note_empty_cells(self, count: int) -> None:

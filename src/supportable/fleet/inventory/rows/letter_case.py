@@ -12,8 +12,8 @@ from supportable.fleet.inventory.cells import is_among, text_column, texts_if_an
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.workspace import registered_batches
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
-from supportable.fleet.inventory.mapping.model import NO_CLUSTER, InventoryMapping
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, InventoryMapping
+from supportable.fleet.inventory.report import InventoryTally
 
 _SEPARATOR = "\x1f"
 # The chosen spelling does not depend on the order of the rows, so a cluster keeps its key from one export to the next.
@@ -37,7 +37,7 @@ class ClusterSpellings:
         self._no_cluster = mapping.no_cluster
         self._spellings: Any = None
 
-    def find(self, inventory: Inventory, tally: Tally) -> None:
+    def find(self, inventory: Inventory, tally: InventoryTally) -> None:
         """Read the names of all clusters, and note it if any differ only in letter case."""
         if not self._names_clusters:
             return
@@ -45,7 +45,7 @@ class ClusterSpellings:
         connection = inventory.workspace.connection
         with registered_batches(connection, "cluster_names", schema, self._read_names(inventory, schema)):
             spellings = connection.sql(_SPELLED_DIFFERENTLY).to_arrow_table()
-        spellings = spellings.filter(pc.invert(pc.match_substring_regex(spellings["chosen"], NO_CLUSTER)))
+        spellings = spellings.filter(pc.invert(pc.match_substring_regex(spellings["chosen"], NO_CLUSTER_PATTERN)))
         spellings = spellings.filter(pc.invert(is_among(pc.utf8_lower(spellings["chosen"]), self._no_cluster)))
         if spellings.num_rows:
             self._spellings = spellings
@@ -61,7 +61,7 @@ class ClusterSpellings:
 
     def _read_names(self, inventory: Inventory, schema: Any) -> Iterator[Any]:
         columns = list(dict.fromkeys([self._column, *self._owner_columns]))
-        for raw in inventory.batches(columns, {}, Tally()):
+        for raw in inventory.batches(columns, {}, InventoryTally()):
             names = texts_if_any(raw.columns.column(self._column))  # Reading the rows reports a column that holds no text.
             yield pyarrow.RecordBatch.from_arrays([self._fold_names(raw.columns, names), names], schema=schema)
 

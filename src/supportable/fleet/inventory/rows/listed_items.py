@@ -14,11 +14,11 @@ from collections.abc import Sequence
 from typing import Any
 
 from supportable.errors import InventoryError, Place
-from supportable.fleet.inventory.cells import VALUES_FROM, Cells, any_filled, merged, stored_as_text, unknown_cells
-from supportable.fleet.inventory.formats.opening import RawBatch, missing_column
+from supportable.fleet.inventory.cells import FIRST_VALUE_CODE, FieldCells, any_filled, is_stored_as_text, merge_cells, unknown_cells
+from supportable.fleet.inventory.formats.opening import RawBatch, missing_column_error
 from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
 from supportable.fleet.inventory.mapping.model import EVERY_ITEM, ITEMS_AT_MOST, ListColumn
-from supportable.fleet.inventory.rows.mapped_rows import YES, MappedRows
+from supportable.fleet.inventory.rows.mapped_rows import COMPLETE_CODE, MappedRows
 
 
 def read_listings(fleet: MappedRows, raw: RawBatch, keys: Any) -> list[tuple[str, Any]]:
@@ -32,9 +32,9 @@ def read_listings(fleet: MappedRows, raw: RawBatch, keys: Any) -> list[tuple[str
             cells, offsets = _read_nested(fleet, list_column, array, raw.place, keys)
         else:
             cells, offsets, nameless = _read_spread(fleet, listing, raw, count_codes, keys)
-        complete = flag_codes == YES
+        complete = flag_codes == COMPLETE_CODE
         if count_codes is not None:
-            complete = numpy.diff(offsets) == count_codes - VALUES_FROM
+            complete = numpy.diff(offsets) == count_codes - FIRST_VALUE_CODE
         elif list_column is not None:
             # A NULL list is not an empty list.
             complete &= array.is_valid().to_numpy(zero_copy_only=False)
@@ -47,7 +47,7 @@ def read_listings(fleet: MappedRows, raw: RawBatch, keys: Any) -> list[tuple[str
     return listing_columns
 
 
-def _read_nested(fleet: MappedRows, list_column: ListColumn, array: Any, place: Place, keys: Any) -> tuple[dict[str, Cells], Any]:
+def _read_nested(fleet: MappedRows, list_column: ListColumn, array: Any, place: Place, keys: Any) -> tuple[dict[str, FieldCells], Any]:
     """Return the cells and the offsets of the items in a column of lists."""
     columns, kind = list_column.columns, array.type
     is_list = pyarrow.types.is_list(kind) or pyarrow.types.is_large_list(kind)
@@ -63,12 +63,12 @@ def _read_nested(fleet: MappedRows, list_column: ListColumn, array: Any, place: 
     table = pyarrow.RecordBatch.from_arrays(items.flatten(), names=[field.name for field in items.type])
     for column in columns:
         if table.schema.get_field_index(column.name) < 0:
-            raise missing_column(column.name, dict.fromkeys(table.schema.names, ""), place)
+            raise missing_column_error(column.name, dict.fromkeys(table.schema.names, ""), place)
     item_keys = keys.take(numpy.repeat(numpy.arange(len(keys)), lengths))
     return fleet.cells_of(columns, table, place, item_keys), offsets
 
 
-def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: Any, keys: Any) -> tuple[dict[str, Cells], Any, Any]:
+def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: Any, keys: Any) -> tuple[dict[str, FieldCells], Any, Any]:
     """Return the cells and the offsets of items that are spread over columns, and a mask of the rows without numbered items.
 
     A numbered item exists if any of its columns, such as `Node 1`, is filled. Without numbered columns, a row has as many items as
@@ -84,7 +84,9 @@ def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: An
         filled.append(any_filled(raw.columns, [column.name for column in item_columns]))
         own_cells = fleet.cells_of(item_columns, raw.columns, raw.place, keys)
         in_both = {
-            field: merged(field, [shared_cells[field], own_cells[field]], fleet.tally, keys) for field in own_cells if field in shared_cells
+            field: merge_cells(field, [shared_cells[field], own_cells[field]], fleet.tally, keys)
+            for field in own_cells
+            if field in shared_cells
         }
         item_cells.append(shared_cells | own_cells | in_both)
     rows = raw.columns.num_rows
@@ -96,7 +98,7 @@ def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: An
         at_row, at_item = numpy.nonzero(exists)
         positions, counts = at_item * rows + at_row, exists.sum(axis=1)
     else:
-        counts = numpy.ones(rows, numpy.int64) if count_codes is None else numpy.clip(count_codes - VALUES_FROM, 1, 2 * ITEMS_AT_MOST)
+        counts = numpy.ones(rows, numpy.int64) if count_codes is None else numpy.clip(count_codes - FIRST_VALUE_CODE, 1, 2 * ITEMS_AT_MOST)
         positions = numpy.repeat(numpy.arange(rows), counts)
         item_cells, nameless = [shared_cells], numpy.ones(rows, bool)
     fields = (*fleet.mapping.fields_of(listing), *fleet.everywhere.marks(listing))
@@ -104,9 +106,9 @@ def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: An
     return cells, numpy.concatenate([[0], numpy.cumsum(counts)]), nameless
 
 
-def _chain_cells(field: str, item_cells: Sequence[dict[str, Cells]], rows: int) -> Cells:
+def _chain_cells(field: str, item_cells: Sequence[dict[str, FieldCells]], rows: int) -> FieldCells:
     """Return a field's cells for the first item of all rows, then for the second, and so on. An item without the field is unknown."""
     parts = [cells_of_item.get(field) or unknown_cells(field, rows) for cells_of_item in item_cells]
-    if not stored_as_text(field):
-        return Cells(numpy.concatenate([part.codes for part in parts]))
-    return Cells(None, pyarrow.concat_arrays([part.texts for part in parts]), numpy.concatenate([part.is_absent for part in parts]))
+    if not is_stored_as_text(field):
+        return FieldCells(numpy.concatenate([part.codes for part in parts]))
+    return FieldCells(None, pyarrow.concat_arrays([part.texts for part in parts]), numpy.concatenate([part.is_absent for part in parts]))

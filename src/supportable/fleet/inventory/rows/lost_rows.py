@@ -13,13 +13,13 @@ from pathlib import Path
 
 from supportable.fleet.inventory.cells import list_texts, text_column
 from supportable.fleet.inventory.formats.noted_secrets import list_fact_columns, read_columns
-from supportable.fleet.inventory.formats.source import Source
+from supportable.fleet.inventory.formats.source import RowSource
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import InventoryMapping
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 
 
-def name_lost_rows(sources: Sequence[Source], tally: Tally) -> Iterator[str]:
+def name_lost_rows(sources: Sequence[RowSource], tally: InventoryTally) -> Iterator[str]:
     """Yield a name for each lost row, with its file if there are several."""
     # A file of Ansible facts is named after its host.
     yield from (Path(place.file).name.removesuffix(".json") for place in tally.malformed if not place.line)
@@ -29,11 +29,11 @@ def name_lost_rows(sources: Sequence[Source], tally: Tally) -> Iterator[str]:
         yield from (f"{source.unit} {line}{suffix}" for line in sorted(lines))
 
 
-def locate_cells(sources: Sequence[Source], mapping: InventoryMapping, cells: Collection[tuple[str, str]]) -> dict[tuple[str, str], str]:
+def locate_cells(sources: Sequence[RowSource], mapping: InventoryMapping, cells: Collection[tuple[str, str]]) -> dict[tuple[str, str], str]:
     """Return the first position of each cell, which is given by its column and its text."""
     places: dict[tuple[str, str], str] = {}
     for source, suffix in _name_files(sources) if cells else ():
-        tally = Tally()
+        tally = InventoryTally()
         indices = _find_first_rows(source, mapping, cells, tally)
         lines = _number_rows(source, tally, set(indices.values()))
         for cell, index in indices.items():
@@ -42,7 +42,7 @@ def locate_cells(sources: Sequence[Source], mapping: InventoryMapping, cells: Co
 
 
 def _find_first_rows(
-    source: Source, mapping: InventoryMapping, cells: Collection[tuple[str, str]], tally: Tally
+    source: RowSource, mapping: InventoryMapping, cells: Collection[tuple[str, str]], tally: InventoryTally
 ) -> dict[tuple[str, str], int]:
     indices: dict[tuple[str, str], int] = {}
     rows_before = 0
@@ -58,14 +58,14 @@ def _find_first_rows(
     return indices
 
 
-def _name_files(sources: Sequence[Source]) -> Iterator[tuple[Source, str]]:
+def _name_files(sources: Sequence[RowSource]) -> Iterator[tuple[RowSource, str]]:
     """Yield each source with the words that follow a position in it, such as ` of a.csv`; none if it is the only one."""
     folder = os.path.commonpath([source.place.file for source in sources]) or "."
     for source in sources:
         yield source, f" of {os.path.relpath(source.place.file, folder)}" if len(sources) > 1 else ""
 
 
-def _number_rows(source: Source, tally: Tally, indices: set[int]) -> dict[int, int]:
+def _number_rows(source: RowSource, tally: InventoryTally, indices: set[int]) -> dict[int, int]:
     """Return the line or number of the rows with these indices."""
     lines = islice(source.number_rows(tally), max(indices, default=-1) + 1)
     return {index: line for index, line in enumerate(lines) if index in indices}

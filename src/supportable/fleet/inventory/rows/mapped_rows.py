@@ -19,38 +19,47 @@ from typing import Any
 from supportable.errors import InventoryError, Place
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE
 from supportable.facts.fields import FIELDS, fold_name, topics_in
-from supportable.fleet.inventory.cells import VALUES_FROM, Cells, FieldCoder, filled_from, merged, only_where, stored_as_text, text_column
+from supportable.fleet.inventory.cells import (
+    FIRST_VALUE_CODE,
+    FieldCells,
+    FieldCoder,
+    fill_unknown_cells,
+    is_stored_as_text,
+    keep_cells_where,
+    merge_cells,
+    text_column,
+)
 from supportable.fleet.inventory.columns.secret_columns import SecretCells, describe_secrets
 from supportable.fleet.inventory.formats.joins import count_unmatched
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
-from supportable.fleet.inventory.formats.workbooks import ROUNDED
+from supportable.fleet.inventory.formats.workbooks import ROUNDED_TYPE
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST
-from supportable.fleet.inventory.mapping.column_names import column_called
+from supportable.fleet.inventory.mapping.column_names import resolve_column
 from supportable.fleet.inventory.mapping.model import ROW_INDEX, Column, InventoryMapping, label_column
 from supportable.fleet.inventory.proposal.summary import describe_proposal
-from supportable.fleet.inventory.report import ALONE, INSTANCES, InventoryReport, Tally, make_report
+from supportable.fleet.inventory.report import BY_INSTANCE, UNGROUPED, InventoryReport, InventoryTally, make_report
 from supportable.fleet.inventory.row_kinds import record_keyless_rows, without_headers, without_rows_left_out, without_totals
 from supportable.fleet.inventory.rows.batch_builder import BatchBuilder
-from supportable.fleet.inventory.rows.everywhere import Everywhere
+from supportable.fleet.inventory.rows.everywhere import FleetWideFacts
 from supportable.fleet.inventory.rows.extra_columns import select_extra_cells
 from supportable.fleet.inventory.rows.idle_hosts import IdleHosts
 from supportable.fleet.inventory.rows.installed_programs import take_installed
 from supportable.fleet.inventory.rows.instances import with_instances
 from supportable.fleet.inventory.rows.json_lists import parse_json_lists
-from supportable.fleet.inventory.rows.keyless import OWN_KEY, Keyless
+from supportable.fleet.inventory.rows.keyless import OWN_KEY, KeyFiller
 from supportable.fleet.inventory.rows.letter_case import ClusterSpellings
-from supportable.fleet.inventory.rows.members import ClusterOf
-from supportable.fleet.inventory.rows.misleading_rows import ManagedServices, configured_only, list_exact_texts
+from supportable.fleet.inventory.rows.members import ClusterLookup
+from supportable.fleet.inventory.rows.misleading_rows import ManagedServices, list_exact_texts, mask_configured_only
 from supportable.fleet.inventory.rows.program_columns import find_side_cells, with_whole_lists
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_version
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
 from supportable.fleet.inventory.rows.retired_rows import RetiredRows
-from supportable.fleet.inventory.rows.translator import Translated, Translator
+from supportable.fleet.inventory.rows.translator import ColumnTranslator, TranslatedColumn
 from supportable.fleet.rows import CONFIGURED_MARK
 
-NO, YES = VALUES_FROM, VALUES_FROM + 1
+INCOMPLETE_CODE, COMPLETE_CODE = FIRST_VALUE_CODE, FIRST_VALUE_CODE + 1
 """The codes for an incomplete and a complete listing."""
 _NO_LABEL = r"(?i)^(\(?null\)?|#?n/a|-+)$"
 
@@ -69,9 +78,10 @@ class MappedRows:
         self.tally = _start_tally(inventory, mapping, columns)
         self.tally.show = shown_cells.show
         self.programs = ProgramMarks(mapping, self.tally)
-        self.codes = {field: FieldCoder(field) for field in (*FIELDS, *topics_in(mapping.fields_of(None))) if not stored_as_text(field)}
+        self.codes = {field: FieldCoder(field) for field in (*FIELDS, *topics_in(mapping.fields_of(None))) if not is_stored_as_text(field)}
         self._translators = {
-            column.identity: Translator(self._mark_if_rounded(column, columns), self.codes, self.tally) for column in mapping.all_columns
+            column.identity: ColumnTranslator(self._mark_if_rounded(column, columns), self.codes, self.tally)
+            for column in mapping.all_columns
         }
         if mapping.is_proposed:
             self.tally.proposal = describe_proposal(mapping, inventory)
@@ -80,25 +90,25 @@ class MappedRows:
         join_columns = [mapping.join.column] if mapping.join else []
         self.names = list(dict.fromkeys([*mapping.columns_read(), *sign_columns, *join_columns]))
         """The columns that are read from the inventory."""
-        self._cluster_lookup = ClusterOf(mapping.members, self.tally) if mapping.members is not None else None
+        self._cluster_lookup = ClusterLookup(mapping.members, self.tally) if mapping.members is not None else None
         self.spellings = ClusterSpellings(mapping)
         self.retired_rows = RetiredRows(inventory, mapping)
-        self.everywhere = Everywhere(mapping)
+        self.everywhere = FleetWideFacts(mapping)
         if mapping.members is None and mapping.machine in mapping.key:
-            self.tally.note_grouping(ALONE)
+            self.tally.note_grouping(UNGROUPED)
         if mapping.instance:
-            self.tally.note_grouping(INSTANCES)
+            self.tally.note_grouping(BY_INSTANCE)
         self.lists = {list_column.name: tuple(column.name for column in list_column.columns) for list_column in mapping.lists}
         self.builder = BatchBuilder(mapping, self.codes, self.everywhere, self.tally)
         self.schema = self.builder.schema
 
     def _mark_if_rounded(self, column: Column, types: dict[str, str]) -> Column:
         """Mark a column if the inventory stores its operating system versions as numbers."""
-        version = column_called(column.version_column or column.name, types)
-        if OS_RELEASE not in column.reads or types.get(version) not in (ROUNDED, "double", "float"):
+        version = resolve_column(column.version_column or column.name, types)
+        if OS_RELEASE not in column.name_fields or types.get(version) not in (ROUNDED_TYPE, "double", "float"):
             return column
         self.tally.note(f"`{version}` is numeric, so 8.10 reads as 8.1; such minor releases stay unknown unless you export it as text")
-        return column._replace(rounded=True)
+        return column._replace(is_rounded=True)
 
     def report(self) -> InventoryReport:
         """Return the report on the rows read so far; it is complete once all batches have been consumed."""
@@ -106,7 +116,7 @@ class MappedRows:
 
     def read_batches(self) -> Iterator[tuple[RawBatch, Any]]:
         """Yield the rows of the inventory with their keys. Unmapped columns are searched for releases and statuses on the way."""
-        keyless = Keyless(self.mapping, self.tally)
+        keyless = KeyFiller(self.mapping, self.tally)
         search = ReleaseSearch(self.inventory, self.mapping, self.tally, self.programs)
         batches = self.inventory.batches(self.names, self.lists, self.tally, search.choose_columns)
         for batch in _index_rows(chain(batches, self._idle_hosts.list_rows(self.names, self.tally))):
@@ -117,7 +127,7 @@ class MappedRows:
             if not len(keys):
                 continue
             # The columns for the search must lose the same rows as the mapped ones.
-            searched = batch.chosen
+            searched = batch.searched
             if len(keys) < batch.columns.num_rows and searched.num_columns:
                 searched = searched.filter(pc.is_in(batch.columns.column(ROW_INDEX), raw.columns.column(ROW_INDEX)))
             search.take(searched, raw.columns, keys)
@@ -125,7 +135,7 @@ class MappedRows:
             yield raw, keys
         self.retired_rows.finish()
 
-    def _select_rows(self, batch: RawBatch, keyless: Keyless) -> tuple[RawBatch, Any]:
+    def _select_rows(self, batch: RawBatch, keyless: KeyFiller) -> tuple[RawBatch, Any]:
         """Return the rows that describe systems, with their keys. Repeated headers, totals, excluded and keyless rows are dropped."""
         table, place = self._unwrap_cells(batch.columns), batch.place
         # In a file without a header, the mapping may call the columns by the cells of a row, which is then no repeated header.
@@ -177,11 +187,11 @@ class MappedRows:
             row_keys = with_instances(row_keys, [raw.columns.column(name) for name in self.mapping.instance])
         return row_keys
 
-    def cells_of(self, columns: Sequence[Column], table: Any, place: Place, keys: Any) -> dict[str, Cells]:
+    def cells_of(self, columns: Sequence[Column], table: Any, place: Place, keys: Any) -> dict[str, FieldCells]:
         """Translate these columns of a batch into cells by field, unknown where they disagree. Doubts are recorded under `keys`."""
-        by_field: dict[str, list[Cells]] = {}
+        by_field: dict[str, list[FieldCells]] = {}
         # What a column only implies, such as a version beside a name, fills gaps and never disputes another column.
-        implied: dict[str, list[Cells]] = {}
+        implied: dict[str, list[FieldCells]] = {}
         arrays = {column.identity: self._complete_cells(column, table, keys) for column in columns}
         self._take_side_cells([column for column in columns if column.lists_programs], arrays, table, keys)
         # Extra columns come last, because they are used only where the others give no release.
@@ -191,18 +201,18 @@ class MappedRows:
                 array = select_extra_cells(column, array, by_field.get(OS_RELEASE, ()), self.codes[OS_RELEASE], self.tally, keys)
             translated = self._translators[column.identity].translate(array, place)
             for field, cells in (translated.cells | self.everywhere.markers_for(column, array)).items():
-                target = implied if field in column.also else by_field
+                target = implied if field in column.further_fields else by_field
                 target.setdefault(field, []).append(cells)
             self._record_translation(column, translated, table, keys)
-            if (configured := configured_only(column, table, translated.cells)) is not None:
+            if (configured := mask_configured_only(column, table, translated.cells)) is not None:
                 self.tally.add_marks([CONFIGURED_MARK], keys.filter(configured).to_pylist())
         if IS_HOST in by_field and HYPERVISOR in by_field:
             # "Physical" says that a host runs on no hypervisor, and does not deny its own.
             hosts = by_field[IS_HOST][0].codes == self.codes[IS_HOST].code(True)
-            by_field[HYPERVISOR] = [only_where(cells, ~(hosts & cells.is_absent)) for cells in by_field[HYPERVISOR]]
-        result = {field: merged(field, cell_lists, self.tally, keys) for field, cell_lists in by_field.items()}
+            by_field[HYPERVISOR] = [keep_cells_where(cells, ~(hosts & cells.is_absent)) for cells in by_field[HYPERVISOR]]
+        result = {field: merge_cells(field, cell_lists, self.tally, keys) for field, cell_lists in by_field.items()}
         for field, cell_lists in implied.items():
-            result[field] = reduce(filled_from, [result[field], *cell_lists] if field in result else cell_lists)
+            result[field] = reduce(fill_unknown_cells, [result[field], *cell_lists] if field in result else cell_lists)
         return result
 
     def _complete_cells(self, column: Column, table: Any, keys: Any) -> Any:
@@ -222,7 +232,7 @@ class MappedRows:
             if rows.any():
                 arrays[identity] = pc.if_else(rows, None, text_column(arrays[identity]))
 
-    def _record_translation(self, column: Column, translated: Translated, table: Any, keys: Any) -> None:
+    def _record_translation(self, column: Column, translated: TranslatedColumn, table: Any, keys: Any) -> None:
         """Record the doubts, programs and roles of a column under the keys of their rows."""
         versions = text_column(table.column(column.version_column)) if translated.programs and column.version_column else None
         for names, rows in translated.programs:
@@ -233,20 +243,20 @@ class MappedRows:
         for role, rows in translated.roles:
             self.tally.roles.setdefault(role, set()).update(keys.take(rows).to_pylist())
 
-    def labels_of(self, table: Any) -> dict[str, Cells]:
+    def labels_of(self, table: Any) -> dict[str, FieldCells]:
         labels = {}
         for label, name in self.mapping.labels:
             texts = text_column(table.column(table.schema.get_field_index(name)))
-            labels[label_column(label)] = Cells(texts=pc.if_else(pc.match_substring_regex(texts, _NO_LABEL), None, texts))
+            labels[label_column(label)] = FieldCells(texts=pc.if_else(pc.match_substring_regex(texts, _NO_LABEL), None, texts))
         return labels
 
     def completeness(self, listing: str, table: Any, place: Place) -> tuple[Any, Any]:
-        """Return what each row says about a list such as `nodes`: `YES` if it is complete, and its number of items.
+        """Return what each row says about a list such as `nodes`: `COMPLETE_CODE` if it is complete, and its number of items.
 
         Both are arrays of codes (see `cells.py`). The second is `None` if no column has the number.
         """
         rule = self.mapping.completeness_of(listing)
-        flags = numpy.full(table.num_rows, YES if rule.always else NO, numpy.int64)
+        flags = numpy.full(table.num_rows, COMPLETE_CODE if rule.always else INCOMPLETE_CODE, numpy.int64)
         # No field holds these values, so an integer field and a Boolean field are borrowed to parse the column.
         if rule.number_column is not None:
             count_column = Column(rule.number_column, ("cluster.fencing_devices",), place=rule.place)
@@ -260,7 +270,7 @@ class MappedRows:
     def _read_completeness_column(self, column: Column, table: Any, place: Place) -> Any:
         array = table.column(table.schema.get_field_index(column.name))
         try:
-            return Translator(column, self.codes, self.tally).translate(array, place).cells[column.fields[0]].codes
+            return ColumnTranslator(column, self.codes, self.tally).translate(array, place).cells[column.fields[0]].codes
         except InventoryError:
             message = f"the column `{column.name}` has the type {array.type}, so it cannot indicate whether a list is complete"
             raise InventoryError(message, place, "map another column in `complete`, or export it as text") from None
@@ -274,11 +284,11 @@ def _index_rows(batches: Iterator[RawBatch]) -> Iterator[RawBatch]:
         yield RawBatch(table.append_column(ROW_INDEX, pyarrow.array(indices)), place, chosen)
 
 
-def _start_tally(inventory: Inventory, mapping: InventoryMapping, columns: dict[str, str]) -> Tally:
+def _start_tally(inventory: Inventory, mapping: InventoryMapping, columns: dict[str, str]) -> InventoryTally:
     """Return a tally that knows the columns which the mapping does not read, and the secrets among them."""
-    mapped = {column_called(name, columns) for name in mapping.columns_read()}
-    tally = Tally((name for name in columns if name not in mapped), inventory.ignored)
+    mapped = {resolve_column(name, columns) for name in mapping.columns_read()}
+    tally = InventoryTally((name for name in columns if name not in mapped), inventory.ignored)
     unread_secrets = [name for name in inventory.secret_columns() if name not in mapped]
-    tally.ignored_columns = [name for name in mapping.ignored if column_called(name, columns) in columns]
+    tally.ignored_columns = [name for name in mapping.ignored if resolve_column(name, columns) in columns]
     tally.secrets = tuple(describe_secrets(unread_secrets, mapping))
     return tally

@@ -16,18 +16,18 @@ from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import Namesakes
 from supportable.fleet.inventory.cells import map_texts, text_column
 from supportable.fleet.inventory.formats.opening import open_inventory
-from supportable.fleet.inventory.mapping.model import NO_CLUSTER, Members
-from supportable.fleet.inventory.report import SOME_ALONE, Tally
+from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, MembersFile
+from supportable.fleet.inventory.report import PARTLY_UNGROUPED, InventoryTally
 from supportable.fleet.inventory.rows.letter_case import note_on_spellings
 from supportable.pages.numbers import many
 
 _MACHINES_AT_MOST = 5_000_000
 
 
-class ClusterOf:
+class ClusterLookup:
     """The clusters of machines, read once."""
 
-    def __init__(self, members: Members, tally: Tally) -> None:
+    def __init__(self, members: MembersFile, tally: InventoryTally) -> None:
         self._members, self._tally = members, tally
         self._clusters: dict[str, str | None] = {}
         """The cluster of each machine, or `None` if it is listed in two."""
@@ -55,7 +55,7 @@ class ClusterOf:
     def _find_key(self, name: str) -> str | None:
         machine = self._identify(name)
         if machine not in self._clusters:
-            self._tally.note_grouping(SOME_ALONE)
+            self._tally.note_grouping(PARTLY_UNGROUPED)
         elif self._clusters[machine] is None:
             self._tally.note(f"{self._members.file}: `{name}` is listed in two clusters")
         return self._clusters.get(machine, name)
@@ -64,7 +64,7 @@ class ClusterOf:
         return item_key("nodes", self._namesakes.mark(machine))
 
     def _read_pairs(self) -> Iterator[tuple[str, str]]:
-        file_tally = Tally()
+        file_tally = InventoryTally()
         with open_inventory(str(Path(self._members.place.file).parent / self._members.file)) as inventory:
             names = [self._members.node, self._members.cluster]
             for source in inventory.sources:
@@ -72,8 +72,8 @@ class ClusterOf:
             for batch in inventory.batches(names, {}, file_tally):
                 machines, clusters = (text_column(column).to_pylist() for column in batch.columns.columns)
                 for machine, cluster in zip(machines, clusters, strict=True):
-                    if machine and cluster and not re.match(NO_CLUSTER, cluster):
+                    if machine and cluster and not re.match(NO_CLUSTER_PATTERN, cluster):
                         yield machine, cluster
-        if file_tally.lost:
-            self._tally.lost = True
+        if file_tally.has_lost_rows:
+            self._tally.has_lost_rows = True
             self._tally.note(f"{self._members.file}: {many(file_tally.skipped_by_reason.total(), 'row')} could not be read")

@@ -12,7 +12,7 @@ from typing import Any
 
 from supportable.evidence.names.running_releases import NamedRelease, list_running
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
-from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, is_listed, is_other_thing, name_subject, subject_of
+from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, is_known_header, is_other_thing, name_subject, subject_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.columns.value_roles import NAMING_ROLES
 from supportable.redaction.text import redact_with_accounts
@@ -27,7 +27,7 @@ def may_hold_software(header: str) -> bool:
 
 def holds_names(header: str) -> bool:
     """Whether a column, or a key of JSON, has the names of machines, teams and the like. There, `sql2014` is a name and no release."""
-    return any(is_listed(header, role) for role in NAMING_ROLES)
+    return any(is_known_header(header, role) for role in NAMING_ROLES)
 
 
 def search_cell(text: str) -> list[NamedRelease]:

@@ -12,12 +12,21 @@ from functools import partial
 from typing import Any
 
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.fleet.inventory.cells import VALUES_FROM, Cells, is_among, list_texts, map_texts, non_empty, text_column, texts_or
-from supportable.fleet.inventory.columns.header_roles import header_ends_with, is_listed
+from supportable.fleet.inventory.cells import (
+    FIRST_VALUE_CODE,
+    FieldCells,
+    is_among,
+    list_texts,
+    map_texts,
+    mask_filled,
+    text_column,
+    texts_with_fallback,
+)
+from supportable.fleet.inventory.columns.header_roles import header_ends_with, is_known_header
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.lazy_libraries import pc
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.rows import unread_mark
 from supportable.policy.tables.exports import exports
 
@@ -37,7 +46,7 @@ class ManagedServices:
             for header, cells in export.managed.items():
                 self.signs += [(export.name, name, cells) for name in common_columns if header_ends_with(name, header)]
 
-    def take_out(self, column: Column, array: Any, table: Any, keys: Any, tally: Tally) -> Any:
+    def take_out(self, column: Column, array: Any, table: Any, keys: Any, tally: InventoryTally) -> Any:
         """Return a column about the application with empty cells in the rows of managed services, which are named in doubts instead."""
         for service, name, cells in self.signs if _is_about_workload(column) else ():
             rows = is_among(pc.utf8_lower(text_column(table.column(name))), map(str.lower, cells))
@@ -54,7 +63,7 @@ def _is_about_workload(column: Column) -> bool:
 def list_exact_texts(column: Column, table: Any) -> Any:
     """Return what `list_texts` does, but the name in the column's `exact` wherever that is a known release."""
     texts = list_texts(column, table)
-    return texts if column.exact_column is None else texts_or(_read_exact_names(column, table), texts)
+    return texts if column.exact_column is None else texts_with_fallback(_read_exact_names(column, table), texts)
 
 
 def _read_exact_names(column: Column, table: Any) -> Any:
@@ -68,15 +77,17 @@ def _find_exact_name(column: Column, text: str) -> str | None:
     return name if OS_RELEASE in facts or WORKLOAD_RELEASE in facts else None
 
 
-def configured_only(column: Column, table: Any, cells: Mapping[str, Cells]) -> Any:
+def mask_configured_only(column: Column, table: Any, cells: Mapping[str, FieldCells]) -> Any:
     """Return a mask of the rows whose release is only the guest type in a virtual machine's settings, or `None` if there can be none."""
     if OS_RELEASE not in cells:
         return None
-    has_release = cells[OS_RELEASE].codes >= VALUES_FROM
-    column_is_setting, fallback_is_setting = (is_listed(name or "", "configured system") for name in (column.name, column.fallback_column))
+    has_release = cells[OS_RELEASE].codes >= FIRST_VALUE_CODE
+    column_is_setting, fallback_is_setting = (
+        is_known_header(name or "", "configured system") for name in (column.name, column.fallback_column)
+    )
     if not column_is_setting and not fallback_is_setting:
         return None
     if column.exact_column is not None:
-        has_release &= ~non_empty(_read_exact_names(column, table))
-    filled = non_empty(table.column(column.name))
+        has_release &= ~mask_filled(_read_exact_names(column, table))
+    filled = mask_filled(table.column(column.name))
     return has_release & ((filled & column_is_setting) | (~filled & fallback_is_setting))

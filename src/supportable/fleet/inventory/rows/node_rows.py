@@ -16,18 +16,18 @@ from typing import Any
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import (
+    FIRST_VALUE_CODE,
     UNKNOWN,
-    VALUES_FROM,
-    Cells,
+    FieldCells,
     any_filled,
-    merged_runs,
+    is_stored_as_text,
+    merge_runs,
     stated_rows,
-    stored_as_text,
     unknown_cells,
 )
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.model import NODE_NAME, is_name_of_item, label_column
-from supportable.fleet.inventory.rows.mapped_rows import YES, MappedRows
+from supportable.fleet.inventory.rows.mapped_rows import COMPLETE_CODE, MappedRows
 from supportable.fleet.inventory.rows.node_versions import NodeVersions, mark_disputed_releases
 from supportable.fleet.inventory.rows.side_applications import clear_side_cells
 
@@ -67,11 +67,11 @@ class NodeRows:
             rows_before += rows
             yield pyarrow.RecordBatch.from_arrays(arrays, schema=self.schema)
 
-    def _encode_fields(self, by_field: dict[str, Cells], rows: int) -> Iterator[tuple[str, Any]]:
+    def _encode_fields(self, by_field: dict[str, FieldCells], rows: int) -> Iterator[tuple[str, Any]]:
         """Yield the one or two columns of each field, with their names."""
         for number, field in enumerate(self._fields):
             cells = by_field.get(field) or unknown_cells(field, rows)
-            if stored_as_text(field):
+            if is_stored_as_text(field):
                 yield f"t{number}", cells.texts
                 if field in self.fleet.builder.may_be_absent:
                     yield f"a{number}", pyarrow.array(cells.is_absent)
@@ -100,7 +100,7 @@ class NodeRows:
         if versions.differ and NODES in fleet.mapping.listings:
             cells |= versions.move(runs, _number_machines(cells.get(NODE_NAME), runs))
         cluster_cells = {
-            field: merged_runs(field, cells[field], starts, tally, run_keys) for field in [*self._labels, *self._cluster_fields]
+            field: merge_runs(field, cells[field], starts, tally, run_keys) for field in [*self._labels, *self._cluster_fields]
         }
 
         is_node = table["x"].to_numpy()
@@ -115,7 +115,7 @@ class NodeRows:
             listings = fleet.builder.build_listing(NODES, node_cells, offsets, self._find_complete(table, starts, node_counts))
         yield fleet.builder.build_batch(run_keys, cluster_cells, listings)
 
-    def _add_waiting_programs(self, row_keys: Any, names: Cells | None, has_application: Any) -> None:
+    def _add_waiting_programs(self, row_keys: Any, names: FieldCells | None, has_application: Any) -> None:
         """Record the programs of single nodes, now that all rows of their clusters are known."""
         programs = self.fleet.programs
         if not programs.waiting or names is None:
@@ -131,27 +131,27 @@ class NodeRows:
     def _find_complete(self, table: Any, starts: Any, node_counts: Any) -> Any:
         """Return a mask of the deployments whose nodes are known to be all listed."""
         rule, tally = self.fleet.mapping.completeness_of(NODES), self.fleet.tally
-        complete = merged_runs("whether all nodes are listed", Cells(table["whole"].to_numpy()), starts, tally).codes == YES
+        complete = merge_runs("whether all nodes are listed", FieldCells(table["whole"].to_numpy()), starts, tally).codes == COMPLETE_CODE
         if rule.always:
             complete &= node_counts > 0  # An empty list may just be unknown.
-        if tally.lost and not rule.despite_lost_rows:
+        if tally.has_lost_rows and not rule.despite_lost_rows:
             # A row that could not be read may be a node of any deployment.
             tally.lists_in_doubt += int(complete.sum())
             complete = numpy.zeros(len(starts), bool)
-        count_codes = merged_runs("the number of nodes", Cells(table["number"].to_numpy()), starts, tally).codes
+        count_codes = merge_runs("the number of nodes", FieldCells(table["number"].to_numpy()), starts, tally).codes
         if (count_codes != UNKNOWN).any():
-            # A stated number of nodes that matches counts even if rows were lost. The code of a number is that number plus `VALUES_FROM`.
-            complete = complete | (node_counts == count_codes - VALUES_FROM)
+            # A stated number of nodes that matches counts even if rows were lost. The code of a number is that number plus `FIRST_VALUE_CODE`.
+            complete = complete | (node_counts == count_codes - FIRST_VALUE_CODE)
         return complete
 
-    def _decode_field(self, table: Any, field: str) -> Cells:
+    def _decode_field(self, table: Any, field: str) -> FieldCells:
         number = self._fields.index(field)
-        if stored_as_text(field):
+        if is_stored_as_text(field):
             absent = table[f"a{number}"].to_numpy() if field in self.fleet.builder.may_be_absent else None
-            return Cells(None, table.column(f"t{number}").combine_chunks(), absent)
-        return Cells(table[f"c{number}"].to_numpy().astype("int64"))
+            return FieldCells(None, table.column(f"t{number}").combine_chunks(), absent)
+        return FieldCells(table[f"c{number}"].to_numpy().astype("int64"))
 
-    def _merge_repeated_nodes(self, row_cells: dict[str, Cells], runs: Any, run_keys: Any) -> tuple[dict[str, Cells], Any]:
+    def _merge_repeated_nodes(self, row_cells: dict[str, FieldCells], runs: Any, run_keys: Any) -> tuple[dict[str, FieldCells], Any]:
         """Merge the rows that name the same node of a deployment. Return each node's cells and run, in order of first appearance.
 
         The rows `a1`, `a2`, `A1` become the nodes `a1` and `a2`.
@@ -166,7 +166,7 @@ class NodeRows:
             return row_cells, runs
         for repeated in numpy.flatnonzero(row_counts > 1):
             row = int(first_rows[repeated])
-            tally.duplicate(run_keys[int(runs[row])].as_py(), int(row_counts[repeated]), names.texts[row].as_py())
+            tally.count_duplicate(run_keys[int(runs[row])].as_py(), int(row_counts[repeated]), names.texts[row].as_py())
         mark_disputed_releases(self.fleet, row_cells, machines, run_keys.take(runs))
 
         # Bring each machine's rows together, merge them like the rows of a cluster, and put the machines back in order.
@@ -178,12 +178,12 @@ class NodeRows:
             if is_name_of_item(field):
                 node_cells[field] = cells.take(first_rows[original_order])  # The first spelling is used.
             else:
-                merged = merged_runs(field, cells.take(rows_by_machine), machine_starts, tally, run_keys.take(runs[first_rows]))
+                merged = merge_runs(field, cells.take(rows_by_machine), machine_starts, tally, run_keys.take(runs[first_rows]))
                 node_cells[field] = merged.take(original_order)
         return node_cells, runs[first_rows[original_order]]
 
 
-def _number_machines(names: Cells | None, runs_of_nodes: Any) -> Any:
+def _number_machines(names: FieldCells | None, runs_of_nodes: Any) -> Any:
     """Return a number for each row, which is equal for the rows of one node of one deployment.
 
     As in `facts/namesakes.py`, `A1` and `a1.corp.example` are one node, unless the deployment also has an `a1` in another domain.

@@ -25,7 +25,7 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.instances import EXPRESS
 from supportable.facts.node_releases import list_finer_fields
-from supportable.fleet.inventory.cells import Cells, differing_runs, filled_from, only_where, stated_rows
+from supportable.fleet.inventory.cells import FieldCells, differing_runs, fill_unknown_cells, keep_cells_where, stated_rows
 from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.rows import INSTANCE_FIELDS, disputed_mark, mark_versions
@@ -40,7 +40,7 @@ If `a1` has a release with ESU and `a2` only a release, then only `a1` has ESU. 
 class NodeVersions:
     """The versions in a batch of node rows, whose `cells` are given by field. `keys` has the key of each run."""
 
-    def __init__(self, fleet: MappedRows, cells: Mapping[str, Cells], starts: Any, keys: Any) -> None:
+    def __init__(self, fleet: MappedRows, cells: Mapping[str, FieldCells], starts: Any, keys: Any) -> None:
         self._fleet, self._cells, self._starts, self._keys = fleet, cells, starts, keys
         self._differing_runs = {field: self._find_differing(field) for field in NODE_FIELD_OF if field in cells}
         for field, other_field in _NOT_SHARED.items():
@@ -49,7 +49,7 @@ class NodeVersions:
         self.differ = any(runs.any() for runs in self._differing_runs.values())
         """Whether the rows of any deployment differ."""
 
-    def move(self, runs: Any, machines: Any) -> dict[str, Cells]:
+    def move(self, runs: Any, machines: Any) -> dict[str, FieldCells]:
         """Return the changed cells of the cluster and its nodes. Differing values that cannot move stay, and so become unknown."""
         # All masks here are over rows. A cluster whose rows name different products moves nothing.
         has_one_product = ~self._find_differing(WORKLOAD_PRODUCT)[runs]
@@ -66,13 +66,13 @@ class NodeVersions:
         changed_cells = {}
         for field, is_moving in should_move.items():
             node_field = NODE_FIELD_OF[field]
-            moved = only_where(self._cells[field], is_moving & ~is_unclear[field])
+            moved = keep_cells_where(self._cells[field], is_moving & ~is_unclear[field])
             # A column that is mapped to the node's field comes first.
             mapped = self._cells.get(node_field)
-            changed_cells[node_field] = moved if mapped is None else filled_from(mapped, moved)
+            changed_cells[node_field] = moved if mapped is None else fill_unknown_cells(mapped, moved)
             # With one unclear row, the cluster's field keeps all its values, so that merging the rows reports their disagreement.
             is_in_unclear_run = numpy.logical_or.reduceat(is_unclear[field], self._starts)[runs]
-            changed_cells[field] = only_where(self._cells[field], ~is_moving | is_in_unclear_run)
+            changed_cells[field] = keep_cells_where(self._cells[field], ~is_moving | is_in_unclear_run)
         if WORKLOAD_RELEASE in should_move:
             unmoved_runs = self._find_unmoved_versions(is_unclear[WORKLOAD_RELEASE] | ~has_one_product, machines)
             self._mark_versions(unmoved_runs, runs, machines)
@@ -117,7 +117,7 @@ class NodeVersions:
             self._fleet.tally.add_marks(mark_versions(by_machine.values(), self._fleet.programs.column), [self._keys[run].as_py()])
 
 
-def mark_disputed_releases(fleet: MappedRows, cells: Mapping[str, Cells], machines: Any, keys: Any) -> None:
+def mark_disputed_releases(fleet: MappedRows, cells: Mapping[str, FieldCells], machines: Any, keys: Any) -> None:
     """Keep the releases of systems and hypervisors on which the rows of one machine disagree, given each row's machine and key."""
     for field in cells.keys() & RELEASES_OF_A_NODE:
         rows = numpy.flatnonzero(_find_conflicts(field, cells[field], machines))
@@ -126,13 +126,13 @@ def mark_disputed_releases(fleet: MappedRows, cells: Mapping[str, Cells], machin
                 fleet.tally.add_marks([disputed_mark(field, value)], [key])
 
 
-def _list_values(fleet: MappedRows, field: str, cells: Cells, rows: Any) -> list[Any]:
+def _list_values(fleet: MappedRows, field: str, cells: FieldCells, rows: Any) -> list[Any]:
     """Return the cells of these rows as Python values, and not as codes."""
     (_, values), *_ = fleet.builder.build_field(field, cells.take(rows), len(rows))
     return list(values.to_pylist())
 
 
-def _find_conflicts(field: str, cells: Cells, machines: Any) -> Any:
+def _find_conflicts(field: str, cells: FieldCells, machines: Any) -> Any:
     """Return a mask of the rows whose machine has several values."""
     order = numpy.argsort(machines, kind="stable")
     numbers, starts = numpy.unique(machines[order], return_index=True)

@@ -15,7 +15,7 @@ from supportable.errors import InventoryError, Place
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
 from supportable.fleet.inventory.formats.workspace import require_libraries
 from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
-from supportable.fleet.inventory.report import InventoryReport, Tally, make_report
+from supportable.fleet.inventory.report import InventoryReport, InventoryTally, make_report
 from supportable.fleet.left_out import read_left_out
 from supportable.fleet.rows import KEY
 from supportable.pages.numbers import many
@@ -29,7 +29,7 @@ class NormalFleet:
 
     def __init__(self, where: str) -> None:
         self.where = where
-        self.tally = Tally()
+        self.tally = InventoryTally()
         self.files = _list_files(where)
         if not self.files:
             raise InventoryError("no Parquet file found", Place(where), _HINT)
@@ -85,7 +85,7 @@ def is_normalised(where: str) -> bool:
 
 def report_of_normal(rows: int, where: str) -> InventoryReport:
     """Return the report for normalised rows that were read elsewhere, such as on Spark."""
-    tally = Tally()
+    tally = InventoryTally()
     tally.rows = tally.deployments = rows
     tally.left_out = read_left_out(_list_files(where))
     return make_report(tally)

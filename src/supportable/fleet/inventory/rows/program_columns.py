@@ -13,9 +13,9 @@ from supportable.evidence.names.applications import PROGRAM_FIELDS
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.fleet.inventory.cells import text_column
-from supportable.fleet.inventory.columns.header_roles import roles_of
+from supportable.fleet.inventory.columns.header_roles import guess_roles
 from supportable.fleet.inventory.lazy_libraries import numpy
-from supportable.fleet.inventory.mapping.cell_values import CellValue, Meaning
+from supportable.fleet.inventory.mapping.cell_values import CellFacts, CellValue
 from supportable.fleet.inventory.mapping.listed_programs import rank_program
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 
@@ -25,7 +25,7 @@ class SideCell(NamedTuple):
 
     column: Column
     text: str
-    main: Meaning
+    main: CellFacts
     rows: Any
 
 
@@ -33,7 +33,7 @@ def with_whole_lists(mapping: InventoryMapping) -> InventoryMapping:
     """Return the mapping without `extra` under a header such as `Software`, where every name is a program."""
     columns = []
     for column in mapping.columns:
-        is_list = column.is_extra and column.lists_programs and "product" in roles_of([column.name])
+        is_list = column.is_extra and column.lists_programs and "product" in guess_roles([column.name])
         columns.append(column._replace(is_extra=False) if is_list else column)
     return mapping._replace(columns=tuple(columns))
 
@@ -56,17 +56,17 @@ def find_side_cells(columns: Sequence[Column], arrays: Sequence[Any]) -> Iterato
             yield SideCell(columns[number], texts[number][combination[number]], main, rows)
 
 
-def _choose_main(columns: Sequence[Column], cells: Sequence[CellValue]) -> tuple[Meaning, list[int]]:
+def _choose_main(columns: Sequence[Column], cells: Sequence[CellValue]) -> tuple[CellFacts, list[int]]:
     """Return the facts of a row's main application, and the numbers of the cells that are about others."""
     main: dict[str, Value | Absence] = {}
     side = []
     # A column that is mapped to one field always gives it, so such columns come first.
-    for number in sorted(range(len(cells)), key=lambda number: (bool(columns[number].reads), rank_program(cells[number]))):
+    for number in sorted(range(len(cells)), key=lambda number: (bool(columns[number].name_fields), rank_program(cells[number]))):
         cell = cells[number]
         facts = cell.facts or {}
         contradicts = any(field in facts and field in main and facts[field] != main[field] for field in PROGRAM_FIELDS)
         is_unknown_program = cell.facts is None and cell.has_unread and WORKLOAD_PRODUCT in main
-        if columns[number].reads and (contradicts or is_unknown_program):
+        if columns[number].name_fields and (contradicts or is_unknown_program):
             side.append(number)
         else:
             main |= facts

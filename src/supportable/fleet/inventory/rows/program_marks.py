@@ -15,14 +15,14 @@ from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.rows import INVENTORY, program_mark
 
 
 class ProgramMarks:
     """Records the programs of one inventory. For rows of nodes, `add_waiting` must follow when those of a cluster are merged."""
 
-    def __init__(self, mapping: InventoryMapping, tally: Tally) -> None:
+    def __init__(self, mapping: InventoryMapping, tally: InventoryTally) -> None:
         self._tally = tally
         has_clusters = mapping.rows == "node" and (mapping.machine not in mapping.key or mapping.members is not None)
         self._machine = mapping.machine if has_clusters else None

@@ -23,21 +23,21 @@ from supportable.evidence.names.release_names import may_be_numbered, write_rele
 from supportable.evidence.names.running_releases import NamedRelease
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
-from supportable.fleet.inventory.cells import cell_type, concatenated, is_among, is_text, list_texts, text_column
+from supportable.fleet.inventory.cells import cell_type, is_among, is_text, join_columns, list_texts, text_column
 from supportable.fleet.inventory.columns.header_roles import (
+    guess_roles,
     is_about_other_thing,
-    is_listed,
+    is_known_header,
     is_second_column,
     name_subject,
-    roles_of,
     subject_of,
 )
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.parquet_and_json import AS_TEXT
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
-from supportable.fleet.inventory.mapping.column_names import column_called, is_untitled
+from supportable.fleet.inventory.mapping.column_names import is_untitled, resolve_column
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.mentioned_releases import find_role, holds_names, may_hold_software, search_cell
 from supportable.fleet.inventory.rows.misleading_rows import list_exact_texts
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
@@ -60,12 +60,12 @@ class ReleaseSearch:
     Throughout, `name` is the header of a searched column, and a `Column` is an entry of the mapping.
     """
 
-    def __init__(self, inventory: Inventory, mapping: InventoryMapping, tally: Tally, programs: ProgramMarks) -> None:
+    def __init__(self, inventory: Inventory, mapping: InventoryMapping, tally: InventoryTally, programs: ProgramMarks) -> None:
         self._inventory, self._mapping, self._tally, self._programs = inventory, mapping, tally, programs
         self.has_found_plain_release = False
         """Whether a piece of any cell was nothing but a release."""
         self._headers = list(inventory.columns())
-        self._roles = roles_of(self._headers)
+        self._roles = guess_roles(self._headers)
         self._software_columns = [column for column in mapping.columns if _SOFTWARE_FIELDS.intersection(column.settable)]
         self._search_cached = lru_cache(_REMEMBERED_AT_MOST)(self._search_cell)
         self._read_cached = lru_cache(_REMEMBERED_AT_MOST)(self._read_cell)
@@ -78,8 +78,8 @@ class ReleaseSearch:
         # The guest type in a virtual machine's settings adds nothing to a column with the real operating system.
         if any(name not in configured for name in self._roles.get("system", ())):
             exempt += configured
-        exempt = [column_called(name, headers) for name in exempt]
-        mapped = {column_called(column.name, headers) for column in self._software_columns}
+        exempt = [resolve_column(name, headers) for name in exempt]
+        mapped = {resolve_column(column.name, headers) for column in self._software_columns}
         chosen = []
         for name in headers:
             # A joined sheet describes other things, such as the hosts of these virtual machines.
@@ -106,15 +106,15 @@ class ReleaseSearch:
             if mapped.main_field == OS_RELEASE and mapped.ignore_others and mapped.version_column:
                 self._take_lone_versions(mapped, table, keys)
         for name in cells.schema.names:
-            if is_listed(name, "product version"):
+            if is_known_header(name, "product version"):
                 self._doubt_versions(name, WORKLOAD_PRODUCT, cells.column(name), table, keys)
-            elif subject_of(name, "version") is not None and is_listed(name_subject(name), "platform"):
+            elif subject_of(name, "version") is not None and is_known_header(name_subject(name), "platform"):
                 self._doubt_versions(name, HYPERVISOR, cells.column(name), table, keys)
 
     def _list_columns(self, cells: Any, table: Any) -> Iterator[tuple[str, Any]]:
         """Yield the texts of each column. A bare version gets the name in its header, or in the column before it."""
-        mapped = {column_called(column.name, cells.schema.names): column for column in self._software_columns}
-        version_columns = {column_called(column.version_column or "", cells.schema.names) for column in self._software_columns}
+        mapped = {resolve_column(column.name, cells.schema.names): column for column in self._software_columns}
+        version_columns = {resolve_column(column.version_column or "", cells.schema.names) for column in self._software_columns}
         texts_on_the_left = None
         for name in cells.schema.names:
             texts = self._convert_to_text(name, cells.column(name))
@@ -133,15 +133,15 @@ class ReleaseSearch:
                     yield name, pc.replace_substring_regex(texts, r"^\s*([vV]?\d)", f"{name_subject(name)} \\1")
                 elif is_version is not None and texts_on_the_left is not None:
                     # `MySQL` under `Tool`, and `5.7` under `Tool Version`, become `MySQL 5.7`.
-                    yield name, pc.if_else(is_version, concatenated(texts_on_the_left, texts), texts)
+                    yield name, pc.if_else(is_version, join_columns(texts_on_the_left, texts), texts)
                 else:
                     yield name.removeprefix(AS_TEXT), texts
             texts_on_the_left = texts if name not in mapped else None
 
     def _holds_names(self, name: str) -> bool:
         """Whether one word such as `Oracle12c` may be the name of a host or a password in this column, and so is no release."""
-        is_read_as_software = any(column_called(column.name, [name]) == name for column in self._software_columns)
-        is_key = any(column_called(key, [name]) == name for key in (*self._mapping.key, self._mapping.machine or ""))
+        is_read_as_software = any(resolve_column(column.name, [name]) == name for column in self._software_columns)
+        is_key = any(resolve_column(key, [name]) == name for key in (*self._mapping.key, self._mapping.machine or ""))
         return is_untitled(name) or (not is_read_as_software and (is_key or holds_names(name)))
 
     def _convert_to_text(self, name: str, column: Any) -> Any:
@@ -158,7 +158,7 @@ class ReleaseSearch:
             return None
         texts = column.cast(pyarrow.string())
         for listing in self._mapping.lists:
-            if column_called(listing.name, [name.removeprefix(AS_TEXT)]) == name.removeprefix(AS_TEXT):
+            if resolve_column(listing.name, [name.removeprefix(AS_TEXT)]) == name.removeprefix(AS_TEXT):
                 # The mapping reads this column as a list of JSON objects. Blank out the members that it reads, and search the rest.
                 members = "|".join(re.escape(member.name) for member in listing.columns)
                 texts = pc.replace_substring_regex(texts, rf'"({members})" *: *"[^"\\]*"', '"": null')
@@ -181,14 +181,14 @@ class ReleaseSearch:
 
     def _note_mention(self, mention: NamedRelease, name: str) -> Program:
         """Return the program for a release in the column `name`, and note that column for the report."""
-        self._tally.found_in.setdefault(name, mention.name)
+        self._tally.first_mention_by_column.setdefault(name, mention.name)
         self.has_found_plain_release |= mention.is_alone
         return Program(mention.name, INVENTORY, Presence.RUNNING if mention.is_alone else Presence.MENTIONED, column=name)
 
     def _search_cell(self, name: str, text: str) -> list[NamedRelease]:
         """Return the releases in a cell of the column `name`, without those that the mapping already reads from it or explains."""
         # 1. Cut out the names that the user explained in the mapping.
-        mapped_as = [column for column in self._mapping.columns if column_called(column.name, [name]) == name]
+        mapped_as = [column for column in self._mapping.columns if resolve_column(column.name, [name]) == name]
         if any(column.has_own_meaning(text) for column in mapped_as):
             return []
         if any(column.is_installed for column in mapped_as) and is_made_for_product(text):
@@ -253,7 +253,7 @@ class ReleaseSearch:
         rows = versions.is_valid()
         if field == WORKLOAD_PRODUCT:
             for mapped in self._software_columns:
-                if WORKLOAD_PRODUCT in mapped.fields and not mapped.of:
+                if WORKLOAD_PRODUCT in mapped.fields and not mapped.version_of:
                     # A row that names an application, even an unknown one, is reported by that name.
                     rows = pc.and_(rows, text_column(table.column(mapped.name)).is_null())
         facts_by_row = self._list_mapped_facts(table.filter(rows))

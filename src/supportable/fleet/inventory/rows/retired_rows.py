@@ -11,7 +11,7 @@ from typing import Any
 
 from supportable.fleet.advised import Advised
 from supportable.fleet.inventory.cells import count_texts, is_among, texts_if_any
-from supportable.fleet.inventory.columns.header_roles import roles_of
+from supportable.fleet.inventory.columns.header_roles import guess_roles
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import InventoryMapping
@@ -26,7 +26,7 @@ class RetiredRows:
     """
 
     def __init__(self, inventory: Inventory, mapping: InventoryMapping) -> None:
-        statuses = roles_of(list(inventory.columns())).get("status", ())
+        statuses = guess_roles(list(inventory.columns())).get("status", ())
         self.counts: dict[str, Counter[str]] = {name: Counter() for name in statuses if name not in dict(mapping.leave_out)}
         self.keys: set[str] = set()
         self._keys_in_use: list[Any] = []

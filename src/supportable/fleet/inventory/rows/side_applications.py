@@ -18,7 +18,7 @@ from supportable.evidence.names.side_applications import describes_application
 from supportable.facts.field_names import EDITION, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import EXPRESS
 from supportable.facts.programs import Program
-from supportable.fleet.inventory.cells import Cells, differing_runs, only_where, stated_rows
+from supportable.fleet.inventory.cells import FieldCells, differing_runs, keep_cells_where, stated_rows
 from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.mapping.model import NODE_NAME
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
@@ -28,7 +28,7 @@ from supportable.fleet.rows import INVENTORY, KEY
 _UNSTATED = -1
 
 
-def clear_side_cells(fleet: MappedRows, cells: Mapping[str, Cells], *, starts: Any, runs: Any, keys: Any) -> dict[str, Cells]:
+def clear_side_cells(fleet: MappedRows, cells: Mapping[str, FieldCells], *, starts: Any, runs: Any, keys: Any) -> dict[str, FieldCells]:
     """Return the cells about the application, emptied in the rows of side applications; nothing if no cluster names several.
 
     The rows of one cluster form a run. `starts` has the first row of each run, `keys` its key, and `runs` the run of each row.
@@ -53,7 +53,7 @@ def clear_side_cells(fleet: MappedRows, cells: Mapping[str, Cells], *, starts: A
     names = cells[NODE_NAME].texts.take(rows).to_pylist() if NODE_NAME in cells else [None] * len(rows)
     for key, node, *values in zip(keys.take(runs[rows]).to_pylist(), names, *columns, strict=True):
         fleet.programs.add(_list_programs(dict(zip(fields, values, strict=True)), fleet.programs.column), [key], [node])
-    return {field: only_where(cells[field], ~is_side) for field in cells if describes_application(field)}
+    return {field: keep_cells_where(cells[field], ~is_side) for field in cells if describes_application(field)}
 
 
 def clear_side_rows(rows: Sequence[dict[str, Any]], programs: ProgramMarks) -> list[dict[str, Any]]:

@@ -24,24 +24,24 @@ from supportable.facts.programs import Program
 from supportable.facts.written_dates import is_ambiguous
 from supportable.fleet.inventory.cells import (
     UNKNOWN,
-    Cells,
+    FieldCells,
     FieldCoder,
     cell_type,
-    distinct_texts,
     encoded_column,
+    format_as_texts,
     is_among,
+    is_stored_as_text,
     is_text,
     map_texts,
     rows_by_text,
-    stored_as_text,
     text_column,
 )
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.inventory.mapping.cell_values import NOTHING, CellValue, is_numbered_name, is_placeholder, with_subject
+from supportable.fleet.inventory.mapping.cell_values import NO_FACTS, CellValue, is_numbered_name, is_placeholder, with_subject
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import Column, ListedCell
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.program_columns import SideCell
 from supportable.fleet.rows import INVENTORY, assumed_mark, uncovered_mark, unread_mark
 from supportable.redaction.text import WORDS, redact_with_accounts
@@ -49,10 +49,10 @@ from supportable.redaction.text import WORDS, redact_with_accounts
 _REMEMBERED_AT_MOST = 100_000
 
 
-class Translated(NamedTuple):
+class TranslatedColumn(NamedTuple):
     """The cells of a column by field, and its doubts, each with the numbers of its rows."""
 
-    cells: dict[str, Cells]
+    cells: dict[str, FieldCells]
     doubts: list[tuple[str, Any]]
     roles: list[tuple[str, Any]]
     """Likewise the roles of an operating system, such as `IIS 10`."""
@@ -60,26 +60,26 @@ class Translated(NamedTuple):
     """Likewise the names of the programs in a cell, apart from the one that gave the facts."""
 
 
-class Translator:
+class ColumnTranslator:
     """Applies one column of a mapping, caching the meaning of each text."""
 
-    def __init__(self, column: Column, codes: dict[str, FieldCoder], tally: Tally) -> None:
+    def __init__(self, column: Column, codes: dict[str, FieldCoder], tally: InventoryTally) -> None:
         self.column = column
         self._codes = codes
         self._tally = tally
         self._read = lru_cache(_REMEMBERED_AT_MOST)(column.read_list)
 
-    def translate(self, array: Any, place: Place) -> Translated:
+    def translate(self, array: Any, place: Place) -> TranslatedColumn:
         _check_type(cell_type(array), self.column, place)
-        translated = Translated(cells={}, doubts=[], roles=[], programs=[])
-        if self.column.plain and not pyarrow.types.is_decimal(array.type):
+        translated = TranslatedColumn(cells={}, doubts=[], roles=[], programs=[])
+        if self.column.is_verbatim and not pyarrow.types.is_decimal(array.type):
             return translated._replace(cells={self.column.fields[0]: self._take_verbatim(array)})
 
         encoded = encoded_column(array)
-        texts = distinct_texts(encoded.dictionary)
+        texts = format_as_texts(encoded.dictionary)
         readings = {text: self._read(text) for text in texts}
         # Empty cells point to one more meaning at the end.
-        meanings = [*(readings[text].cell.facts or NOTHING for text in texts), NOTHING]
+        meanings = [*(readings[text].cell.facts or NO_FACTS for text in texts), NO_FACTS]
         positions = encoded.indices.fill_null(len(texts)).to_numpy(zero_copy_only=False)
         for field in self.column.settable:
             translated.cells[field] = self._encode(field, [meaning.get(field) for meaning in meanings]).take(positions)
@@ -87,23 +87,25 @@ class Translator:
             self._add_what_gave_no_fact(translated, text, readings[text], rows)
         return translated
 
-    def translate_side_cell(self, cell: SideCell) -> Translated:
+    def translate_side_cell(self, cell: SideCell) -> TranslatedColumn:
         """Return the programs and roles of a cell, which all run beside the application of another column."""
         program_names = [name for name in self.column.split(cell.text) if not is_placeholder(name)]
         names = self.column.list_beside(program_names, cell.main)
         programs = self._show_programs(names, cell.text, len(cell.rows))
         self._count_other_software(self._read(cell.text), len(cell.rows))
-        return Translated({}, doubts=[], roles=[(role, cell.rows) for role in self._list_roles(names)], programs=[(programs, cell.rows)])
+        return TranslatedColumn(
+            {}, doubts=[], roles=[(role, cell.rows) for role in self._list_roles(names)], programs=[(programs, cell.rows)]
+        )
 
-    def _encode(self, field: str, values: list[Value | Absence | None]) -> Cells:
-        if not stored_as_text(field):
-            return Cells(numpy.array([UNKNOWN if value is None else self._codes[field].code(value) for value in values], numpy.int64))
+    def _encode(self, field: str, values: list[Value | Absence | None]) -> FieldCells:
+        if not is_stored_as_text(field):
+            return FieldCells(numpy.array([UNKNOWN if value is None else self._codes[field].code(value) for value in values], numpy.int64))
         texts = pyarrow.array([None if value in (None, ABSENT) else str(value) for value in values], pyarrow.string())
         if field in FIELDS and FIELDS[field].kind == "text":
             texts = map_texts(texts, redact_with_accounts)
-        return Cells(texts=texts, absent=numpy.array([value is ABSENT for value in values]))
+        return FieldCells(texts=texts, absent=numpy.array([value is ABSENT for value in values]))
 
-    def _add_what_gave_no_fact(self, translated: Translated, text: str, reading: ListedCell, rows: Any) -> None:
+    def _add_what_gave_no_fact(self, translated: TranslatedColumn, text: str, reading: ListedCell, rows: Any) -> None:
         """Add the roles, programs and doubts of a text that stands in these rows."""
         cell, main = reading.cell, " ".join(reading.main.split())
         if WORKLOAD_PRODUCT in self.column.settable:
@@ -137,11 +139,11 @@ class Translator:
 
         They are not stored as facts, because that would multiply the distinct configurations to judge.
         """
-        if with_subject(self.column.of, reading.main) in reading.further:
+        if with_subject(self.column.version_of, reading.main) in reading.further:
             return  # Under `others: ignored`, `Tomcat 8.5` reads as `other` too, but is checked by its dates.
         name = " ".join(reading.main.split())
         if _reads_as_other(reading.cell) and is_numbered_name(name) and not is_system_role(name):
-            self._tally.called_other(name, rows)
+            self._tally.count_called_other(name, rows)
 
     def _show_programs(self, names: list[str], text: str, row_count: int) -> list[str]:
         """Return what may be shown of these programs in the cell `text`, and count those that are not recognised."""
@@ -153,7 +155,7 @@ class Translator:
             if cell.whole or has_dates(Program(name, INVENTORY)):
                 shown.append(name)
                 continue
-            self._tally.unknown(self.column.name, name, row_count, text)
+            self._tally.count_unknown(self.column.name, name, row_count, text)
             shown.append(self._tally.show(name, text))
         return shown
 
@@ -181,7 +183,7 @@ class Translator:
             yield mark
         if cell.facts is not None:
             # `RHEL 8.6 hardened` gave its release, so no field is in doubt.
-            self._tally.unknown(column.name, text, row_count, cell_text)
+            self._tally.count_unknown(column.name, text, row_count, cell_text)
             self._tally.partly_read[column.name] += row_count
             return
 
@@ -189,12 +191,12 @@ class Translator:
         if cell.is_release_set:  # `Windows Server 2016 or later`
             self._tally.note(f"some values in `{column.name}` name several releases: state the installed one for an exact result")
         else:
-            self._tally.unknown(column.name, text, row_count, cell_text)
+            self._tally.count_unknown(column.name, text, row_count, cell_text)
         if column.field is not None and column.field.kind == "date" and is_ambiguous(text):
             self._tally.note(f"`{column.name}` has ambiguous dates: write `dates: DD/MM/YYYY` or `dates: MM/DD/YYYY` in the mapping")
         yield from _list_doubted_fields(column, cell)
 
-    def _take_verbatim(self, array: Any) -> Cells:
+    def _take_verbatim(self, array: Any) -> FieldCells:
         texts = text_column(array)
         mask = None
         if self.column.absent or self.column.unknown:
@@ -203,7 +205,7 @@ class Translator:
             mask = is_among(folded, self.column.absent).to_numpy(zero_copy_only=False)
         if self.column.field is not None:
             texts = _without_secrets(texts)
-        return Cells(texts=texts, absent=mask)
+        return FieldCells(texts=texts, absent=mask)
 
 
 def _list_doubted_fields(column: Column, cell: CellValue) -> set[str]:
@@ -225,7 +227,7 @@ def _says_more_than_facts(reading: ListedCell) -> bool:
 
 
 def _reads_as_other(cell: CellValue) -> bool:
-    return (cell.whole or NOTHING).get(WORKLOAD_PRODUCT) == OTHER
+    return (cell.whole or NO_FACTS).get(WORKLOAD_PRODUCT) == OTHER
 
 
 def _without_secrets(texts: Any) -> Any:
