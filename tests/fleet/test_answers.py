@@ -24,7 +24,7 @@ def test_rows_with_the_same_facts_are_answered_once_and_counted_together():
     rows = [{"key": key, **row, "nodes": [{**node, "name": f"{key}1"}, {**node, "name": f"{key}2"}]} for key in ("B", "C")]
     answering = AnswerCollector(prepare(shipped_packs(), as_of="2026-12-18", known="2026-12-18"), "2026-12-18")
     answering.take(pyarrow.Table.from_pylist(rows).to_batches()[0])
-    found = answering.found()
+    found = answering.summarise()
 
     assert found is not None and set(found.statuses) == set(STATUSES) and sum(found.statuses.values()) == 2
     assert found.statuses["not-supported"] == 2
@@ -42,7 +42,7 @@ def test_a_fleet_with_too_many_distinct_deployments_has_no_answers():
     rows = [{"key": "a", "cluster.service": "mscs"}, {"key": "b", "cluster.service": "pacemaker"}]
     answering.take(pyarrow.Table.from_pylist(rows).to_batches()[0])
 
-    assert answering.found() is None and answering.too_many
+    assert answering.summarise() is None and answering.too_many
 
 
 def test_names_do_not_affect_answers(monkeypatch):
@@ -59,7 +59,7 @@ def test_names_do_not_affect_answers(monkeypatch):
         answering.take(pyarrow.Table.from_pylist(rows[number : number + 1]).to_batches()[0])
     made = []
     monkeypatch.setattr(answers.RowAnswerer, "_answer", lambda _, deployment: made.append(deployment) or Answer("open", ""))
-    found = answering.found()
+    found = answering.summarise()
 
     assert len(made) == 2 and found is not None
     assert found.groups == (
@@ -86,10 +86,10 @@ def test_rows_are_grouped_only_if_their_answers_must_be_equal():
         nodes(("WORKGROUP", "rhel-8", True), ("WORKGROUP", "rhel-9", False)),
     ]
     marking, batch = RowDigester(shipped_packs()), pyarrow.RecordBatch.from_pylist(rows)
-    marks = marking.marks(batch).tolist()
+    marks = marking.digest_rows(batch).tolist()
 
     assert [marks.index(mark) for mark in marks] == [0, 0, 2, 3, 4, 5, 6, 7]
-    assert marking.marks(batch.slice(3)).tolist() == marks[3:]
+    assert marking.digest_rows(batch.slice(3)).tolist() == marks[3:]
 
 
 def test_expired_extended_support_is_the_reason_for_a_worse_answer():

@@ -45,9 +45,9 @@ def fleet_question(tmp_path_factory):
 @pytest.fixture(scope="module")
 def checked(fleet_question):
     """The fleet result with plans, and the distinct answers behind it."""
-    kinds, own = [], AnswerCollector.kinds
+    kinds, own = [], AnswerCollector.list_configurations
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(AnswerCollector, "kinds", lambda self: kinds or kinds.extend(own(self)) or kinds)
+        patch.setattr(AnswerCollector, "list_configurations", lambda self: kinds or kinds.extend(own(self)) or kinds)
         return judging.check_fleet(fleet_question._replace(plans_max=PLANS_MAX), None, quietly, None), kinds
 
 

@@ -270,15 +270,15 @@ def fleet_actions(
     def planner(configuration_index: int, answer: Answer) -> list[FirstTask]:
         return _list_first_tasks(planning(), collector.example(configuration_index), answer)
 
-    return actions_of(collector.kinds(), add_days(question.as_of, DAYS_AHEAD), planner, plans_max, collector.split_by_use)
+    return actions_of(collector.list_configurations(), add_days(question.as_of, DAYS_AHEAD), planner, plans_max, collector.split_by_use)
 
 
 def _list_first_tasks(planning: Planning, deployment: Deployment, answer: Answer) -> list[FirstTask]:
     """Return the system's own first task, and those for its hosts."""
     from supportable.fleet.configuration_plans import plan_configuration
-    from supportable.fleet.engines.configurations import in_order
+    from supportable.fleet.engines.configurations import reorder_items
 
-    listings = {name: in_order(listing, name, list(range(len(listing.items)))) for name, listing in deployment.listings.items()}
+    listings = {name: reorder_items(listing, name, list(range(len(listing.items)))) for name, listing in deployment.listings.items()}
     work = plan_configuration(planning, deployment._replace(listings=listings), answer).work
     own_tasks = [task for task in work if task.hosts is None]
     on_hosts = [task for task in work if task.hosts]

@@ -29,7 +29,7 @@ from supportable.files.arguments import as_day_or_period, as_path, as_paths, as_
 from supportable.fleet.actions import fleet_actions
 from supportable.fleet.answer_tables import answers_output
 from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STRICT_VERDICTS, Actions
-from supportable.fleet.engines.answer_processes import on_all_cores
+from supportable.fleet.engines.answer_processes import answer_on_all_cores
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.doubts import rows_in_effect, schema_with_doubts, with_doubts
@@ -168,7 +168,7 @@ def check_fleet(
         issuers = levels.summarise(alone=question.alone) if levels.are_requested else ()
 
         # The answers. Unless one of them fails, the exit code depends on the levels, even if nobody asked to see those.
-        fleet_answers = collector.found(on_progress) if collector is not None else None
+        fleet_answers = collector.summarise(on_progress) if collector is not None else None
         has_failure = fleet_answers is not None and fleet_answers.has_failure
         if not levels.are_requested and not has_failure:
             issuers = levels.summarise(alone=False)
@@ -184,8 +184,8 @@ def check_fleet(
             as_of=question.as_of,
             known=question.known,
             answers=fleet_answers,
-            losses=end_counter.losses(collector.kinds() if collector is not None else ()),
-            ended=end_counter.ended(),
+            losses=end_counter.list_coming_ends(collector.list_configurations() if collector is not None else ()),
+            ended=end_counter.list_past_ends(),
             unanswered=why_unanswered(question, collector),
             actions=actions_for(question, collector, on_progress, cache),
         )
@@ -243,10 +243,10 @@ def opened_fleet(question: FleetQuestion) -> Iterator[tuple[MappedFleet | Normal
     """Open the inventory, through its mapping unless it is normalised, together with a temporary folder."""
     if question.is_normalised:
         require_libraries()
-        from supportable.fleet.engines.arrow import columns_of
+        from supportable.fleet.engines.arrow import check_columns
 
         fleet = NormalFleet(question.inventory)
-        columns_of(fleet.schema, question.inventory)
+        check_columns(fleet.schema, question.inventory)
         with tempfile.TemporaryDirectory(prefix="supportable-") as folder:
             yield fleet, Path(folder)
         return
@@ -330,7 +330,7 @@ def answering_for(
     question: FleetQuestion,
     packs: Sequence[Compiled],
     list_each: bool,
-    distribute: Distribute = on_all_cores,
+    distribute: Distribute = answer_on_all_cores,
     *,
     names_releases: bool = False,
     needs_rows: bool = True,
@@ -355,7 +355,7 @@ def answering_for(
 
 
 def answering_for_check(
-    question: FleetQuestion, packs: Sequence[Compiled], *, list_each: bool, distribute: Distribute = on_all_cores
+    question: FleetQuestion, packs: Sequence[Compiled], *, list_each: bool, distribute: Distribute = answer_on_all_cores
 ) -> AnswerCollector | None:
     """Return the collector for `fleet check`. If the summary shows no fixes, the answers also skip the table of products, to save time."""
     is_detailed = question.names_releases or list_each
@@ -385,9 +385,9 @@ def _levels_output(output: str | Path | None) -> Iterator[Output | None]:
         yield None
         return
     require_libraries()
-    from supportable.fleet.engines.issuers import ROWS
+    from supportable.fleet.engines.issuers import LEVELS_SCHEMA
 
-    with open_output(str(output), ROWS) as table_output:
+    with open_output(str(output), LEVELS_SCHEMA) as table_output:
         yield table_output
 
 

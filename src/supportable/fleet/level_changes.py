@@ -23,10 +23,10 @@ if TYPE_CHECKING:
 
 def count_levels(states: Any, counts: Any) -> dict[str, int]:
     """Return the number of deployments at each support level."""
-    from supportable.fleet.engines.changes import ABSENT, state_word
+    from supportable.fleet.engines.changes import MISSING_STATE, state_word
 
     levels = dict.fromkeys(LEVELS, 0)
-    for state in set(states.tolist()) - {ABSENT}:
+    for state in set(states.tolist()) - {MISSING_STATE}:
         levels[state_word(state)] += int(counts[states == state].sum())
     return levels
 
@@ -43,9 +43,9 @@ def find_level_changes(
 ) -> LevelChanges:
     """Compare two sides. Each pattern represents `counts` rows, and `keys` holds the key of its first row."""
 
-    from supportable.fleet.engines.changes import KIND_OF, UNCHANGED, select_rows, state_word
+    from supportable.fleet.engines.changes import KIND_BY_STATES, UNCHANGED, select_rows, state_word
 
-    kinds = KIND_OF[before.states, after.states]
+    kinds = KIND_BY_STATES[before.states, after.states]
     rows = numpy.flatnonzero(kinds != UNCHANGED)
     rows_by_change: dict[tuple[str, str, str], list[int]] = {}
     for row in rows.tolist():

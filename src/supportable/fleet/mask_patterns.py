@@ -36,9 +36,9 @@ def collect_patterns(
     issuer_tables: Mapping[str, MomentTables], batches: Iterable[Any], on_progress: Progress, observers: Sequence[BatchObserver] = ()
 ) -> dict[str, Any]:
     """Evaluate a fleet, and return each issuer's distinct masks with their row counts."""
-    from supportable.fleet.engines.snapshots import Patterns, mask_columns
+    from supportable.fleet.engines.snapshots import RowCounter, mask_columns
 
-    patterns = {issuer: Patterns(_mask_column_names(tables)) for issuer, tables in issuer_tables.items()}
+    patterns = {issuer: RowCounter(_mask_column_names(tables)) for issuer, tables in issuer_tables.items()}
     for batch, issuer, masks in _evaluate_batches(issuer_tables, batches, on_progress, observers):
         patterns[issuer].add(mask_columns(masks, _STORED_MASKS), batch.column(KEY))
     return {issuer: issuer_patterns.table() for issuer, issuer_patterns in patterns.items()}

@@ -120,9 +120,9 @@ def check_fleet(
             says=texts_by_clause,
             as_of=asked.as_of,
             known=asked.known,
-            answers=collector.found(on_progress) if collector is not None else None,
-            losses=end_counter.losses(collector.kinds() if collector is not None else ()),
-            ended=end_counter.ended(),
+            answers=collector.summarise(on_progress) if collector is not None else None,
+            losses=end_counter.list_coming_ends(collector.list_configurations() if collector is not None else ()),
+            ended=end_counter.list_past_ends(),
             unanswered=judging.why_unanswered(asked, collector),
             actions=judging.actions_for(asked, collector, on_progress, cache),
         )
@@ -130,12 +130,12 @@ def check_fleet(
 
 def _read_batches(question: judging.FleetQuestion, frame: DataFrame, local_file: Path | None, *, each_answer: bool) -> Iterable[Any]:
     """Return the rows on this machine: from their local file, or else from Spark if answers are wanted."""
-    from supportable.fleet.engines.spark_fleet import batches_of
+    from supportable.fleet.engines.spark_fleet import stream_batches
 
     if local_file is not None:
         return rows_in_effect(NormalFleet(str(local_file)), question.as_of)
     if each_answer or (question.different_max and not question.documents):
-        return batches_of(frame, question.inventory)
+        return stream_batches(frame, question.inventory)
     return ()
 
 
@@ -144,9 +144,9 @@ def _compute_answers(
 ) -> tuple[AnswerCollector | None, EndOfSupportCounter]:
     """Collect the answers and end-of-support dates of the batches. With `list_each`, each system's answer is kept for a table."""
     from supportable.fleet.engines.derived import with_derived
-    from supportable.fleet.engines.spark_answers import in_executors
+    from supportable.fleet.engines.spark_answers import answer_in_executors
 
-    distribute = partial(in_executors, session, question.inventory)
+    distribute = partial(answer_in_executors, session, question.inventory)
     collector = judging.answering_for_check(question, compiled, list_each=list_each, distribute=distribute)
     end_counter = EndOfSupportCounter(compiled, question.as_of, question.known)
     for batch in batches:
@@ -174,19 +174,19 @@ def _open_session(cluster: Cluster) -> Iterator[SparkSession]:
     if cluster.session is not None:
         yield cluster.session
         return
-    from supportable.fleet.engines.spark_session import session_of, stop
+    from supportable.fleet.engines.spark_session import start_session, stop_session
 
-    session = session_of(cluster.master, cluster.remote, cluster.settings, quiet=True)
+    session = start_session(cluster.master, cluster.remote, cluster.settings, quiet=True)
     try:
         yield session
     finally:
-        stop(session)
+        stop_session(session)
 
 
 @contextmanager
 def _open_frame(session: SparkSession, question: judging.FleetQuestion, cluster: Cluster) -> Iterator[tuple[DataFrame, Any, Path | None]]:
     """Yield the normalised inventory as a data frame, the report on its rows, and its local file if it has one."""
-    from supportable.fleet.engines.spark_fleet import frame_of, read_frame
+    from supportable.fleet.engines.spark_fleet import read_frame, send_table
 
     # Without a mapping, what this machine cannot find is normalised Parquet that only the cluster can reach.
     if question.is_normalised or (question.mapping == judging.NORMAL and not is_within_reach(question.inventory)):
@@ -202,4 +202,4 @@ def _open_frame(session: SparkSession, question: judging.FleetQuestion, cluster:
         if cluster.here:
             yield read_frame(session, normalised_file.as_uri()), report, normalised_file
         else:
-            yield frame_of(session, parquet.read_table(normalised_file)), report, normalised_file
+            yield send_table(session, parquet.read_table(normalised_file)), report, normalised_file

@@ -91,8 +91,8 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
             first=question.as_of,
             until=until,
             known=question.known,
-            answers=collector.found(on_progress) if collector is not None else None,
-            losses=end_counter.losses(collector.kinds() if collector is not None else (), until),
+            answers=collector.summarise(on_progress) if collector is not None else None,
+            losses=end_counter.list_coming_ends(collector.list_configurations() if collector is not None else (), until),
         )
 
 

@@ -74,9 +74,9 @@ def plan_fleet(
             raise UsageError("a workbook cannot be used with `--document`, whose result has no groups", hint="write a .csv file")
         with open_workbook(Path(output), question.as_of) as sheet:
             return _plan_rows(question, request, output, sheet, on_progress, cache)
-    from supportable.fleet.engines.levels import ROWS
+    from supportable.fleet.engines.levels import PLAN_SCHEMA
 
-    with open_output(str(output), ROWS) as table_output:
+    with open_output(str(output), PLAN_SCHEMA) as table_output:
         return _plan_rows(question, request, output, table_output, on_progress, cache)
 
 
@@ -90,7 +90,7 @@ def _plan_rows(
 ) -> FleetPlan:
     """Group the rows into configurations, plan each, write the rows with their plans, and add up the work."""
     with opened_fleet(question) as (fleet, folder):
-        from supportable.fleet.engines.configurations import Configurations
+        from supportable.fleet.engines.configurations import ConfigurationCollector
         from supportable.fleet.engines.levels import TargetLevelJudge
 
         refuse_to_overwrite_inventory(fleet, output)
@@ -101,7 +101,7 @@ def _plan_rows(
         codes = FactCodes([*planning.whole, requirements.rules.pack], planning.model, (*request.allow, *planning.topics))
 
         # Reading the rows fills these four. The buffer keeps the rows until their plans are known.
-        grouping = Configurations(codes)
+        grouping = ConfigurationCollector(codes)
         buffer = JudgedRows(folder / "planned")
         collector = _start_answers(question, request, cache, list_each=is_workbook(output))
         names = NameCollector()
@@ -156,7 +156,7 @@ def _plan_rows(
             asks=_count_deployments(configurations, lambda plan: plan.asks),
             short=_count_deployments(configurations, lambda plan: plan.short),
             offers=_count_deployments(configurations, lambda plan: plan.offers),
-            answers=collector.found() if collector is not None else None,
+            answers=collector.summarise() if collector is not None else None,
             plans=tuple(plans),
             waiting=waiting_of(configurations),
             without_plan=without_plan(configurations),
@@ -238,7 +238,7 @@ def _make_plans(
 def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answer], today: str) -> Any:
     """Add answers and plans to the rows. Without `answers`, the status is the one from which the plan started."""
 
-    from supportable.fleet.engines.levels import ROWS
+    from supportable.fleet.engines.levels import PLAN_SCHEMA
 
     records = rows.to_pylist()
     for row in records:
@@ -264,7 +264,7 @@ def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: S
         if plan.solution is not None or plan.tasks:
             row["due"] = (plan.tasks[0].by or today) if plan.tasks else None
             row["steps"] = list(_describe_steps(plan, item_names.get(NODES, ())))
-    return pyarrow.Table.from_pylist(records, ROWS)
+    return pyarrow.Table.from_pylist(records, PLAN_SCHEMA)
 
 
 def _describe_steps(plan: ConfigurationPlan, nodes: Sequence[str]) -> Iterator[str]:

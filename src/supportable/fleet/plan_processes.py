@@ -18,7 +18,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.fleet.answered import Steps
 from supportable.fleet.configuration_plans import ConfigurationPlan, plan_configuration
-from supportable.fleet.engines.answer_processes import in_workers
+from supportable.fleet.engines.answer_processes import run_in_workers
 from supportable.fleet.engines.cores import usable_cores
 from supportable.pages.numbers import number
 from supportable.plan.make import Planning, Request
@@ -59,7 +59,7 @@ def plan_on_all_cores(
     can_share = planning.request.cost is None or planning.request.cost.is_file()
     plans: dict[int, ConfigurationPlan] = {}
     workers_max = total // PLANS_PER_WORKER_MIN if can_share else 1
-    with closing(in_workers(Planner(planning), list_chunks(), workers_max=workers_max)) as results:
+    with closing(run_in_workers(Planner(planning), list_chunks(), workers_max=workers_max)) as results:
         for index, plan in zip(order, chain.from_iterable(results), strict=True):
             # Repeating a plan that failed raises its error in this process.
             plans[index] = plan or plan_configuration(planning, deployments[index], find_answer(index))

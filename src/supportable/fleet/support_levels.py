@@ -104,12 +104,12 @@ def list_grouping_columns(columns: Iterable[str]) -> tuple[str, ...]:
 def choose_engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Iterable[Any]]:
     """Return an engine, and the batches in the size that suits it."""
     if name == "duckdb":
-        from supportable.fleet.engines.duckdb_masks import by_duckdb, regrouped
+        from supportable.fleet.engines.duckdb_masks import make_duckdb_engine, regroup_batches
 
-        return by_duckdb, regrouped(batches)
-    from supportable.fleet.engines.issuers import by_tables
+        return make_duckdb_engine, regroup_batches(batches)
+    from supportable.fleet.engines.issuers import make_table_engine
 
-    return by_tables, batches
+    return make_table_engine, batches
 
 
 def summary_of(issuer: str, counts: IssuerCounts) -> IssuerSummary:
@@ -120,7 +120,7 @@ def summary_of(issuer: str, counts: IssuerCounts) -> IssuerSummary:
         levels=_count_by_level(counts.states),
         failed=ranked(counts.failed),
         unknown=ranked(counts.unknown),
-        deciding=ranked(counts.alone),
+        deciding=ranked(counts.deciding_alone),
         searched=counts.searched,
         groups=groups,
     )

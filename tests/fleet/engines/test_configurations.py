@@ -8,7 +8,7 @@ from fleets import every_construct
 from supportable.facts.deployment import Deployment
 from supportable.fleet.configurations import FactCodes
 from supportable.fleet.engines.arrow import schema_of
-from supportable.fleet.engines.configurations import Configurations
+from supportable.fleet.engines.configurations import ConfigurationCollector
 from supportable.fleet.engines.levels import TargetLevelJudge
 from supportable.plan.make import load_model
 from supportable.plan.search.search import Planner
@@ -41,7 +41,7 @@ def judged(pack, fleet, level, named):
     """The configurations, requirements and rows of a fleet, read in two batches."""
     compiled = [compile_pack(pack)]
     requirement_set = RequirementSet(compiled, level, named, MODEL.rules)
-    known = Configurations(FactCodes([pack, requirement_set.rules.pack], MODEL))
+    known = ConfigurationCollector(FactCodes([pack, requirement_set.rules.pack], MODEL))
     standing = TargetLevelJudge({pack.issuer: compiled}, level, named)
     table = table_of(fleet, GENERATED).combine_chunks()
     rows = [row for batch in table.to_batches(max_chunksize=4) for row in standing.rows(batch, known, observed=batch).to_pylist()]

@@ -152,7 +152,7 @@ def test_a_long_name_gives_a_row_the_length_of_a_single_deployment():
 
     assert found == [derive(deployment).values.get("uses.dag-name-length") for deployment in fleet] == [None, 16, 21, *[None] * 5]
     # Rows share an answer unless the derived length differs.
-    assert len(set(RowDigester([]).marks(batch))) == 4
+    assert len(set(RowDigester([]).digest_rows(batch))) == 4
 
 
 def test_two_numbers_give_a_row_the_quotient_of_a_single_deployment():

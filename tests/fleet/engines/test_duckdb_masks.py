@@ -12,9 +12,9 @@ from fleets import every_construct, merged, numbered, odd_fleet
 from shipped import shipped_packs
 from supportable.errors import EngineError
 from supportable.fleet.engines.arrow import schema_of
-from supportable.fleet.engines.duckdb_masks import by_duckdb, regrouped
+from supportable.fleet.engines.duckdb_masks import make_duckdb_engine, regroup_batches
 from supportable.fleet.engines.snapshots import compile_moments
-from supportable.fleet.engines.tables import Masks, TableRunner
+from supportable.fleet.engines.tables import ClauseMasks, TableRunner
 from supportable.fleet.snapshots import join
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.load import prepare
@@ -32,10 +32,10 @@ def batch_of(table: pa.Table) -> pa.RecordBatch:
 def differing(packs_of_one: list[Pack], batch: pa.RecordBatch) -> list[str]:
     """The masks that the two engines do not have in common."""
     made = compile_moments(join("issuer", [packs_of_one]))
-    tables, sql = TableRunner(made.tables).masks(batch), by_duckdb(made)(batch)
+    tables, sql = TableRunner(made.tables).masks(batch), make_duckdb_engine(made)(batch)
     return [
         name
-        for name in Masks._fields
+        for name in ClauseMasks._fields
         if getattr(tables, name).dtype != getattr(sql, name).dtype or not np.array_equal(getattr(tables, name), getattr(sql, name))
     ]
 
@@ -87,11 +87,11 @@ def test_regrouping_keeps_rows_and_order():
     """Batches of at least so many rows, the same rows in the same order; an empty fleet gives none."""
     batches = [pa.record_batch({"key": list(map(str, range(start, start + 10)))}) for start in range(0, 100, 10)]
 
-    found = list(regrouped(batches, 25))
+    found = list(regroup_batches(batches, 25))
 
     assert [batch.num_rows for batch in found] == [30, 30, 30, 10]
     assert pa.Table.from_batches(found).equals(pa.Table.from_batches(batches).combine_chunks())
-    assert list(regrouped([])) == []
+    assert list(regroup_batches([])) == []
 
 
 def test_a_column_of_another_type_is_refused():
@@ -99,4 +99,4 @@ def test_a_column_of_another_type_is_refused():
     made = compile_moments(join("issuer", [[every_construct()]]))
 
     with pytest.raises(EngineError, match=r"workload.service_pack"):
-        by_duckdb(made)(pa.record_batch({"key": ["a"], "workload.service_pack": ["3"]}))
+        make_duckdb_engine(made)(pa.record_batch({"key": ["a"], "workload.service_pack": ["3"]}))

@@ -19,7 +19,7 @@ from fixed_day import real_clock
 from prerequisites import program
 from supportable.errors import EngineError, InventoryError
 from supportable.fleet import judging, on_spark
-from supportable.fleet.engines.issuers import ROWS
+from supportable.fleet.engines.issuers import LEVELS_SCHEMA
 from supportable.fleet.judging import NORMAL, FleetQuestion, check_fleet, normalise, render
 
 MAPPING = """\
@@ -221,7 +221,7 @@ def test_the_normal_form_gives_the_same(asked, expected, spark, tmp_path):
     found = on_spark.check_fleet(plain._replace(inventory=str(folder)), str(out), lambda _: None, None, on_spark.Cluster(session=spark))
     assert rows_of(out) == rows_of(expected[0])
     assert json.loads(render(found, "json", 80))["issuers"] == json.loads(expected[1])["issuers"]
-    assert pq.read_schema(next(out.glob("part-*"))).names == ROWS.names
+    assert pq.read_schema(next(out.glob("part-*"))).names == LEVELS_SCHEMA.names
 
 
 def test_groups_and_formats_of_spark_are_those_of_one_machine(asked, expected, spark, tmp_path):
@@ -371,7 +371,7 @@ def test_a_silent_server_times_out(monkeypatch):
         socket.create_server(("127.0.0.1", 0)) as silent,
         pytest.raises(EngineError, match="did not respond as a Spark Connect server") as told,
     ):
-        spark_session.session_of(remote=f"sc://127.0.0.1:{silent.getsockname()[1]}")
+        spark_session.start_session(remote=f"sc://127.0.0.1:{silent.getsockname()[1]}")
 
     assert len(told.value.message.splitlines()) == 1 and told.value.hint
 

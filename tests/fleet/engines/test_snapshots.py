@@ -19,11 +19,11 @@ from supportable.fleet.engines.changes import ResponsibleClauses, side_of
 from supportable.fleet.engines.snapshots import (
     SILENT,
     STATES,
-    Patterns,
+    RowCounter,
     compile_moments,
+    list_clause_ids,
     mask_columns,
     masks_from,
-    named_clauses,
     states_of,
 )
 from supportable.fleet.engines.tables import TableRunner
@@ -57,7 +57,7 @@ def test_every_moment_is_judged_as_its_own_packs_judge_it(packs, days, fleet):
     masks = TableRunner(made.tables).masks(batch_of(fleet, made))
     for number, chosen in enumerate(moments):
         side = side_of(made, number, masks)
-        failed = named_clauses(made, made.moments[number], masks.failed).to_pylist()
+        failed = list_clause_ids(made, made.moments[number], masks.failed).to_pylist()
         compiled = [compile_pack(pack) for pack in chosen]
         for row, deployment in enumerate(fleet):
             verdict = judge(deployment, compiled)[0]
@@ -65,7 +65,7 @@ def test_every_moment_is_judged_as_its_own_packs_judge_it(packs, days, fleet):
             assert (ends is None) == (not verdict.applies)
             if ends is not None:
                 assert ends == (verdict.worst, verdict.best)
-                assert bool(side.ends.decided[row]) == verdict.decided
+                assert bool(side.levels.decided[row]) == verdict.decided
             own = [finding.clause.id for finding in verdict.findings if finding.clause.kind == "requirement" and finding.outcome == "false"]
             # Clauses stand in the order in which they first come into force.
             assert sorted(failed[row]) == sorted(own)
@@ -103,7 +103,7 @@ def test_patterns_count_every_row_once(rows, size):
 
     kept, moments.ROWS_AT_ONCE = moments.ROWS_AT_ONCE, 3
     try:
-        patterns = Patterns(["a", "b"])
+        patterns = RowCounter(["a", "b"])
         for start in range(0, len(rows), size):
             part = rows[start : start + size]
             keys = pa.array([f"k{start + at}" for at in range(len(part))])
@@ -129,5 +129,5 @@ def test_masks_come_back_from_their_columns(pack, fleet):
     masks = TableRunner(made.tables).masks(batch_of(fleet, made))
     again = masks_from(pa.table(mask_columns(masks)), made.tables.words)
     assert all(np.array_equal(left, other) for left, other in zip(masks, again, strict=True))
-    assert states_of(side_of(made, 0, again).ends).max(initial=0) <= SILENT
+    assert states_of(side_of(made, 0, again).levels).max(initial=0) <= SILENT
     assert kind_of(("full", "full"), ("full", "full")) is None

@@ -42,7 +42,7 @@ from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
 from supportable.fleet.engines import lookup
-from supportable.fleet.engines.tables import TableRunner, compile_tables, highest
+from supportable.fleet.engines.tables import TableRunner, compile_tables, find_highest_ranks
 from supportable.fleet.rows import KEY, absent_column, complete_column, deployment_of_row
 from supportable.policy.engine.clauses import Pack, select
 from supportable.policy.engine.compile import compile_pack, listings_of
@@ -133,7 +133,7 @@ def _judge(runner, batch):
     for code, mask in ((0, masks.failed), (1, masks.unknown), (4, masks.harmless), (3, masks.absent)):
         outcomes[_unpack(tables, mask)] = code
     may_fail = masks.failed | masks.unknown
-    ranks = [highest(tables.ranks, mask).tolist() for mask in (masks.failed, may_fail, may_fail | masks.harmless)]
+    ranks = [find_highest_ranks(tables.ranks, mask).tolist() for mask in (masks.failed, may_fail, may_fail | masks.harmless)]
     return list(zip(outcomes.tolist(), masks.surely.any(axis=0).tolist(), *ranks, strict=True))
 
 

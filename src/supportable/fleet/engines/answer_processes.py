@@ -45,13 +45,13 @@ class Answerer(Protocol):
         """Return a value that can be pickled, and whose method `opened` returns the same answerer."""
 
 
-def on_all_cores(answerer: RowAnswerer, chunks: Iterable[Rows], rows: int) -> Generator[list[Answer], None, None]:
+def answer_on_all_cores(answerer: RowAnswerer, chunks: Iterable[Rows], rows: int) -> Generator[list[Answer], None, None]:
     """Yield the answers of each chunk of rows in order."""
     work = rows * _COST_OF_NAMING_RELEASES if answerer.names_releases else rows
-    return in_workers(answerer, chunks, workers_max=work // ROWS_PER_WORKER_MIN)
+    return run_in_workers(answerer, chunks, workers_max=work // ROWS_PER_WORKER_MIN)
 
 
-def in_workers(answerer: Answerer, chunks: Iterable[Any], *, workers_max: int) -> Generator[list[Any], None, None]:
+def run_in_workers(answerer: Answerer, chunks: Iterable[Any], *, workers_max: int) -> Generator[list[Any], None, None]:
     """Yield the results of each chunk in order. No worker is left when the generator is exhausted or closed."""
     worker_count = min(usable_cores(), workers_max)
     # In a frozen application, `sys.executable` is the application itself.

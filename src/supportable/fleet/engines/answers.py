@@ -21,7 +21,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODES
 from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STATUSES, DeploymentAnswer, FleetAnswers, Steps, ranked
 from supportable.fleet.answers_counted import DeploymentGroup, Usage, count_answers, merge_causes
-from supportable.fleet.engines.answer_processes import on_all_cores
+from supportable.fleet.engines.answer_processes import answer_on_all_cores
 from supportable.fleet.engines.row_codes import row_at
 from supportable.fleet.engines.row_digests import RowDigester
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
@@ -39,7 +39,7 @@ CHUNK_ROWS = 100
 """The number of configurations that a worker answers at a time."""
 _ROWS_AT_ONCE = 4096
 
-ANSWER_ROWS = (
+ANSWER_COLUMNS = (
     ("key", False), ("whose", False), ("status", False), ("matters", True), ("fixes", True), ("questions", True), ("not_covered", True),
     ("until", False), ("ends", False), ("headline", False), ("assumed", True), ("conditions", True), ("group", False),
 )  # fmt: skip
@@ -49,7 +49,7 @@ ANSWER_ROWS = (
 def answer_schema() -> Any:
     """Return the columns of the table of answers."""
 
-    return pyarrow.schema([(name, pyarrow.list_(pyarrow.string()) if is_list else pyarrow.string()) for name, is_list in ANSWER_ROWS])
+    return pyarrow.schema([(name, pyarrow.list_(pyarrow.string()) if is_list else pyarrow.string()) for name, is_list in ANSWER_COLUMNS])
 
 
 class AnswerCollector:
@@ -65,7 +65,7 @@ class AnswerCollector:
         *,
         keys_max: int = LISTED_MAX,
         different_max: int = NO_LIMIT,
-        distribute: Distribute = on_all_cores,
+        distribute: Distribute = answer_on_all_cores,
         names_releases: bool = False,
         needs_rows: bool = True,
         find_accepted: FindAccepted | None = None,
@@ -111,7 +111,7 @@ class AnswerCollector:
         if self.too_many:
             return None
         self._digester = self._digester or RowDigester([pack.pack for pack in self._packs], possible_topics(batch.schema))
-        digests, first_rows, digest_of_row = numpy.unique(self._digester.marks(batch), return_index=True, return_inverse=True)
+        digests, first_rows, digest_of_row = numpy.unique(self._digester.digest_rows(batch), return_index=True, return_inverse=True)
         indices = numpy.asarray(
             [self._index_by_digest.setdefault(digest, len(self._index_by_digest)) for digest in digests.tolist()], numpy.int64
         )
@@ -175,7 +175,7 @@ class AnswerCollector:
             for first in range(0, batch.num_rows, CHUNK_ROWS):
                 yield batch.slice(first, CHUNK_ROWS).to_pylist()
 
-    def kinds(self) -> list[tuple[Answer, DeploymentGroup]]:
+    def list_configurations(self) -> list[tuple[Answer, DeploymentGroup]]:
         """Return each answer with the deployments that have it."""
         return list(zip(self.answers(), self._groups, strict=True))
 
@@ -196,7 +196,7 @@ class AnswerCollector:
         return dict(zip(indices, answerer.answers([row_at(self._examples, index) for index in indices]), strict=True))
 
     def rows(self) -> Iterator[Any]:
-        """Yield tables with the columns of `ANSWER_ROWS` and one row per deployment, sorted by key."""
+        """Yield tables with the columns of `ANSWER_COLUMNS` and one row per deployment, sorted by key."""
 
         if not self._listed_rows:
             return
@@ -225,7 +225,7 @@ class AnswerCollector:
         self.answers(on_progress)
         return {key: self._answers[index] for key, _, index in self.list_systems()}
 
-    def found(self, on_progress: Callable[[str], None] = lambda _: None) -> FleetAnswers | None:
+    def summarise(self, on_progress: Callable[[str], None] = lambda _: None) -> FleetAnswers | None:
         """Return the aggregated answers, or `None` if there are none."""
         if not self._groups:
             return None
@@ -249,7 +249,7 @@ class AnswerCollector:
             rows=report_rows,
             each=tuple(each_by_status),
             each_by_urgency=tuple(system_answers),
-            first_ends=count_first_ends((answer, group.labels.total()) for answer, group in self.kinds()),
+            first_ends=count_first_ends((answer, group.labels.total()) for answer, group in self.list_configurations()),
             listed=tuple(self.list_answered()) if listed_systems and self._needs_rows else (),
             sources=documents_of(rules, (compiled.pack for compiled in self._packs)),
             dates_as_of=_earliest(answer.policy_data.dates_as_of for answer in answers),
@@ -282,7 +282,7 @@ class AnswerCollector:
     def _with_one_cause_for_software(self, rows: Sequence[SystemRow]) -> list[SystemRow]:
         """Give the same cause to all that are Unknown only for software without dates. It names the most common programs."""
         programs = Counter[str]()
-        for answer, group in self.kinds():
+        for answer, group in self.list_configurations():
             if answer.certainty.is_unknown_only_for_software:
                 programs.update(dict.fromkeys(answer.typed_words.undated_software, group.labels.total()))
         cause = sentence(describe_undated([name for name, _ in ranked(programs)]))

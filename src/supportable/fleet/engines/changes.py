@@ -26,10 +26,10 @@ from numpy.typing import NDArray
 from supportable.fleet.changes import kind_of
 from supportable.fleet.engines.run_tables import Words
 from supportable.fleet.engines.snapshots import PERHAPS_FULL, STATES, LevelRange, MomentTables, level_range_at, states_of
-from supportable.fleet.engines.tables import Masks
+from supportable.fleet.engines.tables import ClauseMasks
 from supportable.fleet.results import KINDS, NOT_THERE
 
-ABSENT = len(STATES)
+MISSING_STATE = len(STATES)
 """The state of a row that is on the other side only."""
 UNCHANGED = len(KINDS)
 
@@ -40,13 +40,13 @@ _LEVEL_WORDS = [("silent", "silent") if state is None else (state[0].word, state
 """The worst and the best level of each state, in words. `silent` means that no policy covers the row."""
 _LEVEL_WORDS.append((NOT_THERE, NOT_THERE))
 
-KIND_OF = np.full((len(_LEVEL_WORDS), len(_LEVEL_WORDS)), UNCHANGED, np.uint8)
+KIND_BY_STATES = np.full((len(_LEVEL_WORDS), len(_LEVEL_WORDS)), UNCHANGED, np.uint8)
 """For the states before and after: the index of the kind of change in `KINDS`, or `UNCHANGED`."""
 for _before, _old in enumerate(_LEVEL_WORDS):
     for _after, _new in enumerate(_LEVEL_WORDS):
         _kind = kind_of(_old, _new)
         if _kind is not None:
-            KIND_OF[_before, _after] = KINDS.index(_kind)
+            KIND_BY_STATES[_before, _after] = KINDS.index(_kind)
 
 
 def state_word(state: int) -> str:
@@ -58,32 +58,36 @@ def state_word(state: int) -> str:
 class SideRows(NamedTuple):
     """The results for rows at one moment. `clauses` are those in effect, `ends` the worst and best levels, `there` the rows that exist."""
 
-    masks: Masks
+    masks: ClauseMasks
     clauses: Words
-    ends: LevelRange
-    there: NDArray[np.bool_]
+    levels: LevelRange
+    exists: NDArray[np.bool_]
     states: NDArray[np.uint8]
 
 
-def side_of(moment_tables: MomentTables, moment: int, masks: Masks, there: NDArray[np.bool_] | None = None) -> SideRows:
+def side_of(moment_tables: MomentTables, moment: int, masks: ClauseMasks, there: NDArray[np.bool_] | None = None) -> SideRows:
     """Return one side of a comparison."""
     at_moment = moment_tables.moments[moment]
     ends = level_range_at(at_moment, masks)
     row_exists = np.ones(len(ends.best), bool) if there is None else there
     return SideRows(
-        masks=masks, clauses=at_moment.clauses, ends=ends, there=row_exists, states=np.where(row_exists, states_of(ends), np.uint8(ABSENT))
+        masks=masks,
+        clauses=at_moment.clauses,
+        levels=ends,
+        exists=row_exists,
+        states=np.where(row_exists, states_of(ends), np.uint8(MISSING_STATE)),
     )
 
 
 def select_rows(side: SideRows, rows: NDArray[np.intp]) -> SideRows:
     """Return some rows of a side."""
     return SideRows(
-        masks=Masks(*(words[:, rows] for words in side.masks)),
+        masks=ClauseMasks(*(words[:, rows] for words in side.masks)),
         clauses=side.clauses,
-        ends=LevelRange(
-            applies=side.ends.applies[rows], covered=side.ends.covered[rows], worst=side.ends.worst[rows], best=side.ends.best[rows]
+        levels=LevelRange(
+            applies=side.levels.applies[rows], covered=side.levels.covered[rows], worst=side.levels.worst[rows], best=side.levels.best[rows]
         ),
-        there=side.there[rows],
+        exists=side.exists[rows],
         states=side.states[rows],
     )
 
@@ -107,15 +111,15 @@ class ResponsibleClauses:
         failed_before, may_fail_before = self._find_clauses_against(before)
         failed_after, may_fail_after = self._find_clauses_against(after)
         # The best level depends on the clauses that failed, and the worst on all that may fail.
-        responsible = self._explain_move(before.ends.best, after.ends.best, failed_before, failed_after)
-        responsible |= self._explain_move(before.ends.worst, after.ends.worst, may_fail_before, may_fail_after)
+        responsible = self._explain_move(before.levels.best, after.levels.best, failed_before, failed_after)
+        responsible |= self._explain_move(before.levels.worst, after.levels.worst, may_fail_before, may_fail_after)
         applies_before, applies_after = [
             self._by_clause_id(_unpack_flags(side.masks.surely, side.clauses, len(self.caps))) for side in (before, after)
         ]
         # Where no clause moved a level, name those that began or ceased to apply.
         unexplained = ~responsible.any(axis=1)
         responsible[unexplained] = (applies_before ^ applies_after)[unexplained]
-        responsible[~(before.there & after.there)] = False
+        responsible[~(before.exists & after.exists)] = False
         return responsible
 
     def _explain_move(
@@ -138,7 +142,7 @@ class ResponsibleClauses:
             _unpack_flags(words, side.clauses, len(self.caps)) for words in (side.masks.failed, side.masks.unknown, side.masks.harmless)
         )
         # As in `level_range_at`, a harmless clause (one that holds if it applies) counts only while no requirement definitely applies.
-        return failed, failed | unknown | (harmless & ~side.ends.applies[:, None])
+        return failed, failed | unknown | (harmless & ~side.levels.applies[:, None])
 
     def _find_allowed_levels(self, flags: NDArray[np.bool_]) -> NDArray[np.int8]:
         """Return the level that each clause allows for each row, given the clauses that count against it."""

@@ -23,7 +23,7 @@ from supportable.policy.engine.classes import UNKNOWN_CLASS, ValueClasses
 
 Codes = NDArray[Any]
 _MEMO_MAX = 1 << 17
-"""The most texts whose codes a `Coder` caches before it starts afresh."""
+"""The most texts whose codes a `ClassCoder` caches before it starts afresh."""
 _TABLE_MAX = 1 << 16
 """The widest range of integers that gets a table. Beyond it, each value is searched among the bounds."""
 _TYPE_IN_WORDS = {"integer": "whole numbers", "boolean": "true or false"}
@@ -36,28 +36,28 @@ def smallest_type(size: int) -> type[Any]:
     return np.uint16 if size <= 1 << 16 else np.uint32
 
 
-def bits_of(buffer: Any, offset: int, length: int) -> NDArray[np.uint8]:
+def unpack_bitmap(buffer: Any, offset: int, length: int) -> NDArray[np.uint8]:
     """Unpack an Arrow bitmap into one 0 or 1 per row."""
     octets = np.frombuffer(buffer, np.uint8)[offset // 8 : (offset + length + 7) // 8]
     return np.unpackbits(octets, bitorder="little")[offset % 8 : offset % 8 + length]
 
 
-def valid_of(array: Any) -> NDArray[np.uint8] | None:
+def mask_valid(array: Any) -> NDArray[np.uint8] | None:
     """Return 1 where the array has a value and 0 where it is NULL, `None` where it has values only."""
     if array.null_count == 0:
         return None
     buffer = array.buffers()[0]
-    return np.zeros(len(array), np.uint8) if buffer is None else bits_of(buffer, array.offset, len(array))
+    return np.zeros(len(array), np.uint8) if buffer is None else unpack_bitmap(buffer, array.offset, len(array))
 
 
-def flags_of(array: Any, name: str) -> NDArray[np.uint8] | None:
+def mask_true(array: Any, name: str) -> NDArray[np.uint8] | None:
     """Return 1 where a Boolean column is true, or `None` if the column is missing or never true."""
     if array is None or pa.types.is_null(array.type):
         return None
     if not pa.types.is_boolean(array.type):
         raise _wrong_type(name, array.type, "boolean")
-    flags = bits_of(array.buffers()[1], array.offset, len(array)) if len(array) else np.zeros(0, np.uint8)
-    valid = valid_of(array)
+    flags = unpack_bitmap(array.buffers()[1], array.offset, len(array)) if len(array) else np.zeros(0, np.uint8)
+    valid = mask_valid(array)
     flags = flags if valid is None else flags & valid
     return flags if flags.any() else None
 
@@ -73,7 +73,7 @@ def _wrong_type(name: str, actual_type: Any, kind: str) -> EngineError:
     )
 
 
-class Coder:
+class ClassCoder:
     """Encodes the values of one field, caching the texts that it has seen.
 
     `table` is a shortcut. For integers, it has the code of each value from `table_start` on, if the bounds that rules test are close enough
@@ -105,11 +105,11 @@ class Coder:
 
     def codes(self, array: Any, absent: Any = None) -> Codes:
         """Return the codes of a column; `absent` is its column of Booleans, if there is one."""
-        is_absent = flags_of(absent, f"{self.classes.field}|absent")
+        is_absent = mask_true(absent, f"{self.classes.field}|absent")
         if pa.types.is_dictionary(array.type) and array.dictionary.null_count:
             # Arrow does not count a NULL among a dictionary's values as a NULL of the column.
             array = array.dictionary_decode()
-        valid = valid_of(array)
+        valid = mask_valid(array)
         codes = np.zeros(len(array), self.type) if pa.types.is_null(array.type) else self._encode_values(array)
         if valid is not None:
             # Multiplying in place by 0 or 1 gives each NULL the code 0, which is `UNKNOWN_CLASS`.
@@ -126,7 +126,9 @@ class Coder:
             if not pa.types.is_boolean(array.type):
                 raise _wrong_type(self.classes.field, array.type, self.kind)
             no, yes = self.classes.other, self.classes.named[True]
-            codes: Codes = np.where(bits_of(array.buffers()[1], array.offset, len(array)).view(np.bool_), self.type(yes), self.type(no))
+            codes: Codes = np.where(
+                unpack_bitmap(array.buffers()[1], array.offset, len(array)).view(np.bool_), self.type(yes), self.type(no)
+            )
             return codes
         return self._encode_texts(array)
 
@@ -169,7 +171,7 @@ class Coder:
             return np.full(len(array), self.classes.other, self.type)
         text_indices = pc.index_in(array, value_set=self.texts.cast(array.type))
         codes = self.table.take(_raw_values(text_indices, np.int32), mode="clip")
-        is_named = valid_of(text_indices)
+        is_named = mask_valid(text_indices)
         return codes if is_named is None else np.where(is_named.view(np.bool_), codes, self.type(self.classes.other))
 
     def _code_of(self, value: Value) -> int:
@@ -183,13 +185,13 @@ class Coder:
         return code
 
 
-class Identities:
+class ValueNumberer:
     """Numbers the values of one field for the condition `same`, which asks whether all items, such as nodes, have the same value.
 
     Equal values get equal numbers; 0 is unknown and 1 is absent. Versions are compared by their order key, so all texts without a version
     are equal. The numbers are valid within one array only.
 
-    >>> Identities("nodes.os.release").numbers(pa.array(["rhel-9", None, "rhel-8", "rhel-9"])).tolist()
+    >>> ValueNumberer("nodes.os.release").numbers(pa.array(["rhel-9", None, "rhel-8", "rhel-9"])).tolist()
     [2, 0, 3, 2]
     """
 
@@ -206,9 +208,9 @@ class Identities:
             table = self._number_values(encoded.dictionary.to_pylist())
             indices = encoded.indices
             numbers = table.take(_raw_values(indices, np.dtype(str(indices.type))).astype(np.intp), mode="clip")
-            valid = valid_of(indices)
+            valid = mask_valid(indices)
             numbers = numbers if valid is None else numbers * valid
-        flags = flags_of(absent, f"{self.field}|absent")
+        flags = mask_true(absent, f"{self.field}|absent")
         if flags is not None:
             numbers[(numbers == 0) & flags.view(np.bool_)] = 1
         return numbers

@@ -24,14 +24,14 @@ from supportable.facts.conditions import Condition, Is, Present
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
-from supportable.fleet.engines.codes import flags_of
+from supportable.fleet.engines.codes import mask_true
 from supportable.fleet.rows import absent_column
 
 Flags = NDArray[np.bool_]
 _TYPES = {"integer": pa.int64(), "boolean": pa.bool_()}
 
 
-class Columns:
+class FactColumns:
     """The columns of the deployments of a batch, or of their nodes. Methods change `columns` in place, and then set `changed`."""
 
     def __init__(self, columns: dict[str, Any], rows: int) -> None:
@@ -44,7 +44,7 @@ class Columns:
         return field in self.columns or absent_column(field) in self.columns
 
     def absent(self, field: str) -> Flags:
-        flags = flags_of(self.columns.get(absent_column(field)), absent_column(field))
+        flags = mask_true(self.columns.get(absent_column(field)), absent_column(field))
         return np.zeros(self.rows, np.bool_) if flags is None else flags.view(np.bool_) & ~self.known(field)
 
     def known(self, field: str) -> Flags:
@@ -139,16 +139,16 @@ class Columns:
             del self._test_results[key]
 
 
-class Rows(NamedTuple):
+class FactBatch(NamedTuple):
     """The columns of the deployments (`whole`) and of their nodes, if any. The nodes of row N lie between the offsets N and N + 1."""
 
-    whole: Columns
-    nodes: Columns | None
+    deployments: FactColumns
+    nodes: FactColumns | None
     offsets: NDArray[np.int64]
 
-    def of(self, field: str) -> Columns | None:
+    def of(self, field: str) -> FactColumns | None:
         """Return the columns among which a field belongs."""
-        return self.nodes if FIELDS[field].listing else self.whole
+        return self.nodes if FIELDS[field].listing else self.deployments
 
     def some(self, field: str, test: Condition) -> Flags:
         """Return a mask of the rows in which a condition on one field holds, for the deployment or for at least one node."""
@@ -162,7 +162,7 @@ class Rows(NamedTuple):
 
     def any_of(self, masks: Iterable[Flags]) -> Flags:
         """Return a mask of the rows that are in at least one of these masks."""
-        return reduce(np.logical_or, masks, np.zeros(self.whole.rows, np.bool_))
+        return reduce(np.logical_or, masks, np.zeros(self.deployments.rows, np.bool_))
 
     def spread(self, field: str, by_row: NDArray[Any]) -> NDArray[Any]:
         """Repeat each row's entry for each of its nodes, if the field is one of nodes. Otherwise return the entries as they are."""
@@ -172,9 +172,9 @@ class Rows(NamedTuple):
         """Return for how many nodes of each row a condition holds; 0 or 1 for a field of the deployment."""
         columns = self.of(field)
         if columns is None:
-            return np.zeros(self.whole.rows, np.int64)
+            return np.zeros(self.deployments.rows, np.int64)
         matches = columns.test(field, test).astype(np.int64)
-        if columns is self.whole:
+        if columns is self.deployments:
             return matches
         sums = np.concatenate([[0], np.cumsum(matches)])
         counts: NDArray[np.int64] = sums[self.offsets[1:]] - sums[self.offsets[:-1]]

@@ -23,9 +23,9 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import placeholder_name
 from supportable.fleet.answered import KEYS_MAX
 from supportable.fleet.configurations import FactCodes
-from supportable.fleet.engines.codes import Identities, flags_of
+from supportable.fleet.engines.codes import ValueNumberer, mask_true
 from supportable.fleet.engines.patterns import renumber_within_rows
-from supportable.fleet.engines.run_tables import items_of
+from supportable.fleet.engines.run_tables import unpack_items
 from supportable.fleet.plan_schedule import NAMED_MAX
 from supportable.fleet.rows import DOUBTS, KEY, LABEL_SUFFIX, absent_column, doubted_deployment
 
@@ -51,7 +51,7 @@ class _OrderedListing(NamedTuple):
     names: list[str | None]
 
 
-class Configurations:
+class ConfigurationCollector:
     """Collects the configurations of a fleet, numbered in order of first appearance."""
 
     def __init__(self, fact_codes: FactCodes) -> None:
@@ -122,7 +122,7 @@ class Configurations:
         listings = dict(deployment.listings)
         for name, order in places.items():
             if name in listings:
-                listings[name] = in_order(deployment.listing(name), name, order.tolist())
+                listings[name] = reorder_items(deployment.listing(name), name, order.tolist())
         self.deployments.append(deployment._replace(listings=listings))
 
     def _replace_shared_value(self, field: str, items: Iterable[dict[str, Any]]) -> None:
@@ -149,14 +149,14 @@ class Configurations:
             table = np.array(value_codes or [0], np.uint32)
             codes = table[np.asarray(encoded.indices.fill_null(0))]
             codes[np.asarray(encoded.indices.is_null())] = 0
-        flags = flags_of(columns.get(absent_column(field)), absent_column(field))
+        flags = mask_true(columns.get(absent_column(field)), absent_column(field))
         if flags is not None:
             codes[(codes == 0) & flags.view(np.bool_)] = self.fact_codes.code(field, ABSENT)
         return codes
 
     def _order_listing(self, columns: Mapping[str, Any], listing: str, rows: int) -> _OrderedListing:
         """Return the items of a listing for all rows, sorted within each row by their codes."""
-        items = items_of(columns, rows, listing)
+        items = unpack_items(columns, rows, listing)
         total = int(items.counts.sum())
         codes = self._encode_fields(items.columns, self.items[listing], total)
         numbers = np.array([self._item_numbers.setdefault(code.tobytes(), len(self._item_numbers)) for code in codes], np.uint32)
@@ -164,7 +164,7 @@ class Configurations:
         signatures = [numbers[order]]
         for field in self.renamed[listing]:
             array = items.columns.get(field, pa.nulls(total))
-            value_ids = Identities(field).numbers(array, items.columns.get(absent_column(field)))
+            value_ids = ValueNumberer(field).numbers(array, items.columns.get(absent_column(field)))
             signatures.append(renumber_within_rows(value_ids[order], items.counts))
         stacked = np.ascontiguousarray(np.stack(signatures, axis=1).astype(np.uint32))
         starts = np.concatenate(([0], np.cumsum(items.counts))).astype(np.int64)
@@ -184,7 +184,7 @@ def _fields_of(listing: str | None, fields: Iterable[str]) -> tuple[str, ...]:
     return tuple(name for name in fields if FIELDS[name].listing == listing)
 
 
-def in_order(listing: Listing, name: str, order: list[int]) -> Listing:
+def reorder_items(listing: Listing, name: str, order: list[int]) -> Listing:
     """Reorder the items of a listing and name them by position, so that no message mentions a particular node."""
     return listing._replace(
         items=tuple(

@@ -13,7 +13,7 @@ import pyarrow.compute as pc
 
 from supportable.facts.contracts import CONTRACTS, UNTIL
 from supportable.facts.dates import NO_DATE
-from supportable.fleet.engines.run_tables import items_of
+from supportable.fleet.engines.run_tables import unpack_items
 
 
 def drop_expired_contracts(batch: Any, as_of: str) -> Any:
@@ -21,7 +21,7 @@ def drop_expired_contracts(batch: Any, as_of: str) -> Any:
     if as_of == NO_DATE or CONTRACTS not in batch.schema.names:
         return batch
     lists = batch.column(CONTRACTS)
-    items = items_of({CONTRACTS: lists}, batch.num_rows, CONTRACTS)
+    items = unpack_items({CONTRACTS: lists}, batch.num_rows, CONTRACTS)
     if UNTIL not in items.columns:
         return batch
     is_active = pc.greater_equal(items.columns[UNTIL].cast(pa.string()), as_of).fill_null(True)

@@ -1,7 +1,7 @@
 """Turn the counts of an `IssuerJudge`, which judges a fleet by one vendor's rules, into a table and back.
 
-Each Spark partition sends such a table (`counts_of`). Rows that are equal in the `MERGE_KEY` columns can be merged in any order, by summing
-`count` and keeping the example with the least key. `take_counts` loads the result into a judge as if it had evaluated the whole fleet.
+Each Spark partition sends such a table (`counts_to_table`). Rows that are equal in the `MERGE_KEY` columns can be merged in any order, by summing
+`count` and keeping the example with the least key. `load_counts` loads the result into a judge as if it had evaluated the whole fleet.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from supportable.fleet.engines.issuers import IssuerCounts, IssuerJudge
 from supportable.fleet.engines.patterns import Pattern
 from supportable.fleet.rows import KEY
 
-COUNTS = pa.schema(
+COUNTS_SCHEMA = pa.schema(
     [
         ("issuer", pa.string()), ("what", pa.string()), ("name", pa.string()), ("value", pa.string()), ("state", pa.int32()),
         ("pattern", pa.binary()), ("open", pa.binary()), ("count", pa.int64()), ("example", pa.string()), ("key", pa.string()),
@@ -35,9 +35,9 @@ COUNTS = pa.schema(
 MERGE_KEY = ("issuer", "what", "name", "value", "state", "pattern", "open")
 
 
-def counts_of(judge: IssuerJudge) -> Any:
+def counts_to_table(judge: IssuerJudge) -> Any:
     """Return a judge's current counts."""
-    return pa.Table.from_pylist([{"issuer": judge.issuer, **row} for row in _rows(judge)], schema=COUNTS)
+    return pa.Table.from_pylist([{"issuer": judge.issuer, **row} for row in _rows(judge)], schema=COUNTS_SCHEMA)
 
 
 def _rows(judge: IssuerJudge) -> Iterator[dict[str, Any]]:
@@ -48,7 +48,7 @@ def _rows(judge: IssuerJudge) -> Iterator[dict[str, Any]]:
     for name, values in counts.groups.items():
         for value, states in values.items():
             yield from ({"what": "group", "name": name, "value": value, "state": state, "count": states[state]} for state in states)
-    for pattern in judge.undecided.noted():
+    for pattern in judge.undecided.list_patterns():
         example, key = json.dumps(_without_unknowns(pattern.example)), pattern.example[KEY]
         yield {"what": "pattern", "pattern": pattern.pattern, "open": pattern.open, "count": pattern.rows, "example": example, "key": key}
 
@@ -62,7 +62,7 @@ def _without_unknowns(row: Mapping[str, Any]) -> dict[str, Any]:
     return known
 
 
-def take_counts(judge: IssuerJudge, counts: Any, schema: Any, search: bool = True) -> IssuerCounts:
+def load_counts(judge: IssuerJudge, counts: Any, schema: Any, search: bool = True) -> IssuerCounts:
     """Return the counts for a judge's issuer, and load the undecided patterns into the judge, which must be unused.
 
     `schema` is the fleet's schema. `search` also counts the undecided rows that each single field would decide.
@@ -82,12 +82,12 @@ def take_counts(judge: IssuerJudge, counts: Any, schema: Any, search: bool = Tru
             case outcome:
                 counters[outcome][row["name"]] += row["count"]
     judge.undecided.add(sorted(patterns, key=lambda pattern: (-pattern.rows, pattern.pattern)), schema)
-    single_fields = judge.undecided.alone() if search else None
+    single_fields = judge.undecided.count_deciding_fields() if search else None
     return IssuerCounts(
         states=counters["state"],
         failed=counters["failed"],
         unknown=counters["unknown"],
-        alone=Counter() if single_fields is None else single_fields.fields,
+        deciding_alone=Counter() if single_fields is None else single_fields.fields,
         searched=0 if single_fields is None else single_fields.rows,
         groups=groups,
     )

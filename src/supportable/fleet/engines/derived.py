@@ -36,8 +36,8 @@ from supportable.facts.field_names import NODE_LEVEL_FIELDS, NODES, ROLLING_UPGR
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, UNSPECIFIC_UPGRADES, list_differing_layers, value_for_layers
 from supportable.facts.scopes import fits
 from supportable.facts.topic_fields import topic_definitions
-from supportable.fleet.engines.codes import flags_of
-from supportable.fleet.engines.columns import Columns, Rows, as_array, as_flags
+from supportable.fleet.engines.codes import mask_true
+from supportable.fleet.engines.columns import FactBatch, FactColumns, as_array, as_flags
 from supportable.fleet.engines.topics import add_fields_of_topics, mark_unused
 from supportable.fleet.rows import absent_column, complete_column, topics_among
 
@@ -59,7 +59,7 @@ def input_columns() -> set[str]:
 
 def with_derived(batch: Any, topics: Iterable[str] = ()) -> Any:
     """Add derived facts to a batch. Mark its topics, and these further ones, as not used where they are neither stated nor derived."""
-    whole = Columns({name: batch.column(name) for name in batch.schema.names}, batch.num_rows)
+    whole = FactColumns({name: batch.column(name) for name in batch.schema.names}, batch.num_rows)
     rows = _with_nodes(whole)
     add_fields_of_topics(rows)
     if rows.nodes is not None:
@@ -73,19 +73,19 @@ def with_derived(batch: Any, topics: Iterable[str] = ()) -> Any:
     return _rebuild_batch(batch, rows)
 
 
-def _with_nodes(whole: Columns) -> Rows:
+def _with_nodes(whole: FactColumns) -> FactBatch:
     """Return the columns of the deployments together with those of their nodes, which are unpacked from the list column."""
     node_lists = whole.columns.get(NODES)
     if node_lists is None or pa.types.is_null(node_lists.type):
-        return Rows(whole, None, np.zeros(whole.rows + 1, np.int64))
+        return FactBatch(whole, None, np.zeros(whole.rows + 1, np.int64))
     node_counts = node_lists.value_lengths().fill_null(0).to_numpy(zero_copy_only=False)
     offsets = np.concatenate([[0], np.cumsum(node_counts)])
     structs = node_lists.flatten()
     names = [member.name for member in structs.type]
-    return Rows(whole, Columns(dict(zip(names, structs.flatten(), strict=True)), len(structs)), offsets)
+    return FactBatch(whole, FactColumns(dict(zip(names, structs.flatten(), strict=True)), len(structs)), offsets)
 
 
-def _rebuild_batch(batch: Any, rows: Rows) -> Any:
+def _rebuild_batch(batch: Any, rows: FactBatch) -> Any:
     """Return a batch with the columns of `rows`, or the original one if none has changed."""
     whole, nodes, offsets = rows
     if nodes is not None and nodes.changed:
@@ -97,7 +97,7 @@ def _rebuild_batch(batch: Any, rows: Rows) -> Any:
     return pa.RecordBatch.from_arrays([as_array(column) for column in whole.columns.values()], names=list(whole.columns))
 
 
-def _dispute_clashes(nodes: Columns) -> None:
+def _dispute_clashes(nodes: FactColumns) -> None:
     """Make facts unknown that contradict each other, such as "not virtual" and a hypervisor, unless the node is a hypervisor's host."""
     for clash, other in CLASHES:
         if nodes.has(clash.field) and nodes.has(other.field):
@@ -105,7 +105,7 @@ def _dispute_clashes(nodes: Columns) -> None:
             nodes.dispute((clash.field, other.field), both & ~nodes.test(IS_HOST.field, IS_HOST))
 
 
-def _apply_rules(rows: Rows) -> None:
+def _apply_rules(rows: FactBatch) -> None:
     tested_fields = {field for rule in derivation_rules() for field, _ in rule.when}
     present_fields = set()
     for field in tested_fields:
@@ -115,12 +115,12 @@ def _apply_rules(rows: Rows) -> None:
     to_fixed_point(lambda rule: _apply_rule(rule, rows), present_fields)
 
 
-def _name_upgraded_layers(rows: Rows) -> None:
+def _name_upgraded_layers(rows: FactBatch) -> None:
     """Where a row states a rolling upgrade but not of what, name the layer in which its nodes differ, such as the operating system."""
-    if ROLLING_UPGRADE not in rows.whole.columns:
+    if ROLLING_UPGRADE not in rows.deployments.columns:
         return
-    names_no_layer = rows.whole.test(ROLLING_UPGRADE, Is(ROLLING_UPGRADE, UNSPECIFIC_UPGRADES))
-    deployment_values = rows.whole.list_values(NODE_LEVEL_FIELDS, names_no_layer)
+    names_no_layer = rows.deployments.test(ROLLING_UPGRADE, Is(ROLLING_UPGRADE, UNSPECIFIC_UPGRADES))
+    deployment_values = rows.deployments.list_values(NODE_LEVEL_FIELDS, names_no_layer)
     node_values = iter(rows.nodes.list_values(_UPGRADED, rows.spread(NODE_BUILD, names_no_layer)) if rows.nodes else ())
     node_counts = np.diff(rows.offsets)[names_no_layer]
     # One list for each row that names no layer. `node_values` has the nodes of these rows end to end, and each row takes its own.
@@ -133,34 +133,34 @@ def _name_upgraded_layers(rows: Rows) -> None:
         )
         for row in np.flatnonzero(matching_rows[names_no_layer]):
             layers[row].append(rule.value)
-    rows.whole.replace(ROLLING_UPGRADE, list(map(value_for_layers, layers)), names_no_layer)
+    rows.deployments.replace(ROLLING_UPGRADE, list(map(value_for_layers, layers)), names_no_layer)
 
 
-def _add_agreed_levels(rows: Rows) -> bool:
+def _add_agreed_levels(rows: FactBatch) -> bool:
     """Give each row with a complete list of nodes the application's release and updates that all its nodes name.
 
     The release comes first. Where the nodes do not all agree on a field that one of them states, the later fields are not taken over.
 
     Two nodes with SQL Server 2019 and cumulative update 5 give the row both facts. If one has 2017 instead, it gets neither.
     """
-    complete = flags_of(rows.whole.columns.get(complete_column(NODES)), complete_column(NODES))
+    complete = mask_true(rows.deployments.columns.get(complete_column(NODES)), complete_column(NODES))
     if rows.nodes is None or complete is None:
         return False
     has_added, agree_so_far = False, complete.view(np.bool_)
     for field, node_field in NODE_LEVEL_FIELDS.items():
         column = rows.nodes.columns.get(node_field)
-        if column is None or (column.null_count == len(column) and field in rows.whole.columns):
+        if column is None or (column.null_count == len(column) and field in rows.deployments.columns):
             continue
-        agreed_values = pa.nulls(rows.whole.rows, pa.string() if field == WORKLOAD_RELEASE else pa.int64())
+        agreed_values = pa.nulls(rows.deployments.rows, pa.string() if field == WORKLOAD_RELEASE else pa.int64())
         for value in column.unique().drop_null().to_pylist():
             agreed_values = pc.if_else(pa.array(rows.every(node_field, Is(node_field, (value,)))), value, agreed_values)
         nodes_agree = as_flags(agreed_values.is_valid())
-        has_added |= rows.whole.add(field, agreed_values, agree_so_far & nodes_agree)
+        has_added |= rows.deployments.add(field, agreed_values, agree_so_far & nodes_agree)
         agree_so_far = agree_so_far & (nodes_agree | ~rows.some(node_field, Present(node_field)))
     return has_added
 
 
-def _apply_rule(rule: DerivationRule, rows: Rows) -> bool:
+def _apply_rule(rule: DerivationRule, rows: FactBatch) -> bool:
     """Apply a rule to all rows that meet its conditions."""
     target = rows.of(rule.field)
     if target is None:
@@ -181,36 +181,36 @@ def _apply_rule(rule: DerivationRule, rows: Rows) -> bool:
         return _add_quotient(rule, rule.quotient, rows, selected)
     value = rule.value
     if rule.value_of is not None:
-        copied = rows.whole.columns.get(rule.value_of, pa.nulls(rows.whole.rows))
-        value = as_array(copied).take(rows.spread(rule.field, np.arange(rows.whole.rows)))
+        copied = rows.deployments.columns.get(rule.value_of, pa.nulls(rows.deployments.rows))
+        value = as_array(copied).take(rows.spread(rule.field, np.arange(rows.deployments.rows)))
     return target.add(rule.field, value, selected)
 
 
-def _add_name_length(rule: DerivationRule, name_length: NameLength, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_name_length(rule: DerivationRule, name_length: NameLength, rows: FactBatch, selected_rows: NDArray[np.bool_]) -> bool:
     """Give each selected row the length of the name in `name_length.field`, if that is above the rule's limit."""
     # The column must exist even if no row gets a value.
-    has_added = rows.whole.add(rule.field, 0, np.zeros_like(selected_rows))
+    has_added = rows.deployments.add(rule.field, 0, np.zeros_like(selected_rows))
     if not selected_rows.any():
         return has_added
-    names = rows.whole.columns[name_length.field].filter(pa.array(selected_rows)).to_pylist()
+    names = rows.deployments.columns[name_length.field].filter(pa.array(selected_rows)).to_pylist()
     lengths = np.zeros(len(selected_rows), np.int64)
     lengths[selected_rows] = [name_length.of(name) or 0 for name in names]
     for length in np.unique(lengths[lengths > 0]):
-        has_added |= rows.whole.add(rule.field, int(length), lengths == length)
+        has_added |= rows.deployments.add(rule.field, int(length), lengths == length)
     return has_added
 
 
-def _add_quotient(rule: DerivationRule, fields: Quotient, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_quotient(rule: DerivationRule, fields: Quotient, rows: FactBatch, selected_rows: NDArray[np.bool_]) -> bool:
     """Give each selected row the quotient of its two numbers, if they have one."""
-    unknown = pa.nulls(rows.whole.rows, pa.int64())
+    unknown = pa.nulls(rows.deployments.rows, pa.int64())
     mask = pa.array(selected_rows)
-    dividends, divisors = (rows.whole.columns.get(field, unknown).filter(mask).cast("int64").to_pylist() for field in fields)
+    dividends, divisors = (rows.deployments.columns.get(field, unknown).filter(mask).cast("int64").to_pylist() for field in fields)
     quotients = pa.array(map(fields.of, dividends, divisors), pa.int64())
     column = pc.replace_with_mask(unknown, mask, quotients)
-    return rows.whole.add(rule.field, column, as_flags(column.is_valid()))
+    return rows.deployments.add(rule.field, column, as_flags(column.is_valid()))
 
 
-def _add_value_of_build(rule: DerivationRule, lookup: BuildLookup, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_value_of_build(rule: DerivationRule, lookup: BuildLookup, rows: FactBatch, selected_rows: NDArray[np.bool_]) -> bool:
     """Give each selected row the value, such as the service pack, that a table of builds has for the row's oldest build.
 
     Builds are visited oldest first, and a row is settled by the first that it has. A node's build does not count if the application's
@@ -219,14 +219,14 @@ def _add_value_of_build(rule: DerivationRule, lookup: BuildLookup, rows: Rows, s
     Nodes with the builds 15.0.4043.16 (cumulative update 5) and 15.0.4073.23 of SQL Server give the row the update 5.
     """
     # The column must exist even if no row gets a value.
-    has_added = rows.whole.add(rule.field, True if rule.field == PREVIEW else 0, np.zeros_like(selected_rows))
+    has_added = rows.deployments.add(rule.field, True if rule.field == PREVIEW else 0, np.zeros_like(selected_rows))
     build_columns = rows.of(lookup.field)
     if build_columns is None or not selected_rows.any():
         return has_added
     _, in_range = rule.when[-1]
     distinct_builds = build_columns.columns[lookup.field].unique().drop_null().to_pylist()
     builds = sorted((build for build in distinct_builds if fits(in_range, {lookup.field: build})), key=build_numbers)
-    versions = rows.whole.columns.get(VERSION, pa.nulls(0)).unique().drop_null().to_pylist() if lookup.field == NODE_BUILD else []
+    versions = rows.deployments.columns.get(VERSION, pa.nulls(0)).unique().drop_null().to_pylist() if lookup.field == NODE_BUILD else []
 
     def value_and_older_versions(build: str) -> tuple[int | None, tuple[str, ...]]:
         return lookup.value(rule.field, build), tuple(version for version in versions if lookup.gives_way(build, version))
@@ -237,7 +237,7 @@ def _add_value_of_build(rule: DerivationRule, lookup: BuildLookup, rows: Rows, s
         if older_versions:
             selected_rows = selected_rows & ~rows.some(VERSION, Is(VERSION, older_versions))
         if value is not None:
-            has_added |= rows.whole.add(rule.field, value, selected_rows & has_build)
+            has_added |= rows.deployments.add(rule.field, value, selected_rows & has_build)
         selected_rows = selected_rows & ~has_build
     return has_added
 

@@ -62,7 +62,7 @@ class EndOfSupportCounter:
         self._keys: dict[End, list[str]] = {}
         self._groups: dict[End, Counter[str]] = {}
 
-    def rows_having(self, batch: Any) -> dict[End, Any]:
+    def rows_by_end(self, batch: Any) -> dict[End, Any]:
         """Return the past and upcoming ends of support in a batch, each with the indices of the affected rows.
 
         Releases are taken from three places:
@@ -100,7 +100,7 @@ class EndOfSupportCounter:
     def take(self, batch: Any) -> None:
 
         label = next((name for name in batch.schema.names if name.endswith(LABEL_SUFFIX)), None)
-        for end_date, rows in self.rows_having(batch).items():
+        for end_date, rows in self.rows_by_end(batch).items():
             self._counts[end_date] += len(rows)
             keys = self._keys.setdefault(end_date, [])
             keys += batch.column(KEY).take(rows[: ROWS_MAX - len(keys)]).to_pylist()
@@ -110,7 +110,7 @@ class EndOfSupportCounter:
                     {group["values"]: group["counts"] for group in groups if group["values"]}
                 )
 
-    def losses(self, answers: Iterable[tuple[Answer, DeploymentGroup]], until: str | None = None) -> tuple[EndOfSupport, ...]:
+    def list_coming_ends(self, answers: Iterable[tuple[Answer, DeploymentGroup]], until: str | None = None) -> tuple[EndOfSupport, ...]:
         """Return the upcoming ends of support, earliest first, optionally up to a date.
 
         A release on its own does not show two kinds of end, so they are taken from the deployments' answers: the last day of extended
@@ -133,7 +133,7 @@ class EndOfSupportCounter:
             losses = [loss for loss in losses if loss.day <= until]
         return tuple(sorted(losses))
 
-    def ended(self) -> tuple[ProblemCount, ...]:
+    def list_past_ends(self) -> tuple[ProblemCount, ...]:
         """Return the life cycles that have ended, worst and most frequent first."""
         problem_counts = [
             ProblemCount(

@@ -1,6 +1,6 @@
 """Fill in one unknown field for many rows, to test whether knowing it would decide their level of support (`patterns.py`).
 
-`Rows.filled(rows, "nodes.virtual", True)` returns those rows as they would be if each node that does not say so were virtual. Known values
+`FillableRows.filled(rows, "nodes.virtual", True)` returns those rows as they would be if each node that does not say so were virtual. Known values
 stay. A *listing* is a list in a row, such as `nodes`, and an *item* is one member.
 
 A listing without known items gets one unknown item, as in `verdict/judge.py`, because knowing the items is useless without knowing their
@@ -19,8 +19,8 @@ from numpy.typing import NDArray
 
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.fleet.engines.codes import flags_of
-from supportable.fleet.engines.run_tables import items_of
+from supportable.fleet.engines.codes import mask_true
+from supportable.fleet.engines.run_tables import unpack_items
 from supportable.fleet.rows import KEY, absent_column, complete_column
 
 _TYPES = {"integer": pa.int64(), "boolean": pa.bool_()}
@@ -30,7 +30,7 @@ class _Listing:
     """One listing of all rows: the `columns` of all its `items`, and for each row the item count and whether the list is complete."""
 
     def __init__(self, columns: dict[str, Any], rows: int, name: str) -> None:
-        listing_items = items_of(columns, rows, name)
+        listing_items = unpack_items(columns, rows, name)
         total = int(listing_items.counts.sum())
         empty = (listing_items.counts == 0) & (listing_items.complete == 0)
         # A list without items that is not known to be complete gets one placeholder item, whose values are all NULL.
@@ -46,7 +46,7 @@ class _Listing:
         self.counts, self.complete, self.items = counts, listing_items.complete.astype(bool), len(old_indices)
 
 
-class Rows:
+class FillableRows:
     """A table in the normal form, ready to be filled in."""
 
     def __init__(self, table: Any, listings: Sequence[str], fields: Sequence[str]) -> None:
@@ -109,7 +109,7 @@ class Rows:
 def _is_unknown(columns: dict[str, Any], field: str, count: int) -> NDArray[np.bool_]:
     array = columns.get(field)
     is_null = np.ones(count, bool) if array is None else np.asarray(array.is_null().to_numpy(zero_copy_only=False))
-    absent = flags_of(columns.get(absent_column(field)), absent_column(field))
+    absent = mask_true(columns.get(absent_column(field)), absent_column(field))
     return is_null if absent is None else is_null & (absent == 0)
 
 
@@ -117,7 +117,7 @@ def _fill(columns: dict[str, Any], field: str, value: Value | Absence, count: in
     """Set a field wherever it is unknown, by replacing its column in `columns`."""
     unknown = _is_unknown(columns, field, count)
     if value is ABSENT:
-        absent = flags_of(columns.get(absent_column(field)), absent_column(field))
+        absent = mask_true(columns.get(absent_column(field)), absent_column(field))
         columns[absent_column(field)] = pa.array(unknown if absent is None else unknown | (absent == 1))
         return
     kind = _TYPES.get(FIELDS[field].kind, pa.string())

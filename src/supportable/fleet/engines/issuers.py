@@ -8,7 +8,7 @@ unknown ones that would settle that. They are searched only after the last batch
 2. `undecided.search`, which finds the deciding facts of the most frequent patterns of undecided rows;
 3. `with_deciding_facts` for each result of step 1.
 
-An engine is any function from a batch to `Masks`; all later steps are shared by all engines.
+An engine is any function from a batch to `ClauseMasks`; all later steps are shared by all engines.
 """
 
 from __future__ import annotations
@@ -25,21 +25,21 @@ from supportable.fleet.engines.patterns import DECIDED, NOT_STORED, DecidingFact
 from supportable.fleet.engines.snapshots import (
     STATES,
     MomentTables,
-    Patterns,
+    RowCounter,
     compile_moments,
     level_range_at,
+    list_clause_ids,
     mask_columns,
     masks_from,
-    named_clauses,
     states_of,
 )
-from supportable.fleet.engines.tables import Masks, TableRunner
+from supportable.fleet.engines.tables import ClauseMasks, TableRunner
 from supportable.fleet.rows import KEY
 from supportable.fleet.snapshots import join
 from supportable.policy.engine.compile import Compiled
 
 _TEXT, _TEXTS = pa.string(), pa.list_(pa.string())
-ROWS = pa.schema(
+LEVELS_SCHEMA = pa.schema(
     [
         (KEY, _TEXT), ("issuer", _TEXT), ("applies", _TEXT), ("level", _TEXT), ("worst", _TEXT), ("best", _TEXT),
         ("failed", _TEXTS), ("unknown", _TEXTS), ("deciding", _TEXTS),
@@ -48,11 +48,11 @@ ROWS = pa.schema(
 """The columns of the result table; see `docs/fleets/reports.md`."""
 _LEVEL_WORDS = pa.array(["unsupported", "limited", "full"], _TEXT)
 _COUNTED_MASKS = ("surely", "failed", "unknown", "harmless")
-Engine = Callable[[Any], Masks]
+Engine = Callable[[Any], ClauseMasks]
 EngineMaker = Callable[[MomentTables], Engine]
 
 
-def by_tables(moment_tables: MomentTables) -> Engine:
+def make_table_engine(moment_tables: MomentTables) -> Engine:
     """Return the engine of class codes and lookup tables."""
     return TableRunner(moment_tables.tables).masks
 
@@ -63,7 +63,7 @@ class IssuerCounts(NamedTuple):
     states: Mapping[int, int]
     failed: Counter[str]
     unknown: Counter[str]
-    alone: Counter[str]
+    deciding_alone: Counter[str]
     """For each field, the undecided rows that knowing only this field would decide."""
     searched: int
     """The undecided rows that were examined for `alone`."""
@@ -79,7 +79,7 @@ class IssuerJudge:
         issuer: str,
         packs: Sequence[Compiled],
         groups: Sequence[str] = (),
-        engine: EngineMaker = by_tables,
+        engine: EngineMaker = make_table_engine,
         moment_tables: MomentTables | None = None,
         searching: bool = True,
     ) -> None:
@@ -94,8 +94,8 @@ class IssuerJudge:
         self.engine = engine(self.moment_tables)
         self.undecided = UndecidedPatterns(packs, self.moment_tables, engine)
         self.groups = tuple(groups)
-        self.masks = Patterns([f"{name}|{word}" for name in _COUNTED_MASKS for word in range(self.moment_tables.tables.words)])
-        self.levels = {name: Patterns(["group", "state"]) for name in groups}
+        self.masks = RowCounter([f"{name}|{word}" for name in _COUNTED_MASKS for word in range(self.moment_tables.tables.words)])
+        self.levels = {name: RowCounter(["group", "state"]) for name in groups}
 
     def judge_batch(self, batch: Any, rows_wanted: bool = True, counts_wanted: bool = True) -> Any:
         """Judge one batch; return its rows for `with_deciding_facts`, or `None` where only the counts are wanted."""
@@ -125,8 +125,8 @@ class IssuerJudge:
                 "level": name_levels(decided),
                 "worst": name_levels(np.where(levels.covered, levels.worst, -1)),
                 "best": name_levels(np.where(levels.covered, levels.best, -1)),
-                "failed": named_clauses(self.moment_tables, moment, masks.failed),
-                "unknown": named_clauses(self.moment_tables, moment, masks.unknown),
+                "failed": list_clause_ids(self.moment_tables, moment, masks.failed),
+                "unknown": list_clause_ids(self.moment_tables, moment, masks.unknown),
                 "pattern": patterns,
                 **(self._item_name_columns(batch, patterns >= 0) if self.searching else {}),
             }
@@ -154,13 +154,13 @@ class IssuerJudge:
             names_by_listing = {name: rows.column(f"names|{name}")[row_index].as_py() or [] for name in self.undecided.listings}
             places[row_index] = len(deciding)
             deciding.append(describe_deciding_facts(decided_by[int(numbers[row_index])], names_by_listing))
-        kept = rows.select([name for name in ROWS.names if name != "deciding"])
-        return kept.append_column(ROWS.field("deciding"), pa.array(deciding, _TEXTS).take(places)).cast(ROWS)
+        kept = rows.select([name for name in LEVELS_SCHEMA.names if name != "deciding"])
+        return kept.append_column(LEVELS_SCHEMA.field("deciding"), pa.array(deciding, _TEXTS).take(places)).cast(LEVELS_SCHEMA)
 
     def final_counts(self) -> IssuerCounts:
         """Return the counts so far, with the fields that would decide rows alone."""
-        single_fields = self.undecided.alone()
-        return self.partial_counts()._replace(alone=single_fields.fields, searched=single_fields.rows)
+        single_fields = self.undecided.count_deciding_fields()
+        return self.partial_counts()._replace(deciding_alone=single_fields.fields, searched=single_fields.rows)
 
     def partial_counts(self) -> IssuerCounts:
         """Return the counts so far without the deciding facts. These counts can be summed over partitions."""
@@ -176,7 +176,7 @@ class IssuerJudge:
             for counter, words in ((failed, masks.failed), (unknown, masks.unknown)):
                 counter.update(clause_counts(self.moment_tables, words, counts))
         groups = {name: _by_group(level.table()) for name, level in self.levels.items()}
-        return IssuerCounts(states=states, failed=failed, unknown=unknown, alone=Counter(), searched=0, groups=groups)
+        return IssuerCounts(states=states, failed=failed, unknown=unknown, deciding_alone=Counter(), searched=0, groups=groups)
 
 
 def clause_counts(moment_tables: MomentTables, mask: NDArray[np.uint64], counts: NDArray[np.int64]) -> dict[str, int]:

@@ -15,8 +15,8 @@ from typing import Any
 import numpy as np
 import pyarrow as pa
 
-from supportable.fleet.engines.configurations import Configurations
-from supportable.fleet.engines.issuers import by_tables, name_levels
+from supportable.fleet.engines.configurations import ConfigurationCollector
+from supportable.fleet.engines.issuers import make_table_engine, name_levels
 from supportable.fleet.engines.snapshots import compile_moments, level_range_at
 from supportable.fleet.plan_results import TARGET_STATUSES
 from supportable.fleet.rows import KEY
@@ -25,7 +25,7 @@ from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled
 
 _TEXT, _TEXTS = pa.string(), pa.list_(pa.string())
-ROWS = pa.schema(
+PLAN_SCHEMA = pa.schema(
     [
         (KEY, _TEXT), ("level", _TEXT), ("worst", _TEXT), ("best", _TEXT), ("standing", _TEXT), ("configuration", pa.int64()),
         ("cost", pa.int64()), ("proven", pa.bool_()), ("changes", _TEXTS), ("status", _TEXT), ("due", _TEXT), ("steps", _TEXTS),
@@ -43,9 +43,9 @@ class TargetLevelJudge:
     def __init__(self, issuers: Mapping[str, Sequence[Compiled]], level: Level, named: Sequence[str]) -> None:
         self.level, self.named = level, tuple(named)
         self.issuer_tables = {issuer: compile_moments(join(issuer, [[pack.pack for pack in packs]])) for issuer, packs in issuers.items()}
-        self.engines = {issuer: by_tables(moment_tables) for issuer, moment_tables in self.issuer_tables.items()}
+        self.engines = {issuer: make_table_engine(moment_tables) for issuer, moment_tables in self.issuer_tables.items()}
 
-    def rows(self, batch: Any, configurations: Configurations, *, observed: Any) -> Any:
+    def rows(self, batch: Any, configurations: ConfigurationCollector, *, observed: Any) -> Any:
         """Return one result per row. Every covered row gets a configuration, because its current level may expire.
 
         `observed` is the batch without derived facts, which follow from the other facts and are not changed by a plan directly.

@@ -3,14 +3,14 @@
 A condition is false (0), unknown (1) or true (2). So "and" is the minimum, "or" the maximum, and "not" is 2 minus the truth.
 
 An *input* is an array with a small number, a *code*, for each row. The usual input is the class of a field's value (`codes.py`): if the
-only test is "service pack at least 2", the codes 0, 1 and 2 mean unknown, below 2, and 2 or more. Each input is computed by a `Step`
+only test is "service pack at least 2", the codes 0, 1 and 2 mean unknown, below 2, and 2 or more. Each input is computed by a `LookupStep`
 (`lookup_steps.py`), and is known by that step's index. This module only plans the steps and fills the tables; `run_tables.py` runs them.
 
-`layer_of` is the entry point:
+`compile_layer` is the entry point:
 
 1. Each condition comes as a `Formula`: an "and" of parts. An "or" is stored negated, because "not any" is "all not".
 2. The inputs are divided into small groups, so that each part reads only one group. A part that does not fit becomes an input of its own
-   (`Scope.derive`), computed by one table or, if that would be too large, in several steps.
+   (`InputScope.derive`), computed by one table or, if that would be too large, in several steps.
 3. Each group gets a table. For every combination of its codes, it has two bits for each formula: "its parts in this group are not false"
    and "they are true". The bitwise "and" of a row's entries in all groups gives the truth of every formula.
 
@@ -56,16 +56,16 @@ from supportable.facts.conditions import (
 from supportable.facts.fields import FIELDS
 from supportable.fleet.engines.codes import smallest_type
 from supportable.fleet.engines.lookup_steps import (
-    AboveCodes,
+    DeploymentCodes,
     FieldCodes,
-    Group,
+    GroupTable,
+    ItemTestCodes,
     JoinCodes,
-    Layer,
+    LookupLayer,
+    LookupStep,
     OddCodes,
     SameCodes,
     SizeCodes,
-    SlotCodes,
-    Step,
     TableCodes,
 )
 from supportable.policy.engine.classes import ValueClasses
@@ -116,7 +116,7 @@ def _conjuncts(condition: Condition, wanted_truth: bool) -> Iterable[tuple[Condi
             yield condition, wanted_truth
 
 
-class Scope:
+class InputScope:
     """Collects the inputs that conditions read: those on the deployment, or on the items of a listing (`above` is then the deployment's).
 
     `slots` maps each "every" or "some" condition to its listing and to its bit in that listing's words. `counts` has the numbers with which
@@ -130,7 +130,7 @@ class Scope:
         self,
         classes: Mapping[str, ValueClasses],
         matrices: Mapping[str, Matrix],
-        above: Scope | None = None,
+        above: InputScope | None = None,
         slots: Mapping[Condition, tuple[str, int]] | None = None,
         counts: Mapping[str, tuple[int, ...]] | None = None,
     ) -> None:
@@ -139,13 +139,13 @@ class Scope:
         self.above = above
         self.slots = slots or {}
         self.counts = counts or {}
-        self.steps: list[Step] = []
+        self.steps: list[LookupStep] = []
         self.sizes: list[int] = []
-        self._index_by_step: dict[tuple[type, Step], int] = {}
+        self._index_by_step: dict[tuple[type, LookupStep], int] = {}
         self._leaves: dict[Condition, tuple[int, Truths] | None] = {}
         self._reads: dict[Condition, frozenset[int]] = {}
 
-    def _add_input(self, step: Step, size: int) -> int:
+    def _add_input(self, step: LookupStep, size: int) -> int:
         """Return the index of the input that a step computes, with `size` codes. An equal step is reused, unless it is a table."""
         next_index = len(self.steps)
         # Named tuples of different types compare equal if their values do, so the type is part of the key.
@@ -159,7 +159,7 @@ class Scope:
         """Return the input that holds the codes of a field."""
         size = self.classes[name].size
         if self.above is not None and FIELDS[name].listing is None:
-            return self._add_input(AboveCodes(self.above.field(name)), size)
+            return self._add_input(DeploymentCodes(self.above.field(name)), size)
         return self._add_input(FieldCodes(name), size)
 
     def leaf(self, condition: Condition) -> tuple[int, Truths] | None:
@@ -187,7 +187,7 @@ class Scope:
                 listing, slot = self.slots[condition]
                 # The slot of "some node is virtual" holds "every node is not virtual", so its truth is inverted.
                 truths = _IDENTITY if isinstance(condition, Every) else 2 - _IDENTITY
-                return self._add_input(SlotCodes(listing, slot), 3), truths
+                return self._add_input(ItemTestCodes(listing, slot), 3), truths
             case Always() | All() | Any() | Not() | InMatrix():
                 return None
 
@@ -383,7 +383,7 @@ def _truth_of_count(operator: str, bound: int, code: int, bounds: tuple[int, ...
     return CODE_TRUE if holds_as_listed else CODE_FALSE
 
 
-def layer_of(scope: Scope, formulas: Mapping[int, Formula], words: int) -> Layer:
+def compile_layer(scope: InputScope, formulas: Mapping[int, Formula], words: int) -> LookupLayer:
     """Return the tables of formulas by the number of their bit; `words` is how many 64-bit words hold all bits."""
     parts = list(dict.fromkeys(part for formula in formulas.values() for part, _ in formula.parts))
     # An entry takes 16 bytes for each word: 8 for "not false" and 8 for "true".
@@ -400,13 +400,13 @@ def layer_of(scope: Scope, formulas: Mapping[int, Formula], words: int) -> Layer
             by_group.setdefault(group_index, {}).setdefault(bit, []).append((part, wanted_truth))
     constant = _fill_group_table(scope, by_group.pop(None, {}), (), words)[0]
     group_tables = [
-        Group(inputs, scope.strides(inputs), _fill_group_table(scope, by_group.get(group_index, {}), inputs, words))
+        GroupTable(inputs, scope.strides(inputs), _fill_group_table(scope, by_group.get(group_index, {}), inputs, words))
         for group_index, inputs in enumerate(groups)
     ]
-    return Layer(steps=tuple(scope.steps), groups=tuple(group_tables), words=words, constant=constant)
+    return LookupLayer(steps=tuple(scope.steps), groups=tuple(group_tables), words=words, constant=constant)
 
 
-def _find_clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozenset[int]]:
+def _find_clusters(scope: InputScope, parts: list[Condition], limit: int) -> list[frozenset[int]]:
     """Return the sets of inputs that must share a group. A part that would make its set too large becomes an input.
 
     If one part reads the inputs 0 and 1, another 1 and 2, and a third only 3, the clusters are {0, 1, 2} and {3}. If 0, 1 and 2 have more
@@ -431,7 +431,7 @@ def _find_clusters(scope: Scope, parts: list[Condition], limit: int) -> list[fro
     return list(dict.fromkeys(cluster_of_input.values()))
 
 
-def _pack_groups(scope: Scope, clusters: list[frozenset[int]], limit: int) -> list[tuple[int, ...]]:
+def _pack_groups(scope: InputScope, clusters: list[frozenset[int]], limit: int) -> list[tuple[int, ...]]:
     """Pack clusters into groups within the size limit, largest first, each into the fullest group in which it fits."""
     groups: list[frozenset[int]] = []
     for cluster in sorted(clusters, key=lambda cluster: (-scope.size(cluster), sorted(cluster))):
@@ -445,7 +445,7 @@ def _pack_groups(scope: Scope, clusters: list[frozenset[int]], limit: int) -> li
 
 
 def _fill_group_table(
-    scope: Scope, by_bit: Mapping[int, list[tuple[Condition, bool]]], inputs: tuple[int, ...], words: int
+    scope: InputScope, by_bit: Mapping[int, list[tuple[Condition, bool]]], inputs: tuple[int, ...], words: int
 ) -> NDArray[np.uint64]:
     """Return the "not false" and the "true" words for every combination of the codes of `inputs`. All bits start as 1."""
     size = scope.size(inputs)

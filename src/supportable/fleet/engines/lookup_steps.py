@@ -18,7 +18,7 @@ class FieldCodes(NamedTuple):
     field: str
 
 
-class AboveCodes(NamedTuple):
+class DeploymentCodes(NamedTuple):
     """An input of the whole deployment, for each item of a listing."""
 
     input: int
@@ -46,7 +46,7 @@ class SameCodes(NamedTuple):
     field: str
 
 
-class SlotCodes(NamedTuple):
+class ItemTestCodes(NamedTuple):
     """The truth of one condition on the items of a listing, computed in the listing's own layer."""
 
     listing: str
@@ -68,10 +68,10 @@ class JoinCodes(NamedTuple):
     least: bool
 
 
-Step = FieldCodes | AboveCodes | SizeCodes | OddCodes | SameCodes | SlotCodes | TableCodes | JoinCodes
+LookupStep = FieldCodes | DeploymentCodes | SizeCodes | OddCodes | SameCodes | ItemTestCodes | TableCodes | JoinCodes
 
 
-class Group(NamedTuple):
+class GroupTable(NamedTuple):
     """A table with one row of words per combination of input codes: first the formulas that are not false, then those that are true."""
 
     inputs: tuple[int, ...]
@@ -79,14 +79,14 @@ class Group(NamedTuple):
     table: NDArray[np.uint64]
 
 
-class Layer(NamedTuple):
+class LookupLayer(NamedTuple):
     """All that evaluates the conditions on the deployment, or those on the items of one listing.
 
     `steps` compute the inputs, in order. `words` 64-bit words hold one bit for each formula.
     `constant` is like a row of a group's table, for the parts that read no input.
     """
 
-    steps: tuple[Step, ...]
-    groups: tuple[Group, ...]
+    steps: tuple[LookupStep, ...]
+    groups: tuple[GroupTable, ...]
     words: int
     constant: NDArray[np.uint64]

@@ -26,12 +26,12 @@ from supportable.facts.deployment import deployment_of
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import placeholder_name
 from supportable.fleet.engines.arrow import schema_of
-from supportable.fleet.engines.codes import Coder, Identities
-from supportable.fleet.engines.filling import Rows
+from supportable.fleet.engines.codes import ClassCoder, ValueNumberer
+from supportable.fleet.engines.filling import FillableRows
 from supportable.fleet.engines.row_codes import row_at
-from supportable.fleet.engines.run_tables import items_of
+from supportable.fleet.engines.run_tables import unpack_items
 from supportable.fleet.engines.snapshots import LevelRange, MomentTables, compile_moments, level_range_at
-from supportable.fleet.engines.tables import Masks
+from supportable.fleet.engines.tables import ClauseMasks
 from supportable.fleet.rows import absent_column, columns_read, deployment_of_row
 from supportable.fleet.snapshots import join
 from supportable.policy.engine.clauses import Pack, conditions_read, fields_read
@@ -89,7 +89,7 @@ class UndecidedPatterns:
     """
 
     def __init__(
-        self, packs: Sequence[Compiled], moment_tables: MomentTables, engine: Callable[[MomentTables], Callable[[Any], Masks]]
+        self, packs: Sequence[Compiled], moment_tables: MomentTables, engine: Callable[[MomentTables], Callable[[Any], ClauseMasks]]
     ) -> None:
         self.packs, self.moment_tables, self.engine = list(packs), moment_tables, engine
         pack = moment_tables.joined.pack
@@ -99,7 +99,7 @@ class UndecidedPatterns:
         self.caps = np.array([2 - pack.tier_rank(clause.caps or "") for clause in clauses], np.int8)
         self.fields, self.listings = columns_read([pack])
         self.columns = frozenset(schema_of([pack]).names)
-        coders = {name: Coder(classes) for name, classes in moment_tables.tables.classes.items()}
+        coders = {name: ClassCoder(classes) for name, classes in moment_tables.tables.classes.items()}
         self.whole = _coders_of(None, coders)
         self.items = {listing: _coders_of(listing, coders) for listing in self.listings}
         conditions = [condition for clause in clauses for condition in conditions_read(clause, pack.matrices)]
@@ -116,7 +116,7 @@ class UndecidedPatterns:
         """Batches that together hold one row for each pattern, in order."""
         self._inputs_by_open: dict[bytes, _Inputs] = {}
 
-    def note(self, batch: Any, masks: Masks, levels: LevelRange) -> NDArray[np.int32]:
+    def note(self, batch: Any, masks: ClauseMasks, levels: LevelRange) -> NDArray[np.int32]:
         """Count the undecided rows of a batch, and return each row's pattern number, `DECIDED` or `NOT_STORED`."""
         pattern_numbers = np.full(batch.num_rows, DECIDED, np.int32)
         undecided_rows = np.flatnonzero(levels.covered & ~levels.decided)
@@ -141,7 +141,7 @@ class UndecidedPatterns:
             self._examples.append(undecided.take(pa.array(first_of_new_patterns)))
         return pattern_numbers
 
-    def _flag_open_clauses(self, masks: Masks, levels: LevelRange, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
+    def _flag_open_clauses(self, masks: ClauseMasks, levels: LevelRange, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
         """Return, for each of these rows and each clause, whether the clause is open.
 
         If a requirement definitely applies to the row, an unknown clause is open if it could lower the row's best level. So for a row that
@@ -193,12 +193,12 @@ class UndecidedPatterns:
 
     def _item_codes(self, columns: Mapping[str, Any], listing: str, count: int) -> tuple[NDArray[np.uint32], list[int], list[bytes]]:
         """Return the codes of all items, each row's offset into them, and each row's item count and completeness."""
-        items = items_of(columns, count, listing)
+        items = unpack_items(columns, count, listing)
         total = int(items.counts.sum())
         codes = _encode_fields(items.columns, self.items[listing], total)
         for field in self._list_same_fields(listing):
             array = items.columns.get(field, pa.nulls(total))
-            identities = Identities(field).numbers(array, items.columns.get(absent_column(field)))
+            identities = ValueNumberer(field).numbers(array, items.columns.get(absent_column(field)))
             codes.append(renumber_within_rows(identities, items.counts))
         sizes = [f"{number},{complete}".encode() for number, complete in zip(items.counts.tolist(), items.complete.tolist(), strict=True)]
         return _stack_codes(codes, total), [0, *np.cumsum(items.counts).tolist()], sizes
@@ -207,7 +207,7 @@ class UndecidedPatterns:
         """Return one row of each pattern, by its number, as a table."""
         return pa.Table.from_batches(self._examples).combine_chunks()
 
-    def noted(self) -> Iterator[Pattern]:
+    def list_patterns(self) -> Iterator[Pattern]:
         """Yield the patterns in order, for passing to `add` on another instance."""
         rows = (row for part in self._examples for row in part.to_pylist())
         yield from map(Pattern, self.numbers, self.open, self.counts, rows)
@@ -223,7 +223,7 @@ class UndecidedPatterns:
         if patterns:
             self._examples.append(pa.RecordBatch.from_pylist([dict(pattern.example) for pattern in patterns], schema))
 
-    def alone(self) -> SingleDecidingFields:
+    def count_deciding_fields(self) -> SingleDecidingFields:
         """Count the rows that each field would decide by itself if it were known for every item, whatever its value.
 
         Fencing counts for a pattern only if its example is settled with each value that clauses can distinguish, such as true and false.
@@ -233,7 +233,7 @@ class UndecidedPatterns:
         rows_by_field: Counter[str] = Counter()
         if not self.counts:
             return SingleDecidingFields(rows_by_field, 0)
-        examples, rows_by_pattern = Rows(self.rows(), self.listings, self.fields), np.array(self.counts)
+        examples, rows_by_pattern = FillableRows(self.rows(), self.listings, self.fields), np.array(self.counts)
         # A cache of compiled clauses, which the searches of all patterns share.
         remainders: UndecidedCache = {}
         is_settled = self._make_settled_test(examples)
@@ -255,7 +255,7 @@ class UndecidedPatterns:
                 rows_by_field[field] += int(rows_by_pattern[candidate_patterns].sum())
         return SingleDecidingFields(rows_by_field, int(rows_by_pattern.sum()))
 
-    def _make_settled_test(self, rows: Rows) -> Callable[[Any], NDArray[np.bool_]]:
+    def _make_settled_test(self, rows: FillableRows) -> Callable[[Any], NDArray[np.bool_]]:
         """Return a test for the rows that need no further facts, as in `verdict/undecided.py`.
 
         No fact settles an ambiguous clause, such as a table that says nothing about a release. So the clauses are read both leniently and
@@ -339,12 +339,12 @@ def describe_deciding_facts(fact_refs: DecidingFacts, names_by_listing: Mapping[
     return described
 
 
-def _coders_of(listing: str | None, coders: Mapping[str, Coder]) -> dict[str, Coder]:
+def _coders_of(listing: str | None, coders: Mapping[str, ClassCoder]) -> dict[str, ClassCoder]:
     """Return the coders for the items of a listing, or for the whole deployment if it is `None`."""
     return {name: coder for name, coder in coders.items() if FIELDS[name].listing == listing}
 
 
-def _encode_fields(columns: Mapping[str, Any], coders: Mapping[str, Coder], count: int) -> list[NDArray[Any]]:
+def _encode_fields(columns: Mapping[str, Any], coders: Mapping[str, ClassCoder], count: int) -> list[NDArray[Any]]:
     return [
         coder.codes(columns[name] if name in columns else pa.nulls(count), columns.get(absent_column(name)))
         for name, coder in coders.items()

@@ -56,7 +56,7 @@ class RowDigester:
         self.columns = {column for name in (*(relevant_fields & FIELDS.keys()), *topics) for column in (name, absent_column(name))}
         self.columns |= {DOUBTS, *map(complete_column, LISTINGS)}
 
-    def marks(self, batch: Any) -> Any:
+    def digest_rows(self, batch: Any) -> Any:
 
         sums = numpy.zeros(batch.num_rows, numpy.uint64)
         for name, column in zip(batch.schema.names, batch.columns, strict=True):

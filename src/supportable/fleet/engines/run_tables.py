@@ -1,6 +1,6 @@
 """Run the lookup tables of `lookup.py` over an Arrow batch of a fleet, giving the truth of every formula (condition) for each row.
 
-A `Layer` has steps, each of which computes an array of small codes, and tables that the codes index. The result has 64-bit *words* for each
+A `LookupLayer` has steps, each of which computes an array of small codes, and tables that the codes index. The result has 64-bit *words* for each
 row: first those with a "not false" bit for each formula, then those with a "true" bit. An unknown formula has only the first.
 
 A condition on a *listing*, such as "every node is virtual", is evaluated in a layer of its own, with a row for each *item* (node). The
@@ -19,16 +19,16 @@ from numpy.typing import NDArray
 
 from supportable.errors import EngineError
 from supportable.facts.fields import FIELDS
-from supportable.fleet.engines.codes import Coder, Codes, Identities, flags_of, valid_of
+from supportable.fleet.engines.codes import ClassCoder, Codes, ValueNumberer, mask_true, mask_valid
 from supportable.fleet.engines.lookup_steps import (
-    AboveCodes,
+    DeploymentCodes,
     FieldCodes,
+    ItemTestCodes,
     JoinCodes,
-    Layer,
+    LookupLayer,
     OddCodes,
     SameCodes,
     SizeCodes,
-    SlotCodes,
     TableCodes,
 )
 from supportable.fleet.rows import absent_column, complete_column
@@ -40,16 +40,16 @@ Words = NDArray[np.uint64]
 class ItemLayer(NamedTuple):
     """The tables for the items of one listing; `if_empty` holds the words of a listing that is complete and empty."""
 
-    layer: Layer
+    layer: LookupLayer
     if_empty: Words
 
 
-class Items(NamedTuple):
+class ListingItems(NamedTuple):
     """The items of one listing in a batch: their columns, how many each row has, and which lists are complete (1) or not (0).
 
     The items of all rows lie end to end in `columns`. NumPy's `reduceat` can combine each row's items, but not those of an empty row:
 
-    >>> items = Items({}, counts=np.array([2, 0, 3]), complete=np.ones(3, np.uint8))
+    >>> items = ListingItems({}, counts=np.array([2, 0, 3]), complete=np.ones(3, np.uint8))
     >>> items.filled.tolist(), items.starts.tolist()
     ([0, 2], [0, 2])
     """
@@ -69,22 +69,22 @@ class Items(NamedTuple):
         return (np.cumsum(self.counts) - self.counts)[self.filled]
 
 
-class Run:
+class BatchRun:
     """The evaluation of one batch. Call `words` once: it fills `codes` step by step, and later steps read the earlier codes.
 
     `codes` has an array for each input of the deployment's layer, and `below` the layer for the items of each listing.
     """
 
-    def __init__(self, columns: Mapping[str, Any], rows: int, coders: Mapping[str, Coder], below: Mapping[str, ItemLayer]) -> None:
+    def __init__(self, columns: Mapping[str, Any], rows: int, coders: Mapping[str, ClassCoder], below: Mapping[str, ItemLayer]) -> None:
         self.columns = columns
         self.rows = rows
         self.coders = coders
         self.below = below
         self.codes: list[Codes] = []
-        self._items: dict[str, Items] = {}
+        self._items: dict[str, ListingItems] = {}
         self._bits_by_listing: dict[str, tuple[NDArray[np.uint8], NDArray[np.uint8]]] = {}
 
-    def words(self, layer: Layer) -> Words:
+    def words(self, layer: LookupLayer) -> Words:
         """Return the words of the layer of whole deployments."""
         for step in layer.steps:
             match step:
@@ -100,7 +100,7 @@ class Run:
                     step_codes = np.where(items.complete, items.counts % 2 * 2, 1).astype(np.uint8)
                 case SameCodes(field):
                     step_codes = self._truth_of_same(field)
-                case SlotCodes(listing, slot):
+                case ItemTestCodes(listing, slot):
                     step_codes = self._truth_of_slot(listing, slot)
                 case _:
                     step_codes = _run_step(step, self.codes, self.rows)
@@ -112,9 +112,9 @@ class Run:
         array = columns.get(field)
         return coder.codes(pa.nulls(rows) if array is None else array, columns.get(absent_column(field)))
 
-    def items(self, listing: str) -> Items:
+    def items(self, listing: str) -> ListingItems:
         if listing not in self._items:
-            self._items[listing] = items_of(self.columns, self.rows, listing)
+            self._items[listing] = unpack_items(self.columns, self.rows, listing)
         return self._items[listing]
 
     def _truth_of_slot(self, listing: str, slot: int) -> Codes:
@@ -147,7 +147,7 @@ class Run:
             match step:
                 case FieldCodes(field):
                     item_codes.append(self._encode_field(field, items.columns, item_count))
-                case AboveCodes(above):
+                case DeploymentCodes(above):
                     # A condition on nodes may also read a field of the deployment. Each node gets its deployment's code.
                     item_codes.append(np.repeat(self.codes[above], items.counts))
                 case _:
@@ -174,7 +174,7 @@ class Run:
         items = self.items(FIELDS[field].listing or "")
         array = items.columns.get(field)
         total = int(items.counts.sum())
-        numbers = Identities(field).numbers(pa.nulls(total) if array is None else array, items.columns.get(absent_column(field)))
+        numbers = ValueNumberer(field).numbers(pa.nulls(total) if array is None else array, items.columns.get(absent_column(field)))
         differ, has_unknown = np.zeros(self.rows, np.bool_), np.zeros(self.rows, np.bool_)
         if total:
             filled, starts = items.filled, items.starts
@@ -191,13 +191,13 @@ class Run:
         return np.where(differ, np.uint8(0), np.where(true, np.uint8(2), np.uint8(1)))
 
 
-def items_of(columns: Mapping[str, Any], rows: int, listing: str) -> Items:
+def unpack_items(columns: Mapping[str, Any], rows: int, listing: str) -> ListingItems:
     """Return the items of a listing of a batch of `rows` rows."""
-    flags = flags_of(columns.get(complete_column(listing)), complete_column(listing))
+    flags = mask_true(columns.get(complete_column(listing)), complete_column(listing))
     complete = np.zeros(rows, np.uint8) if flags is None else flags
     array = columns.get(listing)
     if array is None or pa.types.is_null(array.type):
-        return Items({}, np.zeros(rows, np.int64), complete)
+        return ListingItems({}, np.zeros(rows, np.int64), complete)
     is_list = pa.types.is_list(array.type) or pa.types.is_large_list(array.type)
     if not is_list or not (pa.types.is_struct(array.type.value_type) or pa.types.is_null(array.type.value_type)):
         raise EngineError(
@@ -206,13 +206,13 @@ def items_of(columns: Mapping[str, Any], rows: int, listing: str) -> Items:
         )
     offsets = array.offsets.to_numpy()
     counts = np.diff(offsets).astype(np.int64)
-    valid = valid_of(array)
+    valid = mask_valid(array)
     counts = counts if valid is None else counts * valid  # A NULL list may span items, which `flatten` leaves out.
     structs = array.flatten()
     if not pa.types.is_struct(structs.type):
-        return Items({}, counts, complete)
+        return ListingItems({}, counts, complete)
     names = [structs.type.field(at).name for at in range(structs.type.num_fields)]
-    return Items(dict(zip(names, structs.flatten(), strict=True)), counts, complete)
+    return ListingItems(dict(zip(names, structs.flatten(), strict=True)), counts, complete)
 
 
 def _run_step(step: Any, codes: list[Codes], rows: int) -> Codes:
@@ -243,7 +243,7 @@ def _table_indices(inputs: tuple[int, ...], strides: tuple[int, ...], codes: lis
     return indices.astype(np.intp)
 
 
-def _look_up_words(layer: Layer, codes: list[Codes], rows: int) -> Words:
+def _look_up_words(layer: LookupLayer, codes: list[Codes], rows: int) -> Words:
     """Return the conjunction of all groups' table entries, in blocks small enough to stay in the CPU cache."""
     row_words = np.empty((rows, 2 * layer.words), np.uint64)
     row_words[:] = layer.constant

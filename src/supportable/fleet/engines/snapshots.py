@@ -1,12 +1,12 @@
 """Turn the outcomes of clauses (a vendor's rules) into each row's level of support, at one or several moments.
 
 A *moment* is a date or a revision of the rules. The clauses of all moments are merged into one pack (`fleet/snapshots.py`), so a fleet is
-evaluated once. That gives `Masks`, with a bit for each row and clause, and each moment then looks only at the bits of its own clauses.
+evaluated once. That gives `ClauseMasks`, with a bit for each row and clause, and each moment then looks only at the bits of its own clauses.
 
 Facts may be unknown, so a row has a range of levels. If one failed clause caps it at limited, and an unknown one would make it unsupported,
 it is limited at best and unsupported at worst. That pair is the row's *state*.
 
-`Patterns` counts identical rows, so the cost of a report depends on the number of distinct rows.
+`RowCounter` counts identical rows, so the cost of a report depends on the number of distinct rows.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from numpy.typing import NDArray
 
 from supportable.fleet.engines.row_codes import distinct_rows
 from supportable.fleet.engines.run_tables import Words
-from supportable.fleet.engines.tables import Masks, Tables, compile_tables, highest, mask_of
+from supportable.fleet.engines.tables import ClauseMasks, CompiledTables, compile_tables, find_highest_ranks, mask_of
 from supportable.fleet.snapshots import MergedPack
 from supportable.policy.engine.clauses import Level
 
@@ -46,7 +46,7 @@ for _number, _ends in enumerate(STATES[:SILENT]):
 ROWS_AT_ONCE = 200_000
 
 
-class Moment(NamedTuple):
+class MomentMasks(NamedTuple):
     """Masks of the clauses in effect at one moment.
 
     `ranks` has those that cap the level at each rank or lower (1 is limited, 2 unsupported). `notes` has those that lower the vendor's own
@@ -62,8 +62,8 @@ class MomentTables(NamedTuple):
     """A compiled merged pack; it can be pickled."""
 
     joined: MergedPack
-    tables: Tables
-    moments: tuple[Moment, ...]
+    tables: CompiledTables
+    moments: tuple[MomentMasks, ...]
 
 
 class LevelRange(NamedTuple):
@@ -90,15 +90,15 @@ def compile_moments(merged: MergedPack) -> MomentTables:
         clauses = mask_of((bit_of[clause_index] for clause_index in clause_indices), tables.words)
         ranks_in_effect = tuple((rank, words & clauses[: len(words)]) for rank, words in tables.ranks)
         notes = [bit_of[clause_index] for clause_index in merged.notes.intersection(clause_indices)]
-        moments.append(Moment(clauses, ranks_in_effect, mask_of(notes, tables.words) if notes else None))
+        moments.append(MomentMasks(clauses, ranks_in_effect, mask_of(notes, tables.words) if notes else None))
     return MomentTables(merged, tables, tuple(moments))
 
 
-def level_range_at(moment: Moment, masks: Masks) -> LevelRange:
+def level_range_at(moment: MomentMasks, masks: ClauseMasks) -> LevelRange:
     """Return the range of levels of every row at one moment."""
 
     def level_allowed_by(mask: Words) -> NDArray[np.int8]:
-        return 2 - highest(moment.ranks, mask).astype(np.int8)
+        return 2 - find_highest_ranks(moment.ranks, mask).astype(np.int8)
 
     may_fail = masks.failed | masks.unknown
     # A harmless clause holds if it applies. It lowers the worst level only while no requirement definitely applies.
@@ -120,7 +120,7 @@ def states_of(levels: LevelRange) -> NDArray[np.uint8]:
     return np.where(levels.covered, states, np.uint8(SILENT))
 
 
-def named_clauses(moment_tables: MomentTables, moment: Moment, mask: Words) -> Any:
+def list_clause_ids(moment_tables: MomentTables, moment: MomentMasks, mask: Words) -> Any:
     """Return an Arrow array with each row's list of the clause ids in a mask at one moment, in pack order."""
     words = mask & moment.clauses[:, None]
     # Build each distinct list only once.
@@ -136,7 +136,7 @@ def named_clauses(moment_tables: MomentTables, moment: Moment, mask: Words) -> A
     return pa.ListArray.from_arrays(pa.array(offsets), names.cast(pa.string())).take(codes)
 
 
-class Patterns:
+class RowCounter:
     """Counts the rows that are equal in some columns, and keeps the key of the first of each."""
 
     def __init__(self, names: Sequence[str]) -> None:
@@ -169,12 +169,12 @@ class Patterns:
         return self._totals
 
 
-def mask_columns(masks: Masks, names: Sequence[str] = Masks._fields) -> dict[str, Words]:
+def mask_columns(masks: ClauseMasks, names: Sequence[str] = ClauseMasks._fields) -> dict[str, Words]:
     """Return the words of masks as columns, named `MASK|WORD`."""
     return {f"{name}|{word}": words for name in names for word, words in enumerate(getattr(masks, name))}
 
 
-def masks_from(table: Any, words: int) -> Masks:
+def masks_from(table: Any, words: int) -> ClauseMasks:
     """Return the masks of a table that has their columns; those it does not have are empty."""
     none = np.zeros(table.num_rows, np.uint64)
     names = set(table.column_names)
@@ -183,4 +183,4 @@ def masks_from(table: Any, words: int) -> Masks:
         word_columns = [f"{name}|{word}" for word in range(words)]
         return np.stack([table.column(column).to_numpy() if column in names else none for column in word_columns])
 
-    return Masks(*map(stacked, Masks._fields))
+    return ClauseMasks(*map(stacked, ClauseMasks._fields))

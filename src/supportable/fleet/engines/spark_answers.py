@@ -24,7 +24,7 @@ import pyarrow
 from supportable.answer.answer import Answer
 from supportable.errors import EngineError
 from supportable.facts import vocabulary
-from supportable.fleet.engines.spark_fleet import frame_of, require_version
+from supportable.fleet.engines.spark_fleet import require_version, send_table
 from supportable.fleet.engines.spark_session import explain_errors
 from supportable.fleet.row_answers import PortableAnswerer, RowAnswerer, Rows
 
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 CHUNKS_PER_TASK_MIN, CHUNKS_PER_TASK_MAX = 5, 50
 
 
-def in_executors(
+def answer_in_executors(
     session: SparkSession, place: str, answerer: RowAnswerer, chunks: Iterable[Rows], _rows: int
 ) -> Generator[list[Answer], None, None]:
     """Yield the answers of each chunk in order. `place` names the inventory in errors."""
@@ -49,7 +49,7 @@ def in_executors(
     packed_chunks = map(_pack, chunks)
     while this_round := list(islice(packed_chunks, cores * CHUNKS_PER_TASK_MAX)):
         tasks = min(cores, math.ceil(len(this_round) / CHUNKS_PER_TASK_MIN))
-        frame = frame_of(session, pyarrow.table({"number": range(len(this_round)), "rows": this_round}))
+        frame = send_table(session, pyarrow.table({"number": range(len(this_round)), "rows": this_round}))
         with explain_errors(place):
             answered = frame.repartition(tasks).mapInArrow(answer, "number long, answers binary").toArrow()
         if answered.num_rows != len(this_round):

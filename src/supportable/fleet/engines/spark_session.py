@@ -1,7 +1,7 @@
 """Create local, cluster and Spark Connect sessions, and reduce Spark's errors to one sentence.
 
 Spark waits for minutes on an address where nothing listens, so the address is probed first. An existing session belongs to the calling
-program, so `session_of` returns it.
+program, so `start_session` returns it.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ _MORE_MEMORY = "raise `spark.driver.memory`, for example with PYSPARK_SUBMIT_ARG
 _NO_JAVA = "install Java 17 or later (Debian: `default-jre-headless`), or use `--remote`"
 
 
-def session_of(
+def start_session(
     master: str | None = None, remote: str | None = None, settings: Mapping[str, str] | None = None, quiet: bool = False
 ) -> SparkSession:
     """Return a session for a Spark Connect address (`sc://host:port`) or a `master`; the default is this machine.
@@ -63,7 +63,7 @@ def session_of(
         return builder.getOrCreate()
 
 
-def stop(session: SparkSession) -> None:
+def stop_session(session: SparkSession) -> None:
     """Stop a session. If its Java process is gone, the error that reported that must not be replaced."""
     with suppress(Py4JError, ConnectionError):
         session.stop()
@@ -142,12 +142,14 @@ def explain_errors(place: str) -> Iterator[None]:
             yield
     except ImportError as error:
         # This includes `PySparkImportError`.
-        raise EngineError(f"Spark Connect needs a library: {sentence_of(str(error))}", hint=f"run `{install_command('spark')}`") from None
+        raise EngineError(
+            f"Spark Connect needs a library: {summarise_spark_error(str(error))}", hint=f"run `{install_command('spark')}`"
+        ) from None
     except (PySparkException, Py4JError, ConnectionError) as error:
         if _has_lost_java(error):
             raise EngineError("Spark's Java process stopped, probably for lack of memory", Place(place), _MORE_MEMORY) from None
         text = str(error)
-        sentence = sentence_of(text) or type(error).__name__
+        sentence = summarise_spark_error(text) or type(error).__name__
         raise EngineError(f"Spark failed: {sentence}", Place(place), _hint_for(text)) from None
 
 
@@ -178,14 +180,14 @@ _JAVA_CLASS = re.compile(r"^(?:Caused by: |: )?(?:[a-z]\w*\.)+[A-Z][\w$]*: ")
 """What precedes the message of a Java exception, such as `Caused by: java.io.IOException: `."""
 
 
-def sentence_of(text: str) -> str:
+def summarise_spark_error(text: str) -> str:
     """Extract the useful line from a Spark error, without the query plan and the Python and Java stack traces.
 
-    >>> sentence_of("[PATH_ALREADY_EXISTS] Path file:/tmp/a exists. SQLSTATE: 42K04;\\n'Write a\\n")
+    >>> summarise_spark_error("[PATH_ALREADY_EXISTS] Path file:/tmp/a exists. SQLSTATE: 42K04;\\n'Write a\\n")
     'Path file:/tmp/a exists.'
-    >>> sentence_of("Job aborted.\\n\\tat a.b\\nCaused by: java.io.IOException: No space left on device\\n\\tat a.b")
+    >>> summarise_spark_error("Job aborted.\\n\\tat a.b\\nCaused by: java.io.IOException: No space left on device\\n\\tat a.b")
     'No space left on device'
-    >>> sentence_of("An exception\\nTraceback (most recent call last):\\n  File \\"a\\"\\nValueError: no key\\n\\n\\tat a.b")
+    >>> summarise_spark_error("An exception\\nTraceback (most recent call last):\\n  File \\"a\\"\\nValueError: no key\\n\\n\\tat a.b")
     'no key'
     """
     lines = [line for line in text.splitlines() if line.strip()]

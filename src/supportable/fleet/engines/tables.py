@@ -11,7 +11,7 @@
     unknown   true                `harmless`
     false     anything            `absent`
 
-A *mask* has a bit for each clause, in 64-bit *words*. Bits follow the order of `Tables.clauses`, which puts requirements first and so
+A *mask* has a bit for each clause, in 64-bit *words*. Bits follow the order of `CompiledTables.clauses`, which puts requirements first and so
 differs from pack order. A *rank* says how far a failed requirement lowers the vendor's grade of support, its *tier*: 0 is the best
 tier, and higher is worse.
 
@@ -42,16 +42,16 @@ from numpy.typing import NDArray
 from supportable.facts.conditions import OPERATORS, Condition, Count, Every, Not, Some
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
-from supportable.fleet.engines.codes import Coder
-from supportable.fleet.engines.lookup import Formula, Scope, formula_of, layer_of
-from supportable.fleet.engines.lookup_steps import Layer
-from supportable.fleet.engines.run_tables import ItemLayer, Run, Words
+from supportable.fleet.engines.codes import ClassCoder
+from supportable.fleet.engines.lookup import Formula, InputScope, compile_layer, formula_of
+from supportable.fleet.engines.lookup_steps import LookupLayer
+from supportable.fleet.engines.run_tables import BatchRun, ItemLayer, Words
 from supportable.fleet.rows import absent_column, columns_read, complete_column
 from supportable.policy.engine.classes import ValueClasses, classes_read
 from supportable.policy.engine.clauses import Clause, Pack, conditions_read
 
 
-class Tables(NamedTuple):
+class CompiledTables(NamedTuple):
     """A compiled pack; it can be pickled.
 
     `clauses` holds the ids in bit order, `order` their indices in the pack, and `columns` the columns to read. The words of `layer` are
@@ -63,15 +63,15 @@ class Tables(NamedTuple):
     order: tuple[int, ...]
     columns: tuple[str, ...]
     classes: Mapping[str, ValueClasses]
-    layer: Layer
-    below: Mapping[str, ItemLayer]
+    layer: LookupLayer
+    item_layers: Mapping[str, ItemLayer]
     """The tables for the items of each listing, such as the nodes."""
     words: int
     judged_words: int
     """How many of the `words` have a clause with `requires`."""
     negated: Words
     """The bits of `layer` that hold the opposite of their condition."""
-    judged: Words
+    with_requires: Words
     """The clauses that have `requires`."""
     ranks: tuple[tuple[int, Words], ...]
     """Each rank with the requirements of that rank or a worse one; in the example above, (1, 0b11) and (2, 0b01)."""
@@ -81,7 +81,7 @@ class Tables(NamedTuple):
     """The bits that stand for a clause at all; the last word may have spare ones."""
 
 
-def compile_tables(pack: Pack) -> Tables:
+def compile_tables(pack: Pack) -> CompiledTables:
     """Return the tables of a pack that type-checks."""
     order = _in_bit_order(pack)
     clauses = [pack.clauses[index] for index in order]
@@ -90,34 +90,34 @@ def compile_tables(pack: Pack) -> Tables:
     bits_with_requires = [bit for bit, clause in enumerate(clauses) if clause.requires is not None]
     judged_words = (bits_with_requires[-1] + 64) // 64 if bits_with_requires else 0  # The words up to the last of these bits.
     formulas = _assign_formulas(clauses, words)
-    layer = layer_of(deployment_scope, formulas, words + judged_words)
+    layer = compile_layer(deployment_scope, formulas, words + judged_words)
     requirements = [bit for bit, clause in enumerate(clauses) if clause.kind == "requirement"]
     negated = [bit for bit, formula in formulas.items() if formula.negated]
-    return Tables(
+    return CompiledTables(
         pack=pack,
         clauses=tuple(clause.id for clause in clauses),
         order=tuple(order),
         columns=_list_columns_read(pack),
         classes=deployment_scope.classes,
         layer=layer,
-        below=item_layers,
+        item_layers=item_layers,
         words=words,
         judged_words=judged_words,
         negated=mask_of(negated, words + judged_words),
-        judged=mask_of(bits_with_requires, judged_words),
+        with_requires=mask_of(bits_with_requires, judged_words),
         ranks=_mask_ranks(pack, clauses, judged_words),
         requirements=mask_of(requirements, words),
         used=mask_of(range(len(clauses)), words),
     )
 
 
-def _compile_scopes(pack: Pack, clauses: Sequence[Clause]) -> tuple[Scope, dict[str, ItemLayer]]:
+def _compile_scopes(pack: Pack, clauses: Sequence[Clause]) -> tuple[InputScope, dict[str, ItemLayer]]:
     """Return the scope of conditions on the whole deployment, and the tables for the items of each listing."""
     matrices = {matrix.id: matrix for matrix in pack.matrices}
     conditions = list(dict.fromkeys(condition for clause in clauses for condition in conditions_read(clause, pack.matrices)))
     classes = classes_read(conditions, matrices)
     slots = _assign_slots(conditions)
-    deployment_scope = Scope(classes, matrices, slots=slots, counts=_list_count_bounds(conditions))
+    deployment_scope = InputScope(classes, matrices, slots=slots, counts=_list_count_bounds(conditions))
     listings = dict.fromkeys(listing for listing, _ in slots.values())
     return deployment_scope, {listing: _compile_item_layer(listing, slots, classes, matrices, deployment_scope) for listing in listings}
 
@@ -193,10 +193,10 @@ def _compile_item_layer(
     slots: Mapping[Condition, tuple[str, int]],
     classes: Mapping[str, ValueClasses],
     matrices: Mapping[str, Anything],
-    deployment_scope: Scope,
+    deployment_scope: InputScope,
 ) -> ItemLayer:
     """Return the tables of the conditions on the items of a listing; "some" is kept as "not every ... not"."""
-    scope = Scope(classes, matrices, deployment_scope)
+    scope = InputScope(classes, matrices, deployment_scope)
     formulas: dict[int, Formula] = {}
     if_empty: dict[int, Truth] = {}
     for condition, (name, slot) in slots.items():
@@ -211,7 +211,7 @@ def _compile_item_layer(
     # The words of a list that is complete and empty, which has no items from which to compute them.
     not_false = mask_of((slot for slot, truth in if_empty.items() if truth is not Truth.FALSE), words)
     true = mask_of((slot for slot, truth in if_empty.items() if truth is Truth.TRUE), words)
-    return ItemLayer(layer_of(scope, formulas, words), np.concatenate([not_false, true]))
+    return ItemLayer(compile_layer(scope, formulas, words), np.concatenate([not_false, true]))
 
 
 def _list_columns_read(pack: Pack) -> tuple[str, ...]:
@@ -222,8 +222,8 @@ def _list_columns_read(pack: Pack) -> tuple[str, ...]:
     return tuple(columns)
 
 
-class Masks(NamedTuple):
-    """The clause masks of all rows: arrays of 64-bit words of shape `[words, rows]`, with bits in the order of `Tables.clauses`.
+class ClauseMasks(NamedTuple):
+    """The clause masks of all rows: arrays of 64-bit words of shape `[words, rows]`, with bits in the order of `CompiledTables.clauses`.
 
     `surely` marks the requirements that definitely apply, and `absent` the clauses that do not apply.
     """
@@ -238,24 +238,24 @@ class Masks(NamedTuple):
 class TableRunner:
     """Runs compiled tables in one thread, caching the texts that it has seen."""
 
-    def __init__(self, tables: Tables) -> None:
+    def __init__(self, tables: CompiledTables) -> None:
         self.tables = tables
-        self.coders = {name: Coder(classes) for name, classes in tables.classes.items()}
+        self.coders = {name: ClassCoder(classes) for name, classes in tables.classes.items()}
 
-    def masks(self, batch: Anything) -> Masks:
+    def masks(self, batch: Anything) -> ClauseMasks:
         tables = self.tables
         columns = {name: batch.column(name) for name in tables.columns if name in batch.schema.names}
-        return _to_masks(tables, Run(columns, batch.num_rows, self.coders, tables.below).words(tables.layer))
+        return _to_masks(tables, BatchRun(columns, batch.num_rows, self.coders, tables.item_layers).words(tables.layer))
 
 
-def _to_masks(tables: Tables, row_words: Words) -> Masks:
+def _to_masks(tables: CompiledTables, row_words: Words) -> ClauseMasks:
     """Combine the truths of `applies` and `requires` into outcomes, by the table at the top of this file.
 
     Each row of `row_words` has four sections: `applies` is not false, `requires` is not false, `applies` is true, `requires` is true.
     """
     true_offset, words = tables.words + tables.judged_words, tables.words
     rows = len(row_words)
-    applying_requirements, failed, unknown, harmless, absent = (np.zeros((words, rows), np.uint64) for _ in Masks._fields)
+    applying_requirements, failed, unknown, harmless, absent = (np.zeros((words, rows), np.uint64) for _ in ClauseMasks._fields)
     for word in range(words):
         may_apply, surely_applies = _truth_bits(tables, row_words, word, true_offset)
         np.bitwise_and(~may_apply, tables.used[word], out=absent[word])
@@ -264,14 +264,14 @@ def _to_masks(tables: Tables, row_words: Words) -> Masks:
         if word < tables.judged_words:
             may_hold, holds = _truth_bits(tables, row_words, words + word, true_offset)
             np.bitwise_and(surely_applies, ~may_hold, out=failed[word])
-            np.bitwise_and(is_open & holds, tables.judged[word], out=harmless[word])
+            np.bitwise_and(is_open & holds, tables.with_requires[word], out=harmless[word])
             is_open |= surely_applies & may_hold & ~holds
         np.bitwise_and(is_open, ~harmless[word], out=unknown[word])
         np.bitwise_and(surely_applies, tables.requirements[word], out=applying_requirements[word])
-    return Masks(surely=applying_requirements, failed=failed, unknown=unknown, harmless=harmless, absent=absent)
+    return ClauseMasks(surely=applying_requirements, failed=failed, unknown=unknown, harmless=harmless, absent=absent)
 
 
-def _truth_bits(tables: Tables, row_words: Words, word: int, true_offset: int) -> tuple[Words, Words]:
+def _truth_bits(tables: CompiledTables, row_words: Words, word: int, true_offset: int) -> tuple[Words, Words]:
     """Return the "not false" and "true" bits of one word, inverting the formulas that were stored negated."""
     not_false, true = np.ascontiguousarray(row_words[:, word]), np.ascontiguousarray(row_words[:, true_offset + word])
     negated_bits = tables.negated[word]
@@ -282,7 +282,7 @@ def _truth_bits(tables: Tables, row_words: Words, word: int, true_offset: int) -
     return not_false ^ swapped, true ^ swapped
 
 
-def highest(ranks: tuple[tuple[int, Words], ...], mask: Words) -> NDArray[np.uint8]:
+def find_highest_ranks(ranks: tuple[tuple[int, Words], ...], mask: Words) -> NDArray[np.uint8]:
     """Return the highest rank that has a bit in the mask, or 0 if none has; `ranks` must be in ascending order."""
     top_ranks = np.zeros(mask.shape[1], np.uint8)
     for rank, bits in ranks:

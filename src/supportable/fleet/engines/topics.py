@@ -16,14 +16,14 @@ import pyarrow.compute as pc
 
 from supportable.facts.scopes import topic_test
 from supportable.facts.topic_fields import Setting, TopicDefinition, TopicValue, topic_definitions
-from supportable.fleet.engines.columns import Columns, Flags, Rows, as_flags
+from supportable.fleet.engines.columns import FactBatch, FactColumns, Flags, as_flags
 from supportable.fleet.rows import DOUBTS, topics_among
 from supportable.policy.engine.topics import unused_value
 
 
-def add_fields_of_topics(rows: Rows) -> None:
+def add_fields_of_topics(rows: FactBatch) -> None:
     """Give fields the values that each row's topics stand for. A topic that is listed in `|doubts` stays unknown."""
-    whole = rows.whole
+    whole = rows.deployments
     for topic in topics_among(whole.columns):
         if DOUBTS in whole.columns:
             is_doubted = pc.match_substring_regex(whole.columns[DOUBTS].cast(pa.string()), f"(^| ){topic}( |$)")
@@ -32,7 +32,7 @@ def add_fields_of_topics(rows: Rows) -> None:
             _add_fields(topic_definitions()[topic], rows)
 
 
-def mark_unused(whole: Columns, further_topics: Iterable[str]) -> None:
+def mark_unused(whole: FactColumns, further_topics: Iterable[str]) -> None:
     """Mark the topics of a batch, and those in `further_topics`, as not used in the rows where they have no value and are not disputed."""
     for topic in topics_among((*whole.columns, *further_topics)):
         if unused_value(topic) is False:
@@ -41,13 +41,13 @@ def mark_unused(whole: Columns, further_topics: Iterable[str]) -> None:
         whole.add(topic, unused_value(topic), np.ones(whole.rows, np.bool_))
 
 
-def _add_fields(definition: TopicDefinition, rows: Rows) -> None:
+def _add_fields(definition: TopicDefinition, rows: FactBatch) -> None:
     """Apply one topic: first dispute what contradicts it, then fill the fields of the other rows.
 
     `uses.jbod` means that `workload.databases_without_raid` is true. A row with only the topic gets the field, true or false alike. If the
     topic is true and the field false, or the reverse, both become unknown. A *case* is a set of values from which the topic follows.
     """
-    topic, whole = definition.topic, rows.whole
+    topic, whole = definition.topic, rows.deployments
     is_used = whole.test(topic, topic_test(topic))
     is_denied = (whole.known(topic) | whole.absent(topic)) & ~is_used
     rows_by_case = []
@@ -76,7 +76,7 @@ def _add_fields(definition: TopicDefinition, rows: Rows) -> None:
         _fill_setting(setting, used_without_case & ~is_contradicted & ~rows.some(setting.field, setting.test), rows)
 
 
-def _fill_setting(setting: Setting, mask: Flags, rows: Rows) -> None:
+def _fill_setting(setting: Setting, mask: Flags, rows: FactBatch) -> None:
     columns = rows.of(setting.field)
     # `TopicValue` stands for the topic's own value, such as a number of instances. A rule in `derived.py` copies that.
     if columns is not None and not isinstance(setting.value, TopicValue):

@@ -91,7 +91,7 @@ def renew_fleet(fleet: sources.StoredFleet, question: PolicyQuery, policy: str, 
 
 def _add_endings(examples: list[_Example], rows: Any, counter: EndOfSupportCounter) -> None:
     """Fill in the `endings` of the examples. `rows` is a batch with one row for each of them, in the same order."""
-    for ending, places in counter.rows_having(rows).items():
+    for ending, places in counter.rows_by_end(rows).items():
         # An end that has passed is a `Problem` instead.
         if isinstance(ending, Ending):
             for place in places:
