@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from fleet_answers import counts, days_ahead, forecasts, levels, some_levels
-from supportable.fleet.reports.pictures import APART, curve
+from supportable.fleet.reports.pictures import LABEL_GAP_MIN, curve
 from supportable.fleet.results import ChangeDate, IssuerForecast, LevelChange
 from supportable.pages.levels import LevelCounts, by_level, keep_largest
 from supportable.pages.numbers import format_tenths, number
@@ -102,7 +102,7 @@ def test_curve_labels_do_not_overlap(found):
     places = [place(label.at) for label in drawn.beside]
 
     assert {label.text for label in drawn.beside} == {level for level, count in found.items() if count}
-    assert all(after - before >= 1000 * APART for before, after in pairwise(places))
+    assert all(after - before >= 1000 * LABEL_GAP_MIN for before, after in pairwise(places))
     assert all(0 < place < 100_000 for place in places)
 
 

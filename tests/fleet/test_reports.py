@@ -27,7 +27,7 @@ from supportable.fleet.reports import html as fleet_html
 from supportable.fleet.reports import json as fleet_json
 from supportable.fleet.reports import text as fleet_text
 from supportable.fleet.reports.text import GROUPS_SHOWN, SHOWN
-from supportable.fleet.reports.words import causes_of, total_causes
+from supportable.fleet.reports.words import round_causes, total_causes
 from supportable.fleet.results import FleetCheck, FleetDiff, FleetForecast
 from supportable.pages.levels import keep_largest
 from supportable.pages.numbers import number
@@ -211,8 +211,8 @@ def numbers_of_diff(found: FleetDiff) -> set[str]:
     counts += [abs(issuer.after.get(level, 0) - issuer.before.get(level, 0)) for issuer in found.issuers for level in issuer.before]
     counts += [change.move.deployments for issuer in found.issuers for change in issuer.changes]
     counts += [reason.deployments for issuer in found.issuers for reasons in issuer.because.values() for reason in reasons]
-    shares = {text for issuer in found.issuers for change in issuer.changes for _, text in causes_of(change.shares)}
-    shares |= {text for issuer in found.issuers if issuer.changes for _, text in causes_of(total_causes(issuer.changes))}
+    shares = {text for issuer in found.issuers for change in issuer.changes for _, text in round_causes(change.shares)}
+    shares |= {text for issuer in found.issuers if issuer.changes for _, text in round_causes(total_causes(issuer.changes))}
     return {number(count) for count in counts if count} | shares
 
 

@@ -40,7 +40,7 @@ from supportable.fleet.plan_processes import plan_on_all_cores
 from supportable.fleet.plan_results import OUTCOMES, TARGET_STATUSES, FleetPlan, count_outcomes, list_blockers, rank_changes
 from supportable.fleet.plan_schedule import Configuration, count_scheduled, jobs_of, list_work, tallied, waiting_of, without_plan
 from supportable.fleet.plan_sheets import PlannedSystem, add_plans
-from supportable.fleet.reports.plan_words import own_name, row_words
+from supportable.fleet.reports.plan_words import describe_row_changes, name_item
 from supportable.fleet.sheet_columns import NameCollector
 from supportable.fleet.sheet_rows import fill_with_answers
 from supportable.fleet.statement import ListedSystem
@@ -260,7 +260,7 @@ def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: S
             if column.startswith("names|"):
                 item_names[column.removeprefix("names|")] = names or []
         if plan.solution is not None:
-            row.update(cost=plan.cost, changes=row_words(plan.solution, item_names))
+            row.update(cost=plan.cost, changes=describe_row_changes(plan.solution, item_names))
         if plan.solution is not None or plan.tasks:
             row["due"] = (plan.tasks[0].by or today) if plan.tasks else None
             row["steps"] = list(_describe_steps(plan, item_names.get(NODES, ())))
@@ -272,7 +272,7 @@ def _describe_steps(plan: ConfigurationPlan, nodes: Sequence[str]) -> Iterator[s
         when = f"by {task.by}" if task.by else "now"
         for text in (*task.checks, *(step.title for step in task.steps)):
             yield f"{when}: {text.removesuffix('.')}"
-        if behind := list_real_names(own_name(node, nodes) for node in task.behind):
+        if behind := list_real_names(name_item(node, nodes) for node in task.behind):
             yield f"{when}: Nodes that are behind: {joined(behind)}"
 
 

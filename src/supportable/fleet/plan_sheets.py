@@ -19,7 +19,7 @@ from supportable.fleet.plan_budget import list_budget
 from supportable.fleet.plan_schedule import Job
 from supportable.fleet.plan_tasks import Task
 from supportable.fleet.reports.headline import describe_waiting
-from supportable.fleet.reports.plan_words import describe_reasons, own_name
+from supportable.fleet.reports.plan_words import describe_reasons, name_item
 from supportable.pages.words import day_in_words, joined
 from supportable.plan.output.short_steps import shorten_steps
 from supportable.plan.output.step_summary import StepSummary
@@ -122,7 +122,7 @@ def _describe_tasks(tasks: Iterable[Task], nodes: Sequence[str]) -> Iterator[str
             first, *others = others
         waiting = [f"Wait until its hosts have {task.waits_for} ({_SEE_HOSTS})."] if task.waits_for else []
         yield " ".join([when, *waiting, *task.checks, first])
-        if lagging_nodes := list_real_names(own_name(node, nodes) for node in task.behind):
+        if lagging_nodes := list_real_names(name_item(node, nodes) for node in task.behind):
             yield f"Nodes that are behind: {joined(lagging_nodes)}."
         yield from (f"{when} {title}" for title in others)
 

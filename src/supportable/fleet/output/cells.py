@@ -38,7 +38,7 @@ def csv_lines(rows: Any, *, harmless: bool = False) -> bytes:
     pattern = FORMULA_START if harmless else RUNNABLE_FORMULA
     cells = []
     for column in _columns(rows):
-        texts = joined(column).cast(pyarrow.string())
+        texts = join_list_items(column).cast(pyarrow.string())
         if pyarrow.types.is_string(column.type) or pyarrow.types.is_list(column.type):
             texts = _escape_formulas(texts, pattern)
         cells.append(_csv_cells(texts))
@@ -113,7 +113,7 @@ def _quote_items(items: Any) -> Any:
     return pc.binary_join_element_wise('"', pc.replace_substring_regex(items, r'(["\\])', r"\\\1"), '"', "")
 
 
-def joined(column: Any) -> Any:
+def join_list_items(column: Any) -> Any:
     """Return lists as texts joined by `;`, an item that is NULL as an empty text; other columns as they are."""
 
     if not pyarrow.types.is_list(column.type):

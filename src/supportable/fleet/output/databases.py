@@ -20,7 +20,7 @@ from supportable.files.save import free_name, temporary_file, write_atomically
 from supportable.fleet.inventory.formats.databases import connect_postgresql, split_table_url
 from supportable.fleet.inventory.formats.workspace import Workspace, literal, registered_batches, summarise_error
 from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
-from supportable.fleet.output.cells import copy_lines, joined
+from supportable.fleet.output.cells import copy_lines, join_list_items
 from supportable.fleet.output.files import NOTHING_WRITTEN, ParquetRows, Writer, explain_errors, real_target
 from supportable.fleet.sql_syntax import identifier
 
@@ -234,7 +234,7 @@ class _Sqlite:
         insert_sql = f"INSERT INTO {self.name} VALUES ({', '.join('?' * len(self.columns))})"  # noqa: S608 - quoted
         for batch in batches:
             columns = (
-                column.cast(pyarrow.string()) if pyarrow.types.is_date(column.type) else joined(column)
+                column.cast(pyarrow.string()) if pyarrow.types.is_date(column.type) else join_list_items(column)
                 for column in map(batch.column, self.columns)
             )
             connection.executemany(insert_sql, zip(*(column.to_pylist() for column in columns), strict=True))

@@ -188,10 +188,10 @@ def explain_errors(place: Place, what: str = "cannot be written") -> Iterator[No
     except SupportableError:
         raise
     except (OSError, pyarrow.ArrowException, duckdb.Error) as error:
-        raise OutputError(f"{what}: {reason(error)}", place, NOTHING_WRITTEN) from None
+        raise OutputError(f"{what}: {explain_write_error(error)}", place, NOTHING_WRITTEN) from None
 
 
-def reason(error: BaseException) -> str:
+def explain_write_error(error: BaseException) -> str:
     """Return why something could not be written, in a few words."""
     error_number = getattr(error, "errno", None)
     message = getattr(error, "strerror", None) or summarise_error(error)

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 DATABASES = ("duckdb:", "sqlite:", "postgresql://", "postgres://")
 SPREADSHEET = "spreadsheet:"
 ENDINGS = (".parquet", ".csv", ".jsonl", ".ndjson", ".csv.gz", ".jsonl.gz", ".ndjson.gz")
-FORMS = f"a file that ends in {', '.join(ENDINGS)}, `spreadsheet:FILE.csv`, or `duckdb:FILE#TABLE`, `sqlite:FILE#TABLE`, `postgresql://USER@HOST/DATABASE#TABLE`"
+OUTPUT_FORMS = f"a file that ends in {', '.join(ENDINGS)}, `spreadsheet:FILE.csv`, or `duckdb:FILE#TABLE`, `sqlite:FILE#TABLE`, `postgresql://USER@HOST/DATABASE#TABLE`"
 GROUP_ROWS = 65_536
 """The number of rows written at a time, regardless of how they arrive; in Parquet, the size of a row group."""
 
@@ -75,9 +75,9 @@ def open_output(where: str, schema: pyarrow.Schema, *, optional: str = "") -> It
     is_database, spreadsheet = where.startswith(DATABASES), where.startswith(SPREADSHEET)
     endings = (".csv",) if spreadsheet else ENDINGS
     if is_workbook(where):
-        raise UsageError(f"these rows cannot be written to the workbook `{where}`", hint=f"use `--answers {where}`, or {FORMS}")
+        raise UsageError(f"these rows cannot be written to the workbook `{where}`", hint=f"use `--answers {where}`, or {OUTPUT_FORMS}")
     if not is_database and not Path(where).name.lower().endswith(endings):
-        raise UsageError(f"cannot tell the format of `{where}` from its extension", hint=f"specify {FORMS}")
+        raise UsageError(f"cannot tell the format of `{where}` from its extension", hint=f"specify {OUTPUT_FORMS}")
     require_libraries()
     _check_types(schema)
     if is_database:

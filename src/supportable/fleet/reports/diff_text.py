@@ -15,13 +15,13 @@ from supportable.evidence.names import issuer_name
 from supportable.fleet.reports.diff_words import (
     ChangeRow,
     describe_gate,
+    introduce_diff,
     list_remarks,
     list_rows,
-    open_diff,
     shorten_rows,
 )
 from supportable.fleet.reports.text import counted_line, data_quality_lines, reason_lines, wrap_paragraphs
-from supportable.fleet.reports.words import CAUSE_LABELS, causes_of, change_in_words, kind_of, total_causes
+from supportable.fleet.reports.words import CAUSE_LABELS, change_in_words, describe_kind, round_causes, total_causes
 from supportable.fleet.results import KINDS, FleetDiff, IssuerDiff, Shares
 from supportable.pages.levels import by_level, level_words, sum_levels
 from supportable.pages.numbers import many, number
@@ -34,7 +34,7 @@ _CAUSE_WIDTH_MIN = 34
 def render_diff(diff: FleetDiff, width: int = 80, full: bool = False, *, colour: bool = False) -> str:
     """Render the systems that changed. The vendors' levels appear only with `full`, or if there are no answers."""
     has_details = full or diff.changed is None
-    lines = wrap_paragraphs([*_describe_sides(diff, has_details), *open_diff(diff)], width)
+    lines = wrap_paragraphs([*_describe_sides(diff, has_details), *introduce_diff(diff)], width)
     each = full or len(diff.systems) <= ROWS_MAX
     rows = list_rows(diff.systems, each=each)
     if rows:
@@ -115,12 +115,12 @@ def _describe_vendor(issuer_diff: IssuerDiff, clause_texts: Mapping[str, str], w
         yield from counted_line(move.deployments, text, width)
     for kind in (*KINDS, *(kind for kind in issuer_diff.because if kind not in KINDS)):
         if issuer_diff.because.get(kind):
-            yield f"Rules responsible for systems that {kind_of(kind, 2)}"
+            yield f"Rules responsible for systems that {describe_kind(kind, 2)}"
             yield from reason_lines(issuer_diff.because[kind], clause_texts, width)
 
 
 def _describe_causes(shares: Shares) -> str:
-    return ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in causes_of(shares))
+    return ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in round_causes(shares))
 
 
 def _compare_levels(issuer_diff: IssuerDiff) -> Iterator[str]:

@@ -5,7 +5,7 @@
 
     Better  sql-b  Ends soon to Fine  Windows Server 2022 ends on 14 October 2031
 
-`open_diff` gives the sentences and `list_rows` the rows. A group is a system's urgency, such as Ends soon, and a key is its name.
+`introduce_diff` gives the sentences and `list_rows` the rows. A group is a system's urgency, such as Ends soon, and a key is its name.
 `FleetDiff.reports` says how each inventory was read; it has one entry if both sides use the same inventory.
 """
 
@@ -20,7 +20,7 @@ from supportable.answer.gate import GateResult
 from supportable.answer.groups import Group
 from supportable.fleet.answered import KEYS_MAX, STRICT_VERDICTS
 from supportable.fleet.answers_compared import SystemChange
-from supportable.fleet.reports.headline import skipped_rows
+from supportable.fleet.reports.headline import describe_skipped_rows
 from supportable.fleet.results import FleetDiff
 from supportable.pages.numbers import many, number
 from supportable.report.system_rows import list_names, write_headline
@@ -109,7 +109,7 @@ def shorten_rows(rows: Sequence[ChangeRow]) -> list[ChangeRow]:
     return shortened
 
 
-def open_diff(diff: FleetDiff) -> Iterator[str]:
+def introduce_diff(diff: FleetDiff) -> Iterator[str]:
     """Yield the later side's headline, what changed, the counts by group, and what these leave out."""
     if diff.after.urgency:
         yield write_headline(diff.after.urgency, is_partial=bool(diff.reports[-1].left_out), undated=diff.after.unknown_only_for_software)
@@ -144,7 +144,7 @@ def _describe_counts(diff: FleetDiff) -> Iterator[str]:
     sides = [""] if len(diff.reports) == 1 else ["Before: ", "After: "]
     for side, report in zip(sides, diff.reports, strict=False):
         if report.rows_set_aside:
-            yield f"{side}{skipped_rows(report)}."
+            yield f"{side}{describe_skipped_rows(report)}."
 
 
 def _count_group(group: Group, before: int, after: int) -> str:

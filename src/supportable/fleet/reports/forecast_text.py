@@ -13,10 +13,10 @@ from collections.abc import Iterator, Mapping
 
 from supportable.evidence.names import issuer_name
 from supportable.fleet.reports.headline import (
+    describe_drop,
+    describe_no_release,
     drops_without_end_of_support,
-    fall_words,
-    no_release,
-    open_forecast,
+    introduce_forecast,
 )
 from supportable.fleet.reports.text import closing_lines, counted_line, data_quality_lines, loss_lines, reason_lines
 from supportable.fleet.reports.words import change_in_words, next_drop, turn_words
@@ -35,7 +35,7 @@ def render_forecast(fleet: FleetForecast, width: int = 80, full: bool = False) -
     if fleet.known != fleet.first:
         dates += f", ignoring documents later than {known}"
     lines = wrap_lines(f"{printable(fleet.where)}: {many(fleet.report.deployments)}, {dates}", width, 0, 2)
-    for sentence in open_forecast(fleet):
+    for sentence in introduce_forecast(fleet):
         lines += wrap_lines(printable(sentence), width, 0, 2)
     # If there are answers, the levels by issuer are only details.
     has_summary = bool(fleet.losses) or fleet.answers is not None
@@ -43,10 +43,10 @@ def render_forecast(fleet: FleetForecast, width: int = 80, full: bool = False) -
         lines += ["", "Upcoming deadlines", *loss_lines(fleet.losses, width)]
         for issuer, change_date in drops_without_end_of_support(fleet):
             lines += [
-                *wrap_lines(printable(fall_words(issuer, change_date)), width, 0, 2),
+                *wrap_lines(printable(describe_drop(issuer, change_date)), width, 0, 2),
                 *reason_lines(change_date.falls_because, fleet.says, width),
             ]
-    if full or not (has_summary or no_release(fleet.report)):
+    if full or not (has_summary or describe_no_release(fleet.report)):
         lines += ["", "By vendor, without assumptions"]
         for forecast in fleet.issuers:
             lines += ["", *_describe_vendor(forecast, fleet, width)]

@@ -43,7 +43,7 @@ def check_headline(result: FleetCheck) -> str:
     """Summarise the status of a fleet in one sentence."""
     if not result.report.deployments:
         return "No system could be read."
-    no_release_note = no_release(result.report)
+    no_release_note = describe_no_release(result.report)
     if no_release_note is not None and not _has_problems(result.answers):
         return no_release_note
     if result.answers is None:
@@ -71,19 +71,19 @@ def _write_strict_headline(result: FleetCheck) -> str:
     return ", ".join(parts) + (", if extended support is ignored." if result.unanswered else ".")
 
 
-def answers_in_words(answers: FleetAnswers | None, report: Any) -> list[str]:
+def describe_answers(answers: FleetAnswers | None, report: Any) -> list[str]:
     """Return the fleet's headline and the count of its systems by group, unless nothing is known about them."""
-    if answers is None or (no_release(report) is not None and not _has_problems(answers)):
+    if answers is None or (describe_no_release(report) is not None and not _has_problems(answers)):
         return []
     return [_write_urgency_headline(answers, report), describe_urgency(answers.urgency, undated=answers.unknown_only_for_software)]
 
 
-def count_ends(answers: FleetAnswers | None) -> list[str]:
+def describe_end_counts(answers: FleetAnswers | None) -> list[str]:
     """Return a sentence on the systems whose products have ended or end within a year, if there are any."""
     return describe_first_ends(answers.first_ends) if answers else []
 
 
-def no_release(report: Any) -> str | None:
+def describe_no_release(report: Any) -> str | None:
     """Return the opening sentence for an inventory in which no release was found, otherwise `None`."""
     if not report.deployments or report.without_release < report.deployments:
         return None
@@ -93,7 +93,7 @@ def no_release(report: Any) -> str | None:
     return f"No release was found for {many(report.deployments)}, so no end-of-support date is known: {where}."
 
 
-def without_release(report: Any) -> Iterator[str]:
+def describe_missing_releases(report: Any) -> Iterator[str]:
     """Yield a sentence if some, but not all, deployments have no release."""
     if 0 < report.without_release < report.deployments:
         yield f"No release was found for {many(report.without_release)}."
@@ -103,9 +103,9 @@ def _has_problems(answers: FleetAnswers | None) -> bool:
     return answers is not None and bool(answers.problems)
 
 
-def open_forecast(result: FleetForecast) -> list[str]:
+def introduce_forecast(result: FleetForecast) -> list[str]:
     """Return the first sentences of a forecast, beginning with its headline."""
-    today = [*answers_in_words(result.answers, result.report), *count_ends(result.answers)]
+    today = [*describe_answers(result.answers, result.report), *describe_end_counts(result.answers)]
     return [*today, _describe_next_loss(result), *_list_forecast_caveats(result)]
 
 
@@ -113,10 +113,13 @@ def _describe_next_loss(result: FleetForecast) -> str:
     """Describe the next loss of support in one sentence."""
     for issuer, change_date in drops_without_end_of_support(result)[:1]:
         if not result.losses or change_date.day <= result.losses[0].day:
-            return f"{fall_words(issuer, change_date)}, affecting {many(change_date.falling)}."
+            return f"{describe_drop(issuer, change_date)}, affecting {many(change_date.falling)}."
     if not result.losses:
-        return no_release(result.report) or f"No known component of these systems reaches end of support by {day_in_words(result.until)}."
-    return f"{loss_words(result.losses[0], result.answers)}."
+        return (
+            describe_no_release(result.report)
+            or f"No known component of these systems reaches end of support by {day_in_words(result.until)}."
+        )
+    return f"{describe_loss_of_support(result.losses[0], result.answers)}."
 
 
 def _list_forecast_caveats(result: FleetForecast) -> Iterator[str]:
@@ -138,7 +141,7 @@ def drops_without_end_of_support(result: FleetForecast) -> list[tuple[str, Chang
     return sorted(drops, key=lambda drop: (drop[1].day, drop[0]))
 
 
-def fall_words(issuer: str, change_date: ChangeDate) -> str:
+def describe_drop(issuer: str, change_date: ChangeDate) -> str:
     """Describe the date from which an issuer's requirement is no longer met."""
     return f"From {day_in_words(change_date.day)}: a requirement of {issuer_name(issuer)} is no longer met"
 
@@ -169,10 +172,10 @@ def open_points(answers: FleetAnswers) -> list[tuple[str, Groups]]:
     return [section for section in sections if section[1]]
 
 
-def loss_words(loss: EndOfSupport, answers: FleetAnswers | None = None) -> str:
+def describe_loss_of_support(loss: EndOfSupport, answers: FleetAnswers | None = None) -> str:
     """Describe an end of support and whom it affects. `answers` shows whether the groups are customers.
 
-    >>> loss_words(EndOfSupport("2027-01-12", "Windows Server 2016 reaches end of support", 5, ()))
+    >>> describe_loss_of_support(EndOfSupport("2027-01-12", "Windows Server 2016 reaches end of support", 5, ()))
     'Windows Server 2016 reaches end of support on 12 January 2027, affecting 5 systems'
     """
     if not loss.groups:
@@ -180,7 +183,7 @@ def loss_words(loss: EndOfSupport, answers: FleetAnswers | None = None) -> str:
     elif len(loss.groups) == 1:
         customers = f" of {loss.groups[0][0]}"
     elif answers is not None and answers.label.lower() != "customer":
-        customers = f" of {groups_words(loss.groups, 2)}"
+        customers = f" of {describe_owners(loss.groups, 2)}"
     else:
         customers = f" of {many(len(loss.groups), 'customer')}"
     if customers and sum(count for _, count in loss.groups) < loss.deployments:
@@ -188,10 +191,10 @@ def loss_words(loss: EndOfSupport, answers: FleetAnswers | None = None) -> str:
     return f"{loss.text} on {day_in_words(loss.day)}, affecting {many(loss.deployments)}{customers}"
 
 
-def groups_words(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
+def describe_owners(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
     """List the largest groups of a label.
 
-    >>> groups_words((("Contoso", 2), ("Fabrikam", 1)))
+    >>> describe_owners((("Contoso", 2), ("Fabrikam", 1)))
     'Contoso (2), Fabrikam'
     """
     listed = ", ".join(f"{name} ({number(count)})" if count > 1 else name for name, count in groups[:shown])
@@ -208,14 +211,14 @@ def name_owners(owners: Groups, systems: int) -> str:
         name, count = owners[0]
         if count == systems:
             return name
-    return groups_words(owners)
+    return describe_owners(owners)
 
 
 def describe_affected(affected: EndOfSupport | ProblemCount, owners_shown: int = _GROUPS_SHOWN) -> str:
     """Name the systems, and then their owners."""
     names = list_names(affected.keys, affected.deployments)
     noun = "owner" if len(affected.groups) == 1 else "owners"
-    return f"{names}; {noun}: {groups_words(affected.groups, owners_shown)}" if affected.groups else names
+    return f"{names}; {noun}: {describe_owners(affected.groups, owners_shown)}" if affected.groups else names
 
 
 def describe_hosts(share: HostsShare) -> list[str]:
@@ -244,7 +247,7 @@ def name_hosts_and_guests(share: HostsShare, owners: Groups) -> str:
     return f"Hosts: {list_names(share.host_keys[:KEYS_MAX], share.hosts)}{owner_names}. {guests}"
 
 
-def skipped_rows(report: Any) -> str | None:
+def describe_skipped_rows(report: Any) -> str | None:
     """Describe how many rows were skipped and why, or return `None` if all were read."""
     if not report.rows_set_aside:
         return None
@@ -255,10 +258,10 @@ def skipped_rows(report: Any) -> str | None:
 
 def data_caveats(report: Any) -> Iterator[str]:
     """Yield caveats about the data: skipped rows, missing releases, unrecognised cells and machines without a cluster."""
-    skipped = skipped_rows(report)
+    skipped = describe_skipped_rows(report)
     if skipped is not None:
         yield f"{skipped}."
-    yield from without_release(report)
+    yield from describe_missing_releases(report)
     if report.configured_only:
         yield f"For {many(report.configured_only)}, the release comes only from the virtual machine's settings, which are often outdated."
     yield from report.assumptions
@@ -270,11 +273,11 @@ def data_caveats(report: Any) -> Iterator[str]:
     yield from report.proposal
 
 
-def after_headline(result: FleetCheck) -> Iterator[str]:
+def list_headline_caveats(result: FleetCheck) -> Iterator[str]:
     """Yield the sentences that follow the headline: what its counts leave out."""
     yield from result.report.omissions
     yield from life_cycle_warnings(result.answers, result.as_of)
-    no_release_note = no_release(result.report)
+    no_release_note = describe_no_release(result.report)
     if no_release_note is not None and _has_problems(result.answers):
         yield no_release_note
     if result.unanswered is not None:
@@ -283,4 +286,4 @@ def after_headline(result: FleetCheck) -> Iterator[str]:
 
 def describe_next_end(result: FleetCheck) -> list[str]:
     """Return a sentence on the next end of support, if there is one."""
-    return [f"Next: {loss_words(loss, result.answers)}." for loss in result.losses[:1]]
+    return [f"Next: {describe_loss_of_support(loss, result.answers)}." for loss in result.losses[:1]]

@@ -23,27 +23,27 @@ from supportable.fleet.advised import split_advice
 from supportable.fleet.engines.answers import LISTED_MAX
 from supportable.fleet.reports import diff_words, summary
 from supportable.fleet.reports.headline import (
-    after_headline,
     check_headline,
     data_caveats,
+    describe_drop,
     describe_fixes,
     describe_next_end,
+    describe_no_release,
     describe_problem,
     drops_without_end_of_support,
-    fall_words,
-    no_release,
-    open_forecast,
+    introduce_forecast,
+    list_headline_caveats,
     open_points,
 )
 from supportable.fleet.reports.pictures import curve
 from supportable.fleet.reports.words import (
     CAUSE_LABELS,
     CAUSES,
-    causes_of,
     change_in_words,
+    describe_kind,
     how_to_get,
-    kind_of,
     next_drop,
+    round_causes,
     total_causes,
     turn_words,
 )
@@ -83,7 +83,7 @@ _TONES = {"full": "full", "limited": "limited", "unsupported": "unsupported", "u
 
 def _format_causes(shares: Shares) -> list[tuple[str, str]]:
     """Return the shares of a change by cause, with a typographic minus sign."""
-    return [(name, text.replace("-", "−")) for name, text in causes_of(shares)]
+    return [(name, text.replace("-", "−")) for name, text in round_causes(shares)]
 
 
 def _describe_causes(shares: Shares) -> str:
@@ -92,7 +92,7 @@ def _describe_causes(shares: Shares) -> str:
 
 _FILTERS: Mapping[str, Callable[..., Any]] = {
     **FILTERS,
-    "kind_of_move": lambda count, kind: kind_of(kind, count),
+    "kind_of_move": lambda count, kind: describe_kind(kind, count),
     "change_in_words": change_in_words,
     "cause_label": CAUSE_LABELS.get,
     "how_to_get": how_to_get,
@@ -116,11 +116,11 @@ _STATEMENT_VALUES: Mapping[str, Any] = {
 
 def render_check(result: FleetCheck) -> str:
     """Render `fleet check`: a first page with one chart and three actions, then the systems, problems, owners and data quality."""
-    answers, no_release_note = result.answers, no_release(result.report)
+    answers, no_release_note = result.answers, describe_no_release(result.report)
     caveats = list(data_caveats(result.report))
     # Notes on the data go below the chart, unless they explain why there is no result.
     above, below = (caveats, []) if no_release_note or answers is None else ([], caveats)
-    opening, notes_with_advice = split_advice(after_headline(result))
+    opening, notes_with_advice = split_advice(list_headline_caveats(result))
     missing = list(summary.describe_missing_data(result.report)) if below else []
     has_problems = bool(answers and answers.problems)
     unfolded_groups = URGENT if answers and can_name_all_urgent(answers.urgency) else ()
@@ -177,8 +177,8 @@ def render_statement(systems: Sequence[ListedSystem], as_of: str, notes: Sequenc
 
 def render_forecast(result: FleetForecast) -> str:
     """Render `fleet forecast`: the levels over time, and the dates on which they change."""
-    (headline, *beside), notes_with_advice = split_advice(open_forecast(result))
-    drops = [(fall_words(issuer, turn), turn) for issuer, turn in drops_without_end_of_support(result)]
+    (headline, *beside), notes_with_advice = split_advice(introduce_forecast(result))
+    drops = [(describe_drop(issuer, turn), turn) for issuer, turn in drops_without_end_of_support(result)]
     return _render_page(
         "fleet/reports/forecast.html.jinja",
         result,
@@ -197,7 +197,7 @@ def render_forecast(result: FleetForecast) -> str:
 def render_diff(result: FleetDiff) -> str:
     """Render `fleet diff`: the systems that changed, and then each vendor's levels with the responsible causes and clauses."""
     places = [""] if len(result.reports) == 1 else [result.before.where, result.after.where]
-    headline, *beside = diff_words.open_diff(result)
+    headline, *beside = diff_words.introduce_diff(result)
     reports = tuple(zip(places, result.reports, strict=False))
     return _render_page(
         "fleet/reports/diff.html.jinja",

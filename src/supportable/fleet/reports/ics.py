@@ -11,7 +11,7 @@ from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
 from supportable.fleet.reports.headline import describe_affected
 from supportable.fleet.reports.text import clause_words
-from supportable.fleet.reports.words import change_in_words, kind_of, turn_words
+from supportable.fleet.reports.words import change_in_words, describe_kind, turn_words
 from supportable.fleet.results import ChangeDate, FleetForecast, Reason
 from supportable.pages.calendar import Calendar, CalendarEntry, write_calendar
 from supportable.pages.numbers import many, number
@@ -65,7 +65,7 @@ def _write_title(turns: Sequence[tuple[str, ChangeDate]]) -> str:
     if worst.falling:
         others = sum(turn.falling > 0 for _, turn in turns) - 1
         rest = f"; also drops for {many(others, 'other vendor')}" if others else ""
-        return f"{many(worst.falling)} {kind_of('falls', worst.falling)} ({printable(issuer_name(issuer))}){rest}"
+        return f"{many(worst.falling)} {describe_kind('falls', worst.falling)} ({printable(issuer_name(issuer))}){rest}"
     issuer, first = turns[0]
     return f"{turn_words(first)} ({printable(issuer_name(issuer))})"
 

@@ -41,7 +41,7 @@ def render_check(fleet: FleetCheck) -> str:
     """Return the summary of `fleet check` as one JSON document."""
     answers = _answers(fleet.answers) if fleet.answers is not None else None
     issuers = [_issuer_summary(issuer, fleet.says) for issuer in fleet.issuers]
-    return document(
+    return dump_document(
         {
             "schema": SCHEMA,
             "inventory": fleet.where,
@@ -82,7 +82,7 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
     problems = [_problem(problem) for problem in answers.problems]
     systems = [_system_answer(system) for system in answers.each]
     return {
-        **statuses(answers),
+        **status_counts_json(answers),
         "by_group": by_urgency,
         "dates_as_of": answers.dates_as_of or None,
         "unknown_only_for_software": answers.unknown_only_for_software,
@@ -113,7 +113,7 @@ def counted_texts(texts: Iterable[tuple[str, int]]) -> list[dict[str, Any]]:
     return [{"text": text, "deployments": count} for text, count in texts]
 
 
-def statuses(answers: FleetAnswers) -> dict[str, Any]:
+def status_counts_json(answers: FleetAnswers) -> dict[str, Any]:
     """Return the counts by status, and the number of deployments that are supported with conditions."""
     return {"statuses": dict(answers.statuses), "conditional": answers.conditional}
 
@@ -133,9 +133,9 @@ def _affected_systems(item: ProblemCount | EndOfSupport) -> dict[str, Any]:
 
 def render_forecast(forecast: FleetForecast) -> str:
     """Return the forecast of `fleet forecast` as one JSON document."""
-    answers = statuses(forecast.answers) if forecast.answers is not None else None
+    answers = status_counts_json(forecast.answers) if forecast.answers is not None else None
     issuers = [_issuer_forecast(issuer, forecast.says) for issuer in forecast.issuers]
-    return document(
+    return dump_document(
         {
             "schema": FORECAST_SCHEMA,
             "inventory": forecast.where,
@@ -181,7 +181,7 @@ def render_diff(diff: FleetDiff) -> str:
     if diff.fail_on:
         gate = {"fail_on": diff.fail_on, "passed": diff.standing is GateResult.MET, "failing": [change.key for change in diff.failing]}
     inventories = [{"deployments": report.deployments, **data_quality(report)} for report in diff.reports]
-    return document(
+    return dump_document(
         {
             "schema": DIFF_SCHEMA,
             "before": _side(diff.before),
@@ -222,7 +222,7 @@ def _system_change(change: SystemChange) -> dict[str, Any]:
     }
 
 
-def document(tree: Mapping[str, Any]) -> str:
+def dump_document(tree: Mapping[str, Any]) -> str:
     """Serialise a tree as JSON, escaping control characters."""
     text = json.dumps(tree, indent=2, ensure_ascii=False)
     if text.replace("\n", "").isprintable():

@@ -16,7 +16,7 @@ from supportable.pages.levels import LEVELS, by_level
 from supportable.pages.numbers import number
 from supportable.pages.pictures import FULL_SIZE, ChartLabel, axis, format_percent, percent, thin_out
 
-APART = 7
+LABEL_GAP_MIN = 7
 """The minimum distance between two labels beside the chart, in per cent of its height."""
 
 # The room that a label needs inside a band.
@@ -128,11 +128,11 @@ def _labels_beside(levels: Mapping[str, int], total: int) -> tuple[ChartLabel, .
     # From the top, push each label below the previous one. Then, from the bottom, push back what has left the chart.
     positions: list[int] = []
     for _, wanted in bands:
-        positions.append(max(wanted, positions[-1] + 1000 * APART if positions else 3_000))
+        positions.append(max(wanted, positions[-1] + 1000 * LABEL_GAP_MIN if positions else 3_000))
     floor = 97_000
     for at in range(len(positions) - 1, -1, -1):
         positions[at] = min(positions[at], floor)
-        floor = positions[at] - 1000 * APART
+        floor = positions[at] - 1000 * LABEL_GAP_MIN
     return tuple(ChartLabel(level, format_percent(place)) for (level, _), place in zip(bands, positions, strict=True))
 
 

@@ -8,15 +8,15 @@ from supportable.fleet.plan_results import FleetPlan
 from supportable.fleet.reports.plan_words import (
     CAUTION,
     EVERY_SYSTEM,
-    by_day,
     describe_effort,
     describe_missing_data,
     describe_omissions,
     describe_reasons,
     describe_scope,
     describe_systems,
-    lists,
-    open_plan,
+    group_by_due_date,
+    introduce_plan,
+    list_later_sections,
     relate_to_hosts,
 )
 from supportable.pages.html import render_html_page
@@ -30,7 +30,7 @@ SHOWN = 30
 
 def render(plan_result: FleetPlan) -> str:
     """Return the page."""
-    headline, *answers = open_plan(plan_result)
+    headline, *answers = introduce_plan(plan_result)
     notes, notes_with_advice = split_advice(describe_omissions(plan_result))
     # Unlike the text, the page names every system of a job.
     jobs = [job._replace(keys=job.all_keys or job.keys) for job in plan_result.work]
@@ -52,10 +52,10 @@ def render(plan_result: FleetPlan) -> str:
         answers=answers,
         beside=[*life_cycle_warnings(plan_result.answers, plan_result.as_of), *map(printable, notes), *describe_missing_data(plan_result)],
         below=[*map(printable, notes_with_advice), *plan_result.report.proposal],
-        days=by_day(jobs),
+        days=group_by_due_date(jobs),
         dates_as_of=plan_result.answers.dates_as_of if plan_result.answers else "",
         procedures=sorted(procedures),
-        lists=lists(plan_result),
+        lists=list_later_sections(plan_result),
         closing=f"{CAUTION} {EVERY_SYSTEM}",
         shown=SHOWN,
         bar=lambda levels, whole=None: bar(list(levels.items()), whole or sum(levels.values())),

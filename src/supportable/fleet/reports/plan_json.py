@@ -12,8 +12,8 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.fleet.impact import Change
 from supportable.fleet.plan_results import OUTCOMES, ChangeReport, FleetPlan, Lift, ValueCounts
 from supportable.fleet.plan_schedule import Job
-from supportable.fleet.reports.json import counted_texts, data_quality, document, statuses
-from supportable.fleet.reports.plan_words import change_words
+from supportable.fleet.reports.json import counted_texts, data_quality, dump_document, status_counts_json
+from supportable.fleet.reports.plan_words import describe_change
 from supportable.plan.output.step_summary import StepSummary
 
 SCHEMA = "supportable/fleet-plan/1"
@@ -31,7 +31,7 @@ def render(result: FleetPlan) -> str:
     for blocker in result.blocked:
         clauses = [{"clause": clause, "says": result.says.get(clause, "")} for clause in blocker.clauses]
         not_lifted.append({"clauses": clauses, "deployments": blocker.deployments, "key": blocker.key})
-    return document(
+    return dump_document(
         {
             "schema": SCHEMA,
             "inventory": result.where,
@@ -41,7 +41,7 @@ def render(result: FleetPlan) -> str:
             "known": result.known,
             "model": result.model,
             "deployments": result.report.deployments,
-            "answers": statuses(result.answers) if result.answers is not None else None,
+            "answers": status_counts_json(result.answers) if result.answers is not None else None,
             "standings": dict(result.standings),
             "planned": {
                 "deployments": result.planned,
@@ -101,7 +101,7 @@ def _lift(lift: Lift) -> dict[str, Any]:
 def _change_report(report: ChangeReport) -> dict[str, Any]:
     return {
         **_change(report.change),
-        "does": change_words(report),
+        "does": describe_change(report),
         "deployments": report.deployments,
         "turns_out": _values(report.turns_out),
         "comes_with": [{"field": field, "values": _values(values)} for field, values in report.comes_with],

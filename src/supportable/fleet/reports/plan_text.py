@@ -9,14 +9,14 @@ from supportable.fleet.plan_results import FleetPlan
 from supportable.fleet.reports.plan_words import (
     CAUTION,
     EVERY_SYSTEM,
-    by_day,
     describe_effort,
     describe_omissions,
     describe_reasons,
     describe_scope,
     describe_systems,
-    lists,
-    open_plan,
+    group_by_due_date,
+    introduce_plan,
+    list_later_sections,
     relate_to_hosts,
 )
 from supportable.fleet.reports.text import closing_lines
@@ -32,12 +32,12 @@ def render(result: FleetPlan, width: int = 80) -> str:
     """Return the report."""
     opening = (
         describe_scope(result),
-        *open_plan(result),
+        *introduce_plan(result),
         *life_cycle_warnings(result.answers, result.as_of),
         *map(printable, describe_omissions(result)),
     )
     lines = [line for text in opening for line in wrap_lines(text, width, 0, 2)]
-    for title, jobs in by_day(result.work):
+    for title, jobs in group_by_due_date(result.work):
         lines += ["", title]
         for job in jobs[:SHOWN]:
             lines += _wrap_with_count(job.deployments, " ".join(f"{step}." for step in job.steps), width)
@@ -45,7 +45,7 @@ def render(result: FleetPlan, width: int = 80) -> str:
             for text in filter(None, (describe_reasons(job), relate_to_hosts(job), effort, describe_systems(job))):
                 lines += wrap_lines(printable(text), width, _COUNT_WIDTH + 4, _COUNT_WIDTH + 6)
         lines += _mention_the_rest(len(jobs))
-    for title, texts in lists(result):
+    for title, texts in list_later_sections(result):
         lines += ["", title]
         for text, count in texts[:SHOWN]:
             lines += _wrap_with_count(count, text, width)

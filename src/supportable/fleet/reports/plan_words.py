@@ -24,15 +24,15 @@ from supportable.fleet.impact import Change
 from supportable.fleet.plan_results import OUTCOMES, ChangeReport, FleetPlan
 from supportable.fleet.plan_schedule import Job
 from supportable.fleet.reports.headline import (
-    answers_in_words,
+    describe_answers,
     describe_hosts,
+    describe_missing_releases,
+    describe_no_release,
+    describe_skipped_rows,
     describe_waiting,
     name_hosts_and_guests,
     name_owners,
-    no_release,
     say_to_wait,
-    skipped_rows,
-    without_release,
 )
 from supportable.pages.html import sentence
 from supportable.pages.levels import target_words
@@ -60,7 +60,7 @@ EVERY_SYSTEM = "Every system: `-o FILE.xlsx`."
 _WHY_MAX = 3
 
 
-def row_words(solution: PlannedChanges, item_names: Mapping[str, Sequence[str]]) -> list[str]:
+def describe_row_changes(solution: PlannedChanges, item_names: Mapping[str, Sequence[str]]) -> list[str]:
     """Describe the changes for one system. `item_names` has that system's own names for its nodes and other list items, by list."""
     return [_describe_row_change(change, fact_refs, solution, item_names) for change, fact_refs in solution.changes.items()]
 
@@ -73,7 +73,7 @@ def _describe_row_change(
     items = []
     for _, owner in fact_refs:
         if owner is not None and owner not in PLACEHOLDER_NODES:
-            items.append(own_name(owner, item_names.get(FIELDS[change.field].listing or "", ())))
+            items.append(name_item(owner, item_names.get(FIELDS[change.field].listing or "", ())))
     of_items = f" of {', '.join(items)}" if items else ""
     if change.kind == "change" and change.value is not None:
         return f"{change.field}={describe_plan_value(change.value)}{of_items}"
@@ -81,17 +81,17 @@ def _describe_row_change(
     return f"check {change.field}{of_items}: {' or '.join(values)}"
 
 
-def own_name(owner: str, names: Sequence[str]) -> str:
+def name_item(owner: str, names: Sequence[str]) -> str:
     """Return a system's own name for an item that its shared configuration knows by number. Other items keep their names.
 
-    >>> own_name("node 2", ["web1", "web2"]), own_name("node 3", ["web1", "web2"])
+    >>> name_item("node 2", ["web1", "web2"]), name_item("node 3", ["web1", "web2"])
     ('web2', 'node 3')
     """
     place = owner.rpartition(" ")[2].strip("()")
     return names[int(place) - 1] if place.isdigit() and int(place) <= len(names) else owner
 
 
-def change_words(report: ChangeReport) -> str:
+def describe_change(report: ChangeReport) -> str:
     """Describe one change as an instruction."""
     change = report.change
     if change.field in LISTINGS:
@@ -113,17 +113,17 @@ def _count_outcomes(result: FleetPlan) -> Counter[str]:
     return Counter({**result.deployments, NOTHING_TO_DO: result.lasting, **result.without_search})
 
 
-def open_plan(result: FleetPlan) -> list[str]:
+def introduce_plan(result: FleetPlan) -> list[str]:
     """Return the first sentences of a plan, beginning with the fleet's headline."""
     has_findings = result.jobs or result.waiting or result.deployments["no way"]
-    if not has_findings and (no_release_note := no_release(result.report)):
+    if not has_findings and (no_release_note := describe_no_release(result.report)):
         return [printable(no_release_note)]
-    if opening := answers_in_words(result.answers, result.report):
-        return [*opening, *count_tasks(result.work)]
+    if opening := describe_answers(result.answers, result.report):
+        return [*opening, *describe_task_count(result.work)]
     return [_write_work_headline(result)]
 
 
-def count_tasks(work: Sequence[Job]) -> list[str]:
+def describe_task_count(work: Sequence[Job]) -> list[str]:
     """Return a sentence on the number of tasks, if there are any. The headline counts the systems."""
     now = sum(job.by is None for job in work)
     if not work:
@@ -163,7 +163,7 @@ def _count_uncovered(systems: int, outcomes: Mapping[str, int]) -> int:
     return systems - sum(outcomes.get(outcome, 0) for outcome in (*OUTCOMES, NOTHING_TO_DO, ENDS_EARLY, TOO_OLD))
 
 
-def other_systems(systems: int, outcomes: Mapping[str, int]) -> Iterator[str]:
+def describe_other_systems(systems: int, outcomes: Mapping[str, int]) -> Iterator[str]:
     """Yield sentences about those of the `systems` that the headline does not count, given their number by outcome."""
     for outcome, template in {NOTHING_TO_DO: "No change is needed for {}.", **_OUTCOME_SENTENCES}.items():
         if count := outcomes.get(outcome):
@@ -177,18 +177,18 @@ def describe_omissions(result: FleetPlan) -> Iterator[str]:
     yield from result.report.omissions
     if result.answers is None and result.report.deployments:
         yield "Today's statuses were not counted. The plans take extended support into account."
-    yield from other_systems(result.report.deployments, _count_outcomes(result))
+    yield from describe_other_systems(result.report.deployments, _count_outcomes(result))
 
 
 def describe_missing_data(result: FleetPlan) -> Iterator[str]:
     """Yield sentences about missing releases and skipped rows."""
-    yield from without_release(result.report)
-    skipped_note = skipped_rows(result.report)
+    yield from describe_missing_releases(result.report)
+    skipped_note = describe_skipped_rows(result.report)
     if skipped_note is not None:
         yield printable(f"{skipped_note}.")
 
 
-def by_day(jobs: Sequence[Job]) -> list[tuple[str, list[Job]]]:
+def group_by_due_date(jobs: Sequence[Job]) -> list[tuple[str, list[Job]]]:
     """Group jobs under headings with their due dates."""
     sections = []
     for day, due_jobs in groupby(jobs, key=lambda job: job.by):
@@ -228,7 +228,7 @@ def describe_systems(job: Job) -> str:
     return joined([*job.keys, *more]) + (f" ({owners})" if owners else "")
 
 
-def lists(result: FleetPlan) -> list[tuple[str, Groups]]:
+def list_later_sections(result: FleetPlan) -> list[tuple[str, Groups]]:
     """Return the sections that follow the tasks: a heading, and texts with cluster counts."""
     obstacles = tuple(
         (f"{' '.join(blocker.obstacles)} For example: {printable(blocker.key)}.".strip(), blocker.deployments) for blocker in result.blocked

@@ -15,11 +15,11 @@ from supportable.answer.groups import URGENT, Group
 from supportable.fleet.answered import Action, Actions, FleetAnswers
 from supportable.fleet.reports.headline import (
     describe_hosts,
+    describe_missing_releases,
     describe_waiting,
     name_hosts_and_guests,
     name_owners,
     say_to_wait,
-    without_release,
 )
 from supportable.pages.numbers import many, number
 from supportable.pages.pictures import BarSegment, bar
@@ -92,7 +92,7 @@ def describe_missing_data(report: Any) -> Iterator[str]:
     """Yield a short note on the data that the first page's figures do not include."""
     if report.rows_set_aside:
         yield f"Skipped: {number(report.rows_set_aside)} of {many(report.rows, 'row')} of the inventory."
-    yield from without_release(report)
+    yield from describe_missing_releases(report)
 
 
 def describe_reasons(action: Action) -> str:

@@ -21,15 +21,15 @@ from supportable.evidence.names.single_values import explain_ambiguous_number
 from supportable.fleet.answered import EndOfSupport, FleetAnswers
 from supportable.fleet.inventory.report import GROUPING_NOTES, PARTLY_UNGROUPED, UNGROUPED, InventoryReport
 from supportable.fleet.reports.headline import (
-    after_headline,
-    answers_in_words,
     check_headline,
-    count_ends,
     data_caveats,
     describe_affected,
+    describe_answers,
+    describe_end_counts,
     describe_fixes,
     describe_next_end,
     describe_problem,
+    list_headline_caveats,
     open_points,
 )
 from supportable.fleet.results import FleetCheck, IssuerSummary, Reason
@@ -47,8 +47,8 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False, *, colo
     """Render the systems by urgency. The details appear only with `full`, or if there are no answers."""
     answers = fleet.answers
     title = f"{fleet.where}: {many(fleet.report.deployments)}, {days_in_words(fleet.as_of, fleet.known)}"
-    opening = answers_in_words(answers, fleet.report) or [check_headline(fleet)]
-    lines = wrap_paragraphs([title, *opening, *after_headline(fleet), *count_ends(answers)], width)
+    opening = describe_answers(answers, fleet.report) or [check_headline(fleet)]
+    lines = wrap_paragraphs([title, *opening, *list_headline_caveats(fleet), *describe_end_counts(answers)], width)
     if answers is not None:
         lines += ["", *render_table(answers.rows, width, colour=colour, full=full)]
     if answers is None or full:

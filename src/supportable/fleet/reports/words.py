@@ -29,10 +29,10 @@ _CHANGE_VERBS = {
 """Singular and plural wording for each kind of level change. The keys appear in JSON and must not change."""
 
 
-def kind_of(kind: str, count: int) -> str:
+def describe_kind(kind: str, count: int) -> str:
     """Return the verb phrase for a kind of change, in singular or plural.
 
-    >>> kind_of("is gone", 1), kind_of("is gone", 2)
+    >>> describe_kind("is gone", 1), describe_kind("is gone", 2)
     ('was removed', 'were removed')
     """
     return _CHANGE_VERBS.get(kind, (kind, kind))[count != 1]
@@ -40,7 +40,7 @@ def kind_of(kind: str, count: int) -> str:
 
 def change_in_words(move: LevelChange) -> str:
     """Describe a level change, with the levels before and after."""
-    verb = kind_of(move.kind, move.deployments)
+    verb = describe_kind(move.kind, move.deployments)
     if move.before != move.after:
         return f"{verb}: {level_words(move.before)} to {level_words(move.after)}"
     return f"{verb} at best (still undecided)" if move.kind in ("falls", "rises") else verb
@@ -58,7 +58,7 @@ CAUSES = ("evidence", "policy", "calendar")
 CAUSE_LABELS = {"evidence": "inventory", "policy": "policy", "calendar": "date"}
 
 
-def causes_of(shares: Shares) -> tuple[tuple[str, str], ...]:
+def round_causes(shares: Shares) -> tuple[tuple[str, str], ...]:
     """Return each cause with its share in deployments, rounded so that the shares add up."""
     return tuple(zip(CAUSES, format_tenths(shares), strict=True))
 
@@ -74,7 +74,7 @@ def turn_words(change_date: ChangeDate) -> str:
     counts = Counter[str]()
     for move in change_date.moves:
         counts[move.kind] += move.deployments
-    return ", ".join(f"{number(count)} {kind_of(kind, count)}" for kind, count in counts.items()) or "no changes"
+    return ", ".join(f"{number(count)} {describe_kind(kind, count)}" for kind, count in counts.items()) or "no changes"
 
 
 def next_drop(issuer_forecast: IssuerForecast) -> ChangeDate | None:

@@ -22,7 +22,7 @@ from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.columns.secret_columns import PSEUDONYM
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
-from supportable.fleet.reports.headline import data_caveats, no_release
+from supportable.fleet.reports.headline import data_caveats, describe_no_release
 from supportable.fleet.row_programs import is_about_machine
 from supportable.fleet.rows import DOUBTS, KEY, LABEL_SUFFIX, deployment_of_row, list_programs
 from supportable.pages.numbers import many
@@ -74,7 +74,7 @@ def renew_fleet(fleet: sources.StoredFleet, question: PolicyQuery, policy: str, 
             report_progress(len(systems))
         secret_keys = _restore_keys(systems, opened) if isinstance(opened, MappedRows) else {}
         report = opened.report()
-        remarks = [*filter(None, [no_release(report)]), *report.omissions, *data_caveats(report)]
+        remarks = [*filter(None, [describe_no_release(report)]), *report.omissions, *data_caveats(report)]
         notes = sources.Notes(remarks, is_partial=bool(report.left_out))
     summaries = [summary_of(answer, *examples[number]) for number, answer in enumerate(answering.answers(report_progress))]
     how = how._replace(due=min(how.due, find_due_of_routes(answering.answers(), question.as_of)))

@@ -178,10 +178,10 @@ def _summarise(configurations: Sequence[Configuration], jobs: Sequence[Job], unt
     outcomes = Counter[str]()
     for configuration in configurations:
         outcomes[configuration.plan.outcome] += configuration.deployments
-    others = plan_words.other_systems(outcomes.total(), outcomes)
+    others = plan_words.describe_other_systems(outcomes.total(), outcomes)
     return {
         "headline": standing.headline,
-        "beside": [describe_urgency(standing.counts), *plan_words.count_tasks(jobs), *others],
+        "beside": [describe_urgency(standing.counts), *plan_words.describe_task_count(jobs), *others],
         "until": until,
     }
 
@@ -203,7 +203,7 @@ def _describe_sections(all_jobs: Sequence[Job], members_by_line: dict[Line, list
         return {"plan": set_id([member.system.id for member in members]), "count": len(members), "names": names, **details}
 
     days = []
-    for title, jobs in plan_words.by_day(all_jobs):
+    for title, jobs in plan_words.group_by_due_date(all_jobs):
         due = jobs[0].by or ""
         work = [describe_line(_line_of(job), steps=job.steps, why=plan_words.describe_reasons(job), **_describe_work(job)) for job in jobs]
         days.append(describe_line(("due", due), by=due, title=title, jobs=work))
