@@ -12,7 +12,7 @@ from supportable.evidence.names.written import read_value
 from supportable.facts.fact import ABSENT
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
-from supportable.fleet.rows import doubted_deployment
+from supportable.fleet.rows import deployment_with_doubts
 
 DAY = ("--as-of", "2026-12-27")
 ESU, OF_SYSTEM, OF_APPLICATION = "extended-security-updates", "nodes.os.extended_support", "workload.extended_support"
@@ -33,7 +33,7 @@ def read(path: Path, content: str, mapping: Path | None = None):
     question = judging.FleetQuestion(str(path), mapping) if mapping else judging.FleetQuestion(str(path))
     with judging.opened_fleet(question) as (fleet, _):
         rows = [row for batch in with_doubts(fleet) for row in batch.to_pylist()]
-        return {row["key"]: doubted_deployment(row).node_views()[0] for row in rows}, fleet.report()
+        return {row["key"]: deployment_with_doubts(row).node_views()[0] for row in rows}, fleet.report()
 
 
 @pytest.mark.system("plans for a whole fleet")

@@ -16,7 +16,7 @@ from answer_workers import reports, statuses_by_two_workers, use_two_workers
 from shipped import CACHE
 from supportable.errors import EngineError
 from supportable.fleet import judging, plan, plan_processes
-from supportable.fleet.answered import Steps
+from supportable.fleet.answered import ProgressMessage
 from supportable.fleet.engines import answer_processes, cores
 from supportable.plan.make import Request
 from topic_clusters import DAY, MAPPING, POWERHA, STATUSES, column, export
@@ -73,7 +73,7 @@ def test_workers_give_the_same_bytes_as_one_process(question, workers, monkeypat
     assert on_two == reports(question, tmp_path / "one.csv")
     assert column([tmp_path / "two.csv"], "status") == STATUSES
     assert [worker.returncode is None for worker in workers] == [False, False]
-    steps = [(step.done, step.total) for step in told if isinstance(step, Steps)]
+    steps = [(step.done, step.total) for step in told if isinstance(step, ProgressMessage)]
     assert steps == [(done, len(STATUSES)) for done in range(len(STATUSES) + 1)]
 
 

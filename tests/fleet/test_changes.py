@@ -8,8 +8,8 @@ from itertools import permutations, product
 from hypothesis import given
 from hypothesis import strategies as st
 
-from supportable.fleet.changes import COMBINATIONS, kind_of, shares
-from supportable.fleet.results import KINDS, NOT_THERE
+from supportable.fleet.changes import COMBINATIONS, classify_level_change, split_by_cause
+from supportable.fleet.results import LEVEL_CHANGE_KINDS, NOT_THERE
 from supportable.pages.levels import LEVELS
 
 STATES = st.fixed_dictionaries({mix: st.sampled_from("abc") for mix in COMBINATIONS})
@@ -18,7 +18,7 @@ STATES = st.fixed_dictionaries({mix: st.sampled_from("abc") for mix in COMBINATI
 @given(STATES)
 def test_shares_add_up_to_the_change(states):
     """The three shares sum to 1 if the deployment's state changed, and to 0 otherwise."""
-    assert sum(shares(states)) == (states[0, 0, 0] != states[1, 1, 1])
+    assert sum(split_by_cause(states)) == (states[0, 0, 0] != states[1, 1, 1])
 
 
 @given(STATES)
@@ -32,14 +32,14 @@ def test_shares_are_the_mean_over_all_orders(states):
             expected[factor] += Fraction((states[after] == states[1, 1, 1]) - (states[mix] == states[1, 1, 1]), 6)
             mix = after
     changed = states[0, 0, 0] != states[1, 1, 1]
-    assert list(shares(states)) == (expected if changed else [0, 0, 0])
+    assert list(split_by_cause(states)) == (expected if changed else [0, 0, 0])
 
 
 @given(STATES, st.integers(0, 2))
 def test_an_irrelevant_factor_has_no_share(states, factor):
     """A factor that never changes the state gets a share of zero."""
     same = {mix: states[tuple(0 if at == factor else side for at, side in enumerate(mix))] for mix in COMBINATIONS}
-    assert shares(same)[factor] == 0
+    assert split_by_cause(same)[factor] == 0
 
 
 def test_every_state_change_has_a_kind_and_its_reverse_has_the_opposite_kind():
@@ -50,7 +50,7 @@ def test_every_state_change_has_a_kind_and_its_reverse_has_the_opposite_kind():
     states = [*((worst, best) for worst, best in product(levels, levels) if levels.index(worst) >= levels.index(best))]
     states += [("silent", "silent"), (NOT_THERE, NOT_THERE)]
     for before, after in product(states, states):
-        kind = kind_of(before, after)
+        kind = classify_level_change(before, after)
         assert (kind is None) == (before == after)
         if kind is not None:
-            assert kind in KINDS and opposite[kind] == kind_of(after, before)
+            assert kind in LEVEL_CHANGE_KINDS and opposite[kind] == classify_level_change(after, before)

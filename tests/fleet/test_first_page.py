@@ -9,7 +9,7 @@ import pytest
 from html_page import Page
 from supportable.answer.groups import Group
 from supportable.fleet import judging, over_time, plan
-from supportable.fleet.actions import FirstTask, actions_of
+from supportable.fleet.actions import FirstTask, rank_actions
 from supportable.fleet.answered import PLANS_MAX
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.reports import summary
@@ -85,7 +85,7 @@ def test_planning_is_limited_and_the_page_reports_that(checked):
     found, kinds = checked
     for plans_max, plans, unplanned in ((9, 4, 0), (2, 2, 2), (1, 0, 21)):
         calls = []
-        actions = actions_of(
+        actions = rank_actions(
             kinds, "2027-12-26", lambda at, _, calls=calls: calls.append(at) or [FirstTask(("Do",), None, "Why.", 8)], plans_max
         )
 
@@ -97,7 +97,7 @@ def test_a_fix_with_a_remark_is_the_same_action(checked):
     """A sentence appended to a fix does not make it a separate action."""
     answer, alike = next(kind for kind in checked[1] if kind[0].findings)
     longer = answer._replace(findings=tuple(finding._replace(fix=f"{finding.fix} It takes a while.") for finding in answer.findings))
-    (action,) = actions_of([(longer, alike), (answer, alike)], DAY, lambda *_: [], 0).ranked
+    (action,) = rank_actions([(longer, alike), (answer, alike)], DAY, lambda *_: [], 0).ranked
 
     assert (action.steps, action.deployments) == ((answer.findings[0].fix,), 2 * alike.labels.total())
 

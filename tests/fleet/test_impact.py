@@ -8,14 +8,14 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable.fleet import impact
-from supportable.fleet.impact import Change, ChangeRanker, Liftable
+from supportable.fleet.impact import Change, ChangeRanker, LiftableGroup
 
 CHANGES = [Change("look", "cluster.service"), *(Change("change", "workload.service_pack", number) for number in range(5))]
 WAYS = st.lists(st.frozensets(st.sampled_from(CHANGES), min_size=1, max_size=4), max_size=3).map(tuple)
-FOUND = st.lists(st.builds(Liftable, st.integers(1, 9), st.integers(1, 30), WAYS), max_size=8)
+FOUND = st.lists(st.builds(LiftableGroup, st.integers(1, 9), st.integers(1, 30), WAYS), max_size=8)
 
 
-def lifted(found: list[Liftable], done: set[Change]) -> int:
+def lifted(found: list[LiftableGroup], done: set[Change]) -> int:
     """Return the number of deployments that have a plan whose changes are all in `done`."""
     return sum(liftable.deployments for liftable in found if any(done.issuperset(way) for way in liftable.solutions))
 
@@ -28,7 +28,7 @@ def test_the_ranking_counts_the_deployments_it_fixes(found):
     for step in ChangeRanker(found).rounds():
         done.update(step.changes)
         points += step.points
-        assert (step.in_all, step.steps) == (lifted(found, done), len(done))
+        assert (step.lifted_so_far, step.steps) == (lifted(found, done), len(done))
         assert step.lifts > 0
 
     ways = [liftable for liftable in found if liftable.ways]
@@ -43,8 +43,8 @@ def test_the_best_sets_match_exhaustive_search(found):
     for step in ChangeRanker(found).rounds():
         tried = [lifted(found, set(some)) for size in range(step.steps + 1) for some in combinations(CHANGES, size)]
 
-        assert step.most == max(tried) == lifted(found, set(step.best))
-        assert len(step.best) <= step.steps
+        assert step.best_lifted == max(tried) == lifted(found, set(step.best_changes))
+        assert len(step.best_changes) <= step.steps
 
 
 @settings(max_examples=30)
@@ -60,8 +60,8 @@ def test_each_plan_is_listed_with_the_number_of_deployments_it_fixes(found):
 
 def test_no_best_set_is_claimed_for_too_many_changes(monkeypatch):
     """With too many sets to try, no best set is reported, and the order is unchanged."""
-    found = [Liftable(at + 1, 1, (frozenset([change]),)) for at, change in enumerate(CHANGES)]
+    found = [LiftableGroup(at + 1, 1, (frozenset([change]),)) for at, change in enumerate(CHANGES)]
     whole = ChangeRanker(found).rounds()
     monkeypatch.setattr(impact, "TRIES_MAX", 10)
 
-    assert ChangeRanker(found).rounds() == tuple(step._replace(most=None, best=()) for step in whole)
+    assert ChangeRanker(found).rounds() == tuple(step._replace(best_lifted=None, best_changes=()) for step in whole)

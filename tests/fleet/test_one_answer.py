@@ -19,7 +19,7 @@ from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.fleet import judging, over_time, plan
 from supportable.fleet.inventory.doubts import with_doubts
-from supportable.fleet.rows import doubted_deployment
+from supportable.fleet.rows import deployment_with_doubts
 from supportable.plan.make import Request
 from supportable.plan.schedule.due_dates import without_node_names
 from supportable.policy.load import compiled_packs
@@ -156,7 +156,7 @@ def test_cached_results_of_other_clusters_change_no_answer(tmp_path):
     (tmp_path / "m.yaml").write_text(messy_inventory.MAPPING_OF_NODES)
     fleet_question = judging.FleetQuestion(str(tmp_path / "a.csv"), tmp_path / "m.yaml", as_of=DAY, known=DAY)
     packs, rows = compiled_packs(fleet_question.question(None)), []
-    answering = judging.answering_for(fleet_question, packs, list_each=True)
+    answering = judging.make_answer_collector(fleet_question, packs, list_each=True)
     with judging.opened_fleet(fleet_question) as (opened, _):
         for batch in with_doubts(opened):
             answering.take(batch)
@@ -165,7 +165,7 @@ def test_cached_results_of_other_clusters_change_no_answer(tmp_path):
 
     assert len(rows) > 100
     for row in rows:
-        deployment = without_node_names(derive(doubted_deployment(row)))
+        deployment = without_node_names(derive(deployment_with_doubts(row)))
         alone, found = answer_of(Judgement(deployment, judge(deployment, packs), DAY, DAY)), answers[row["key"]]
         assert (found.status, found.headline, found.findings, found.until) == (alone.status, alone.headline, alone.findings, alone.until)
         assert (found.questions, found.assumed) == (alone.questions, alone.assumed)

@@ -50,7 +50,7 @@ def test_the_counts_add_up(planned):
 
     assert sum(found.standings.values()) == found.report.deployments == len(rows)
     assert found.planned >= found.standings["below"] > 0
-    assert found.lifted == found.lifts[-1].round.in_all == sum(row["changes"] is not None for row in rows) > 0
+    assert found.lifted == found.lifts[-1].round.lifted_so_far == sum(row["changes"] is not None for row in rows) > 0
     assert found.deployments["proven"] == sum(row["proven"] is True and row["cost"] is not None for row in rows)
     assert {row["standing"] for row in rows} == {standing for standing, count in found.standings.items() if count}
     assert sum(row["configuration"] is not None for row in rows) == found.planned
@@ -222,7 +222,7 @@ def test_each_row_has_the_plan_that_it_would_get_alone(tmp_path, capsys):
         assert not changes or (alone.advice.last.status == "supported" and alone.advice.last.until >= found.until)
     due = [(None, ("mail",)), (None, ("old-mail",)), ("2027-01-12", ("orders", "stock")), ("2029-01-09", ("mail",))]
     assert [(job.by, job.keys) for job in found.jobs] == due
-    assert (found.lasting, [blocker.key for blocker in found.blocked]) == (1, ["rac"])
+    assert (found.without_work, [blocker.key for blocker in found.blocked]) == (1, ["rac"])
 
 
 def test_unplanned_configurations_are_counted(inventory, monkeypatch):

@@ -16,7 +16,7 @@ from supportable.facts.programs import Presence, Program
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.row_answers import RowAnswerer
-from supportable.fleet.rows import DOUBTS, INVENTORY, doubted_deployment, list_programs, program_mark
+from supportable.fleet.rows import DOUBTS, INVENTORY, deployment_with_doubts, list_programs, program_mark
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.serve.sources.live_sources import row_knowledge
@@ -50,7 +50,7 @@ def read(tmp_path):
 
 
 def name_programs(row):
-    return sorted((program.full_name, program.presence.value, program.node) for program in doubted_deployment(row).programs)
+    return sorted((program.full_name, program.presence.value, program.node) for program in deployment_with_doubts(row).programs)
 
 
 @given(st.text(min_size=1), st.text(), st.sampled_from(Presence), st.text(), st.text())
@@ -62,7 +62,7 @@ def test_any_program_is_read_back_from_its_mark(name, version, presence, node, c
 
 @given(st.sampled_from(["program:", "workload.release!instance:", "workload.release!mentioned:"]), st.text("a1,:%?=.", max_size=12))
 def test_a_damaged_mark_causes_no_error(start, rest):
-    assert doubted_deployment({"key": "a", DOUBTS: start + rest}).name == "a"
+    assert deployment_with_doubts({"key": "a", DOUBTS: start + rest}).name == "a"
 
 
 def test_each_release_is_read_back_from_its_program():
@@ -83,7 +83,7 @@ def test_a_normalised_inventory_of_2fe42dbaf_has_the_programs_and_answers_of_its
     assert name_programs(stored["undated"]) == [("Acme 7", "running", "")]
     assert name_programs(stored["mentioned"]) == [("MySQL 5.7", "mentioned", "")]
     assert [name for name, *_ in name_programs(stored["instances"])] == ["SQL Server 2014 SP3", "SQL Server 2019 CU18 Standard"]
-    assert doubted_deployment(stored["system"]).nodes[0].values[OS_RELEASE] == "centos-7"
+    assert deployment_with_doubts(stored["system"]).nodes[0].values[OS_RELEASE] == "centos-7"
     answers = dict(zip(stored, answerer.answers(list(stored.values())), strict=True))
     assert [key for key, answer in answers.items() if answer.group == "act-now"] == ["further", "instances", "system"]
     assert [key for key, answer in answers.items() if answer.group == "fine"] == ["current"]
@@ -173,7 +173,7 @@ def test_a_server_that_is_installed_on_a_cluster_is_its_application(read):
 
     rows, _ = read("Cluster,Host,OS,Software\n" + "".join(lines), mapping)
 
-    values = doubted_deployment(rows["c"]).values
+    values = deployment_with_doubts(rows["c"]).values
     assert (values[WORKLOAD_RELEASE], values["cluster.service"]) == ("postgresql-16", "pacemaker")
 
 

@@ -8,7 +8,7 @@ from hypothesis import given, settings
 from arrow_tables import row_of
 from strategies import deployments, packs
 from supportable.facts.fact import Unknown
-from supportable.fleet.rows import DOUBTS, deployment_of_row, doubted_deployment, unread_mark
+from supportable.fleet.rows import DOUBTS, deployment_of_row, deployment_with_doubts, unread_mark
 from supportable.policy.engine.compile import compile_pack, listings_of
 
 pytestmark = pytest.mark.quick
@@ -31,7 +31,7 @@ def test_an_unrecognised_cell_is_no_dispute_between_sources():
     """Only rows that differ are disputed."""
     marks = ["workload.product", unread_mark("workload.product", "Zorbledger"), "cluster.service"]
 
-    deployment = doubted_deployment({"key": "a", DOUBTS: " ".join(marks)})
+    deployment = deployment_with_doubts({"key": "a", DOUBTS: " ".join(marks)})
 
     assert deployment.fact("workload.product").sources and not deployment.fact("workload.product").disputed
     assert deployment.fact("cluster.service").disputed

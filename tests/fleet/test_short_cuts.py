@@ -11,7 +11,7 @@ from supportable.answer import assessment
 from supportable.fleet import judging
 from supportable.fleet.configuration_plans import plan_configuration
 from supportable.fleet.row_answers import RowAnswerer
-from supportable.fleet.rows import DOUBTS, doubted_deployment, program_mark
+from supportable.fleet.rows import DOUBTS, deployment_with_doubts, program_mark
 from supportable.plan.make import Planning, Request
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
@@ -81,7 +81,7 @@ def test_machines_that_differ_only_in_programs_run_the_rules_once(monkeypatch):
 
 
 def test_machines_that_differ_only_in_programs_share_the_main_plan():
-    first, second = (doubted_deployment(make_row("windows-server-2016", name)) for name in ("Tomcat 8.5", "Node.js 16"))
+    first, second = (deployment_with_doubts(make_row("windows-server-2016", name)) for name in ("Tomcat 8.5", "Node.js 16"))
     planning = Planning(Request(), QUESTION)
 
     plans = [plan_configuration(planning, deployment) for deployment in (first, second)]

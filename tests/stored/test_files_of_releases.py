@@ -196,13 +196,13 @@ def test_the_released_mapping_gives_the_same_rows(run, tmp_path):
     """The mapping that `fleet init` proposed gives every value of the normal form that was stored with it."""
     from pyarrow.parquet import read_table
 
-    from supportable.fleet.rows import doubted_deployment
+    from supportable.fleet.rows import deployment_with_doubts
 
     run("fleet", "normalise", "examples/fleet/inventory.csv", "--mapping", "proposed.yaml", "-o", "now.parquet")
     then, now = (read_table(tmp_path / name).to_pylist() for name in ("proposed.parquet", "now.parquet"))
     for row in (*then, *now):
         # `|doubts` is a set of entries, to which new kinds may be added. An application has another mark now, which must read alike.
-        unread = [words.typed for words in doubted_deployment(row).parsed_phrases if words.is_unread]
+        unread = [words.typed for words in deployment_with_doubts(row).parsed_phrases if words.is_unread]
         marks = [mark for mark in (row["|doubts"] or "").split() if not mark.startswith("workload.product?")]
         row["|doubts"] = dict.fromkeys((*marks, *unread), True)
 

@@ -10,9 +10,11 @@ from judgements import HOSTILE
 from supportable.errors import Place
 from supportable.fleet.inventory.report import DuplicateKey, InventoryReport, SkippedRow, UnknownName
 from supportable.fleet.results import (
-    KINDS,
+    LEVEL_CHANGE_KINDS,
     AttributedChange,
     ChangeDate,
+    ClauseReason,
+    DiffSide,
     FleetCheck,
     FleetDiff,
     FleetForecast,
@@ -20,9 +22,7 @@ from supportable.fleet.results import (
     IssuerForecast,
     IssuerSummary,
     LevelChange,
-    Reason,
     Shares,
-    Side,
 )
 from supportable.pages.levels import LEVELS, LevelCounts
 
@@ -130,10 +130,11 @@ def check() -> FleetCheck:
     )
 
 
-def _reasons(count: int, at: int) -> tuple[Reason, ...]:
+def _reasons(count: int, at: int) -> tuple[ClauseReason, ...]:
     clauses = list(SAYS)
     return tuple(
-        Reason(clauses[(at + ahead) % 12], max(1, count // (ahead + 1)), f"contoso/mail-{at:02}{ahead}") for ahead in range(1 + at % 3)
+        ClauseReason(clauses[(at + ahead) % 12], max(1, count // (ahead + 1)), f"contoso/mail-{at:02}{ahead}")
+        for ahead in range(1 + at % 3)
     )
 
 
@@ -174,7 +175,7 @@ def forecast(days: tuple[str, ...] = ()) -> FleetForecast:
                     ChangeDate(
                         "2029-05-31",
                         (LevelChange("falls", "full", "unsupported", 1, "north/ha-1"),),
-                        (Reason("rhel.fencing", 1, "north/ha-1"),),
+                        (ClauseReason("rhel.fencing", 1, "north/ha-1"),),
                         (),
                     ),
                 ),
@@ -216,8 +217,8 @@ def diff() -> FleetDiff:
     because = {"falls": _reasons(41_200, 2), "rises": _reasons(903, 1), "becomes undecided": _reasons(12_400, 5)}
     other = REPORT._replace(rows=3_100_000, deployments=1_036_121, unknown_names=(), set_aside=(), reasons=(), rows_set_aside=0)
     return FleetDiff(
-        Side("cmdb/2026-10.parquet", "microsoft-exchange-clusters at 2026-10-01", "2026-10-25", "2026-10-25"),
-        Side("cmdb/2026-11.parquet", "microsoft-exchange-clusters at 2026-11-20", "2026-11-25", "2026-11-25"),
+        DiffSide("cmdb/2026-10.parquet", "microsoft-exchange-clusters at 2026-10-01", "2026-10-25", "2026-10-25"),
+        DiffSide("cmdb/2026-11.parquet", "microsoft-exchange-clusters at 2026-11-20", "2026-11-25", "2026-11-25"),
         (
             IssuerDiff("Microsoft", before, after, changes, because),
             IssuerDiff("Red Hat", levels(9, 0, 0, 0, 1), levels(9, 0, 0, 0, 1), (), {}),
@@ -231,7 +232,7 @@ NOTHING_READ = InventoryReport(0, 0, 0, (), (), (), 0, 0, 0, (), (), 0, (), ())
 NO_ISSUER = (
     FleetCheck("empty.csv", (), NOTHING_READ, {}, "2026-11-25", "2026-11-25"),
     FleetForecast("empty.csv", (), NOTHING_READ, {}, "2026-11-25", "2026-11-25", "2026-11-25"),
-    FleetDiff(Side("a", "p", "2026-11-25", "2026-11-25"), Side("b", "p", "2026-11-25", "2026-11-25"), (), (NOTHING_READ,), {}),
+    FleetDiff(DiffSide("a", "p", "2026-11-25", "2026-11-25"), DiffSide("b", "p", "2026-11-25", "2026-11-25"), (), (NOTHING_READ,), {}),
 )
 NO_DEPLOYMENT = (
     NO_ISSUER[0]._replace(issuers=(IssuerSummary("Microsoft", levels(0, 0, 0, 0, 0), (), (), (), 0, {"customer": ()}),)),
@@ -258,13 +259,13 @@ def hostile(text: str) -> tuple[FleetCheck, FleetForecast, FleetDiff]:
         (DuplicateKey(text, 2, text),), ((text, 1),), 0, (text,), (text,),
     )  # fmt: skip
     some = levels(1, 1, 1, 1, 1)
-    reasons = (Reason(text, 1, text),)
+    reasons = (ClauseReason(text, 1, text),)
     moves = (LevelChange("falls", "full", "limited", 1, text), LevelChange("is new", "not there", "full", 1, text))
     turn = ChangeDate("2027-01-01", moves, reasons, reasons)
     third = Shares(Fraction(1, 3), Fraction(1, 3), Fraction(1, 3))
     groups = {text: (LevelCounts(text, some), LevelCounts(None, some))}
     summary = IssuerSummary(text, some, ((text, 1),), ((text, 1),), ((text, 1),), 1, groups)
-    side = Side(text, text, "2026-11-25", "2026-11-25")
+    side = DiffSide(text, text, "2026-11-25", "2026-11-25")
     return (
         FleetCheck(text, (summary,), report, {text: text}, "2026-11-25", "2026-11-25"),
         FleetForecast(
@@ -290,8 +291,8 @@ counts = st.integers(0, 10**9)
 some_levels = st.builds(levels, counts, counts, counts, counts, counts)
 names = st.one_of(st.text(max_size=40), st.sampled_from(["Contoso", "kb1.a", "x/y"]))
 positive = st.integers(1, 10**9)
-reasons_of = st.lists(st.builds(Reason, names, positive, names), max_size=4).map(tuple)
-moves_of = st.builds(LevelChange, st.sampled_from(KINDS), st.sampled_from(LEVELS), st.sampled_from(LEVELS), positive, names)
+reasons_of = st.lists(st.builds(ClauseReason, names, positive, names), max_size=4).map(tuple)
+moves_of = st.builds(LevelChange, st.sampled_from(LEVEL_CHANGE_KINDS), st.sampled_from(LEVELS), st.sampled_from(LEVELS), positive, names)
 days_ahead = st.lists(st.integers(1, 12_000), max_size=12, unique=True).map(sorted)
 
 
@@ -345,7 +346,7 @@ def diffs(draw) -> FleetDiff:
     for issuer in draw(st.lists(names, max_size=2)):
         moves = draw(st.lists(moves_of, max_size=5))
         changes = tuple(AttributedChange(move, draw(shares_of(move.deployments))) for move in moves)
-        because = draw(st.dictionaries(st.sampled_from(KINDS), reasons_of, max_size=3))
+        because = draw(st.dictionaries(st.sampled_from(LEVEL_CHANGE_KINDS), reasons_of, max_size=3))
         issuers.append(IssuerDiff(issuer, draw(some_levels), draw(some_levels), changes, because))
-    side = st.builds(Side, names, names, st.just("2026-11-25"), st.just("2026-11-25"))
+    side = st.builds(DiffSide, names, names, st.just("2026-11-25"), st.just("2026-11-25"))
     return FleetDiff(draw(side), draw(side), tuple(issuers), (REPORT,), draw(st.dictionaries(names, names)))

@@ -100,7 +100,7 @@ def _plan(options: argparse.Namespace) -> int:
     save_or_print(text, options.report)
     if not fleet_plan.planned:
         # No system needs a plan: either some stay supported as they are, or there was nothing to check.
-        return MET if fleet_plan.lasting else NOTHING
+        return MET if fleet_plan.without_work else NOTHING
     has_plan_for_all = fleet_plan.lifted == fleet_plan.planned
     if has_plan_for_all:
         return MET

@@ -18,7 +18,7 @@ from supportable.cli.question import policy_query_arguments, read_policy_query
 from supportable.cli.terminal import print_report, require_choice, set_progress
 from supportable.files.save import save_text
 from supportable.fleet import judging
-from supportable.fleet.answered import NO_LIMIT, Steps
+from supportable.fleet.answered import NO_LIMIT, ProgressMessage
 
 FORMAT_DEFAULT_HELP = "(default: by the file's extension, or else text)"
 
@@ -88,7 +88,7 @@ def fleet_question(options: argparse.Namespace) -> judging.FleetQuestion:
 
 def show_progress(so_far: int | str) -> None:
     """Show progress: a number of deployments, or a message."""
-    if isinstance(so_far, Steps):
+    if isinstance(so_far, ProgressMessage):
         set_progress(f"{draw_bar(so_far.done, so_far.total)} {so_far}")
     elif isinstance(so_far, str):
         set_progress(so_far)

@@ -19,7 +19,7 @@ from supportable.answer.groups import URGENT, Group, is_soon
 from supportable.answer.output.next_step_words import describe_due, describe_urgent_extensions
 from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment
-from supportable.fleet.answered import Action, Actions, OnHosts, ranked, share_hosts
+from supportable.fleet.answered import Action, Actions, HostUpgrade, rank_counts, share_hosts
 from supportable.fleet.answers_counted import DeploymentGroup, Usage, merge_groups
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.policy.question import PolicyQuery
@@ -50,7 +50,7 @@ class FirstTask(NamedTuple):
     hours: int | None
     checks: tuple[str, ...] = ()
     group: Group = Group.ACT_NOW
-    hosts: OnHosts | None = None
+    hosts: HostUpgrade | None = None
     waits_for: str = ""
     begins_with_extension: bool = False
 
@@ -70,7 +70,7 @@ _Configurations = Sequence[tuple[Answer, DeploymentGroup]]
 """The answer and the systems of each configuration. Other code refers to a configuration by its index here."""
 
 
-def actions_of(
+def rank_actions(
     configurations: _Configurations,
     until: str,
     planner: Planner,
@@ -241,13 +241,13 @@ def _merge_into_action(works: Sequence[_ConfigurationTask]) -> Action:
         deployments=labels.total(),
         now=due_now,
         by=min(due_days, default=None),
-        why=ranked(reasons)[:1] if hosts else ranked(reasons),
-        groups=ranked(named_owners),
+        why=rank_counts(reasons)[:1] if hosts else rank_counts(reasons),
+        groups=rank_counts(named_owners),
         hours=None if tasks[0].hours is None else hours,
         group=most_urgent_group,
         keys=tuple(keys),
         hosts=hosts,
-        waiting=ranked(awaited_releases),
+        waiting=rank_counts(awaited_releases),
         machines=machines,
         day=min(filter(None, days_of_reasons), default=""),
         near_end=min(filter(None, map(_find_near_end, works)), default=""),
@@ -270,7 +270,7 @@ def fleet_actions(
     def planner(configuration_index: int, answer: Answer) -> list[FirstTask]:
         return _list_first_tasks(planning(), collector.example(configuration_index), answer)
 
-    return actions_of(collector.list_configurations(), add_days(question.as_of, DAYS_AHEAD), planner, plans_max, collector.split_by_use)
+    return rank_actions(collector.list_configurations(), add_days(question.as_of, DAYS_AHEAD), planner, plans_max, collector.split_by_use)
 
 
 def _list_first_tasks(planning: Planning, deployment: Deployment, answer: Answer) -> list[FirstTask]:

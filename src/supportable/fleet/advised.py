@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 
-class Advised(str):
+class AdvisedNote(str):
     """A `fact` followed by advice on the mapping. It is a `str`, so that all other outputs treat it like any other note.
 
-    >>> note = Advised("`Role` was read too.", "Add `Role: ignored` to prevent that.")
+    >>> note = AdvisedNote("`Role` was read too.", "Add `Role: ignored` to prevent that.")
     >>> note, note.fact
     ('`Role` was read too. Add `Role: ignored` to prevent that.', '`Role` was read too.')
     """
 
     fact: str
 
-    def __new__(cls, fact: str, advice: str = "") -> Advised:
+    def __new__(cls, fact: str, advice: str = "") -> AdvisedNote:
         text = super().__new__(cls, f"{fact} {advice}".rstrip())
         text.fact = fact
         return text
@@ -24,4 +24,6 @@ class Advised(str):
 def split_advice(notes: Iterable[str]) -> tuple[list[str], list[str]]:
     """Return all notes without their advice, for the first page, and those that have advice, for a later one."""
     notes = list(notes)
-    return [note.fact if isinstance(note, Advised) else note for note in notes], [note for note in notes if isinstance(note, Advised)]
+    return [note.fact if isinstance(note, AdvisedNote) else note for note in notes], [
+        note for note in notes if isinstance(note, AdvisedNote)
+    ]

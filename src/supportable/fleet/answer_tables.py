@@ -20,7 +20,7 @@ class AnswerWriter(NamedTuple):
 
     write: Callable[[AnswerCollector, bool], None] = lambda _answers, _is_partial: None
     """Takes the answers, and whether a part of the inventory was left out."""
-    passing: Callable[[Iterable[Any]], Iterable[Any]] = iter
+    record_names: Callable[[Iterable[Any]], Iterable[Any]] = iter
     """Yields the fleet's batches of rows unchanged. On the way, a workbook notes the machines and labels of each system."""
     add_environments: Callable[[MappedFleet | NormalFleet], None] = lambda _fleet: None
 
@@ -44,7 +44,7 @@ def answers_output(output: str | Path | None, as_of: str) -> Iterator[AnswerWrit
                 sheets.is_partial, sheets.labels = is_partial, names.labels
                 fill_with_answers(sheets, names.add_to(collector.list_answered()))
 
-            yield AnswerWriter(fill, names.passing, names.add_environments)
+            yield AnswerWriter(fill, names.record_names, names.add_environments)
         return
     # A table that was made for an earlier version has no `group`.
     with open_output(str(output), answer_schema(), optional="group") as table_output:

@@ -31,17 +31,17 @@ NO_LIMIT = 2**63 - 1
 PLANS_MAX = 40
 """The number of configurations that get a plan for the top actions in the HTML report."""
 
-Groups = tuple[tuple[str, int], ...]
+NameCounts = tuple[tuple[str, int], ...]
 """Values of the mapping's first label (usually customers) with their deployment counts, largest first."""
 
 
-class Steps(str):
+class ProgressMessage(str):
     """A progress message about `done` of `total` steps, for which a terminal shows a bar. Other callbacks treat it as a plain `str`."""
 
     done: int
     total: int
 
-    def __new__(cls, text: str, done: int = 0, total: int = 1) -> Steps:
+    def __new__(cls, text: str, done: int = 0, total: int = 1) -> ProgressMessage:
         message = super().__new__(cls, text)
         message.done, message.total = done, total
         return message
@@ -63,14 +63,14 @@ class ProblemCount(NamedTuple):
     fix: str | None
     deployments: int
     keys: tuple[str, ...]
-    groups: Groups = ()
+    groups: NameCounts = ()
     unless: str | None = None
     """The purchase that would resolve the problem, if it is unknown whether it was made."""
     fixes: tuple[FixCount, ...] = ()
     """The fixes as the systems' own answers have them, the most common first."""
 
 
-class OnHosts(NamedTuple):
+class HostUpgrade(NamedTuple):
     """Marks a task as the upgrade of hosts from a `release`. The system is a guest on them, or consists of them."""
 
     release: str
@@ -79,7 +79,7 @@ class OnHosts(NamedTuple):
     """Whether the guest's own upgrade must wait for it."""
 
 
-class HostsShare(NamedTuple):
+class SharedHostUpgrade(NamedTuple):
     """The systems that share one upgrade of hosts from a `release`: the hosts themselves, and their guests."""
 
     release: str
@@ -91,7 +91,7 @@ class HostsShare(NamedTuple):
     """The number of guests whose own upgrade must wait for it."""
 
 
-def share_hosts(systems: Sequence[tuple[OnHosts, int, Sequence[str]]]) -> HostsShare | None:
+def share_hosts(systems: Sequence[tuple[HostUpgrade, int, Sequence[str]]]) -> SharedHostUpgrade | None:
     """Add up the systems of one upgrade, given with their numbers and keys. Return `None` if there are none."""
     if not systems:
         return None
@@ -108,7 +108,7 @@ def share_hosts(systems: Sequence[tuple[OnHosts, int, Sequence[str]]]) -> HostsS
         if role.is_awaited:
             waiting += count
     first_role, _, _ = systems[0]
-    return HostsShare(
+    return SharedHostUpgrade(
         release=first_role.release,
         hosts=hosts,
         host_keys=tuple(sorted(host_keys)),
@@ -125,16 +125,16 @@ class Action(NamedTuple):
     deployments: int
     now: int
     by: str | None
-    why: Groups
-    groups: Groups
+    why: NameCounts
+    groups: NameCounts
     hours: int | None
     checks: tuple[str, ...] = ()
     group: Group = Group.ACT_NOW
     """The urgency of the action."""
     keys: tuple[str, ...] = ()
-    hosts: HostsShare | None = None
+    hosts: SharedHostUpgrade | None = None
     """If the action upgrades hypervisor hosts: those hosts and their guests."""
-    waiting: Groups = ()
+    waiting: NameCounts = ()
     """The releases that hosts must have first, with the number of guests that wait for each."""
     machines: int = 0
     day: str = ""
@@ -173,7 +173,7 @@ class EndOfSupport(NamedTuple):
     text: str
     deployments: int
     keys: tuple[str, ...]
-    groups: Groups = ()
+    groups: NameCounts = ()
 
 
 class AnswerChange(NamedTuple):
@@ -183,7 +183,7 @@ class AnswerChange(NamedTuple):
     why: str
     deployments: int
     keys: tuple[str, ...]
-    groups: Groups = ()
+    groups: NameCounts = ()
 
 
 class FleetAnswers(NamedTuple):
@@ -220,7 +220,7 @@ class FleetAnswers(NamedTuple):
     """The date of the least current life cycle in the answers."""
     urgency_by_owner: Mapping[str | None, Mapping[Group, int]] = {}
     """`urgency` for each value of the first label."""
-    possible_ends: Groups = ()
+    possible_ends: NameCounts = ()
     """When releases that were left open may end. These systems count as unknown."""
     renewable_as_of: str = ""
     """Like `dates_as_of`, but only of the life cycles that `policy update --dates` renews."""
@@ -256,10 +256,10 @@ def refined_status(answer: Answer) -> str:
     return IN_SUPPORT if answer.remarks.machine_life_cycle else OPEN
 
 
-def ranked(counts: Mapping[str, int]) -> Groups:
+def rank_counts(counts: Mapping[str, int]) -> NameCounts:
     """Return names with their counts, largest first.
 
-    >>> ranked({"a": 1, "b": 2})
+    >>> rank_counts({"a": 1, "b": 2})
     (('b', 2), ('a', 1))
     """
     return tuple(sorted(counts.items(), key=lambda entry: (-entry[1], entry[0])))

@@ -1,6 +1,6 @@
 """Says how the systems of a fleet changed between two checks, for `fleet diff` and the console's list of changes.
 
-Each side has an *answer* for each system: a status, problems, and a `Group` of urgency. A change is one of `KINDS`.
+Each side has an *answer* for each system: a status, problems, and a `Group` of urgency. A change is one of `ANSWER_CHANGE_KINDS`.
 A system that moves from "Fine" to "Ends soon" is `worse`, and so, as a rule, is one with a new problem, even if its status stays the same.
 One whose problem is resolved is `better`. But if the problem went away because a cell was emptied, it is `open`: less is known.
 
@@ -30,7 +30,7 @@ from supportable.fleet.known_fields import describe_loss
 from supportable.report.row_causes import worst_finding
 from supportable.report.system_rows import SystemRow, make_row
 
-KINDS = ("worse", "open", "better", "new", "gone")
+ANSWER_CHANGE_KINDS = ("worse", "open", "better", "new", "gone")
 """The ways in which an answer can change, worst first. A `new` or `gone` system is only on one side."""
 _SEVERITY = {SUPPORTED: 0, LIMITED: 1, NOT_SUPPORTED: 2}
 _GROUP_RANK = {group: rank for rank, group in enumerate(Group)}
@@ -184,7 +184,7 @@ def compare_answers(
             kind, reason = "open", loss
         keys_by_change.setdefault((kind, reason), []).append(key)
     changes = [AnswerChange(kind, reason, len(keys), tuple(sorted(keys)[:KEYS_MAX])) for (kind, reason), keys in keys_by_change.items()]
-    return tuple(sorted(changes, key=lambda change: (KINDS.index(change.kind), -change.deployments, change.why)))
+    return tuple(sorted(changes, key=lambda change: (ANSWER_CHANGE_KINDS.index(change.kind), -change.deployments, change.why)))
 
 
 def _describe_lost_facts(before: Answer, after: Answer, lost_fields: list[str]) -> str:
@@ -193,7 +193,7 @@ def _describe_lost_facts(before: Answer, after: Answer, lost_fields: list[str]) 
 
 
 def change_between(before: Answer | None, after: Answer | None) -> tuple[str, str] | None:
-    """Return how an answer's status or problems changed (one of `KINDS`) and why, or `None` if they did not. The first case wins."""
+    """Return how an answer's status or problems changed (one of `ANSWER_CHANGE_KINDS`) and why, or `None` if they did not. The first case wins."""
     if before is None or after is None:
         only_answer = after or before
         assert only_answer is not None

@@ -25,7 +25,7 @@ from supportable.fleet.answered import (
     FixCount,
     FleetAnswers,
     ProblemCount,
-    ranked,
+    rank_counts,
     refined_status,
 )
 from supportable.pages.numbers import many
@@ -117,9 +117,9 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
     return FleetAnswers(
         statuses=_fill_statuses(statuses.total),
         problems=tuple(sorted(map(_count_problem, problems.values()), key=_rank_problem)),
-        questions=ranked(open_points.questions),
+        questions=rank_counts(open_points.questions),
         groups=statuses.rank_owners(),
-        not_covered=ranked(open_points.not_covered),
+        not_covered=rank_counts(open_points.not_covered),
         assumed=open_points.rank_assumptions(),
         conditional=open_points.conditional.total(),
         conditional_by_group={name: count for name, count in open_points.conditional.items() if name is not None},
@@ -127,7 +127,7 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
         ended=statuses.refined[ENDED],
         urgency=statuses.urgency,
         urgency_by_owner=statuses.urgency_by_owner,
-        possible_ends=ranked(open_points.possible_ends),
+        possible_ends=rank_counts(open_points.possible_ends),
         unknown_only_for_software=statuses.unknown_only_for_software,
     )
 
@@ -187,7 +187,7 @@ class _OpenPointCounts:
 
     def rank_assumptions(self) -> tuple[tuple[str, int], ...]:
         """Return the assumptions by frequency, starting with those that the user should confirm."""
-        return tuple(sorted(ranked(self._assumed), key=lambda entry: entry[0] not in self._to_confirm))
+        return tuple(sorted(rank_counts(self._assumed), key=lambda entry: entry[0] not in self._to_confirm))
 
 
 def _fill_statuses(counts: Counter[str]) -> dict[str, int]:
@@ -208,7 +208,7 @@ def _count_problem(occurrences: Sequence[tuple[Problem, DeploymentGroup]]) -> Pr
         fix=worst.fix,
         deployments=labels.total(),
         keys=tuple(keys),
-        groups=ranked({name: count for name, count in labels.items() if name is not None}),
+        groups=rank_counts({name: count for name, count in labels.items() if name is not None}),
         unless=worst.unless,
         fixes=_count_fixes(occurrences),
     )

@@ -23,11 +23,11 @@ _WEIGHTS = (Fraction(1, 3), Fraction(1, 6), Fraction(1, 3))
 """The probability that a factor changes after a given set of 0, 1 or 2 others."""
 
 
-def shares(states: Mapping[Combination, State]) -> Shares:
+def split_by_cause(states: Mapping[Combination, State]) -> Shares:
     """Split the change from state (0, 0, 0) to state (1, 1, 1) between the three factors; all shares are 0 if nothing changed.
 
     >>> only_policy = {mix: "limited" if mix[1] else "full" for mix in COMBINATIONS}
-    >>> shares(only_policy)
+    >>> split_by_cause(only_policy)
     Shares(evidence=Fraction(0, 1), policy=Fraction(1, 1), calendar=Fraction(0, 1))
     """
     if states[0, 0, 0] == states[1, 1, 1]:
@@ -42,15 +42,15 @@ def shares(states: Mapping[Combination, State]) -> Shares:
     return Shares(*factor_shares)
 
 
-def kind_of(before: tuple[str, str], after: tuple[str, str]) -> str | None:
+def classify_level_change(before: tuple[str, str], after: tuple[str, str]) -> str | None:
     """Return how a deployment changed (one of `KINDS`), or `None` if it did not.
 
     A state is the worst and best level, equal if decided, or else `"silent"` (no rule applies) or `NOT_THERE` twice. The best possible
     level decides: if it drops, support is lost regardless of what else is unknown.
 
-    >>> kind_of(("full", "full"), ("limited", "limited")), kind_of(("limited", "full"), ("limited", "limited"))
+    >>> classify_level_change(("full", "full"), ("limited", "limited")), classify_level_change(("limited", "full"), ("limited", "limited"))
     ('falls', 'falls')
-    >>> kind_of(("limited", "full"), ("full", "full"))
+    >>> classify_level_change(("limited", "full"), ("full", "full"))
     'becomes decided'
     """
     if before == after:

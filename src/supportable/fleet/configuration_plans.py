@@ -61,7 +61,7 @@ class PlannedChanges(NamedTuple):
     """The ids of the vendors' rules that require each change."""
     choice: Choice
     """The value of each fact after the plan."""
-    comes: tuple[FactRef, ...]
+    side_effects: tuple[FactRef, ...]
     """The facts that are set as a side effect."""
 
 
@@ -75,17 +75,17 @@ class ConfigurationPlan(NamedTuple):
     cost: int = 0
     proven: bool = False
     tasks: tuple[Task, ...] = ()
-    core: tuple[str, ...] = ()
+    blocking_clauses: tuple[str, ...] = ()
     """If no plan exists: the ids of the rules that cannot be met."""
     obstacles: tuple[str, ...] = ()
     """The same rules in words."""
-    first: tuple[str, ...] = ()
+    fields_needed_first: tuple[str, ...] = ()
     """The unknown fields that identify the software, which must be found out first."""
-    asks: tuple[str, ...] = ()
+    questions: tuple[str, ...] = ()
     """The questions for the user or a vendor."""
     offers: tuple[str, ...] = ()
     """The extended support that can be bought."""
-    short: tuple[str, ...] = ()
+    early_ends: tuple[str, ...] = ()
     """The support that still ends before the target."""
     waiting: tuple[str, ...] = ()
     """The known problems, if no change can be planned until a question is answered."""
@@ -162,7 +162,7 @@ def with_urgent_work(plan: ConfigurationPlan, answer: Answer | None, until: str)
         return plan
     step = make_plain_step("Move to a supported release", "`supportable fleet explain` shows what is known.", impact="not known")
     task = Task(by=answer.until, why=(f"{sentence(printable(answer.ends or ''))}.",), steps=(step,), hours=0)
-    return plan._replace(status=answer.status, tasks=(task,), short=())
+    return plan._replace(status=answer.status, tasks=(task,), early_ends=())
 
 
 def summarise_plan(planned: Planned) -> ConfigurationPlan:
@@ -188,12 +188,12 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
         outcome=outcome,
         status=advice.before.status,
         proven=outcome in (_PROVEN, _NO_WAY),
-        core=tuple(blocker.requirement.clause.id for blocker in search.conflict),
+        blocking_clauses=tuple(blocker.requirement.clause.id for blocker in search.conflict),
         obstacles=tuple(" ".join(obstacle).strip() for obstacle in summary.obstacles),
-        first=tuple(fact.field for fact in search.identity_checks),
-        asks=() if outcome == NOT_COVERED_OUTCOME else questions,
+        fields_needed_first=tuple(fact.field for fact in search.identity_checks),
+        questions=() if outcome == NOT_COVERED_OUTCOME else questions,
         offers=tuple(map(describe_offer, advice.offers)),
-        short=early_ends,
+        early_ends=early_ends,
     )
     if not has_steps:
         # What cannot be done for one application holds up no work for the others.
@@ -293,4 +293,4 @@ def _collect_changes(solution: Solution) -> PlannedChanges:
         change = Change(step.kind, step.field, value)
         facts_by_change[change] = facts_by_change.get(change, ()) + fact_refs_set_by(step)
         clauses[change] = clauses.get(change, ()) + tuple(requirement.clause.id for requirement in step.unmet_without)
-    return PlannedChanges(changes=facts_by_change, clauses=clauses, choice=solution.choice, comes=tuple(side_effects))
+    return PlannedChanges(changes=facts_by_change, clauses=clauses, choice=solution.choice, side_effects=tuple(side_effects))

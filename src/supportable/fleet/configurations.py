@@ -75,7 +75,7 @@ class FactCodes:
         # In these fields, no two values share a code.
         self._exact_fields = exact_fields.intersection(self.fields)
         only_compared = compared_across_items - self._exact_fields
-        self.renamed = tuple(name for name in FIELDS if name in only_compared)
+        self.compared_fields = tuple(name for name in FIELDS if name in only_compared)
         self._signatures: dict[str, dict[object, int]] = {name: {} for name in self.fields}
         self._codes: dict[str, dict[Value | Absence, int]] = {name: {} for name in self.fields}
 
@@ -110,7 +110,7 @@ class FactCodes:
     def _encode_listing(self, name: str, listing: Listing) -> Hashable:
         # A plan names third-party software, but no other items.
         items = sorted((self._encode_facts(item), item.name if name == THIRD_PARTY else "") for item in listing.items)
-        distinct_value_counts = tuple(len({item.values.get(field) for item in listing.items}) for field in self.renamed)
+        distinct_value_counts = tuple(len({item.values.get(field) for item in listing.items}) for field in self.compared_fields)
         return listing.complete, listing.disputed, tuple(items), distinct_value_counts
 
     def _encode_facts(self, holder: Deployment | Item) -> tuple[tuple[str, int], ...]:

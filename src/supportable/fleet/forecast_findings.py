@@ -12,8 +12,8 @@ from typing import Any
 
 from supportable.answer.problems.findings import describe_failure
 from supportable.facts.deployment import Deployment, derive
-from supportable.fleet.results import ChangeDate, IssuerForecast, Reason
-from supportable.fleet.rows import KEY, doubted_deployment
+from supportable.fleet.results import ChangeDate, ClauseReason, IssuerForecast
+from supportable.fleet.rows import KEY, deployment_with_doubts
 from supportable.plan.schedule.due_dates import without_node_names
 from supportable.policy.engine.clauses import Clause, Pack, PackSelector
 
@@ -40,7 +40,7 @@ def with_findings(
                 pack = selector.on(as_of=change_date.day, known=known)
                 clauses |= {clause.id: (clause, pack) for clause in pack.clauses}
 
-        def finding(reason: Reason) -> str | None:
+        def finding(reason: ClauseReason) -> str | None:
             return describe_failure(*clauses[reason.clause], examples[reason.key]) if reason.clause in clauses else None
 
         return change_date._replace(falls_because=tuple(reason._replace(finding=finding(reason)) for reason in change_date.falls_because))
@@ -57,7 +57,7 @@ def _find_deployments(keys: set[str], batches: Iterable[Any]) -> dict[str, Deplo
     for batch in batches if keys else ():
         for row_index, key in enumerate(batch.column(KEY).cast("string").to_pylist()):
             if key in keys:
-                deployments[key] = without_node_names(derive(doubted_deployment(batch.slice(row_index, 1).to_pylist()[0])))
+                deployments[key] = without_node_names(derive(deployment_with_doubts(batch.slice(row_index, 1).to_pylist()[0])))
         if len(deployments) == len(keys):
             break
     return deployments

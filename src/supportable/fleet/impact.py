@@ -30,7 +30,7 @@ class Change(NamedTuple):
     value: Value | Absence | None = None
 
 
-class Liftable(NamedTuple):
+class LiftableGroup(NamedTuple):
     """The deployments of one configuration: their number, the cost for each, and alternative sets of changes that lift them."""
 
     deployments: int
@@ -46,14 +46,14 @@ class Round(NamedTuple):
 
     changes: tuple[Change, ...]
     lifts: int
-    in_all: int
+    lifted_so_far: int
     points: int
     steps: int
-    most: int | None
-    best: tuple[Change, ...] = ()
+    best_lifted: int | None
+    best_changes: tuple[Change, ...] = ()
 
 
-def order_of(change: Change) -> tuple[str, str, str, str]:
+def change_sort_key(change: Change) -> tuple[str, str, str, str]:
     """Return the sort key of a change: checks first, then by field and value."""
     return ("0" if change.kind == "look" else "1", change.field, type(change.value).__name__, str(change.value))
 
@@ -80,14 +80,14 @@ def _total_cost(groups: Iterable[_SystemGroup]) -> int:
 class ChangeRanker:
     """Stores plans as bit sets, so that testing one against a set of changes is a single operation."""
 
-    def __init__(self, liftable_groups: Iterable[Liftable]) -> None:
+    def __init__(self, liftable_groups: Iterable[LiftableGroup]) -> None:
         counts: Counter[tuple[frozenset[frozenset[Change]], int]] = Counter()
         changes: set[Change] = set()
         for liftable in liftable_groups:
             if liftable.solutions:
                 counts[frozenset(liftable.solutions), liftable.cost] += liftable.deployments
                 changes.update(*liftable.solutions)
-        self.changes = sorted(changes, key=order_of)
+        self.changes = sorted(changes, key=change_sort_key)
         self._bits = {change: 1 << at for at, change in enumerate(self.changes)}
         self._groups = []
         for (ways, cost), count in counts.items():
@@ -104,7 +104,7 @@ class ChangeRanker:
         lifts = {self._as_changes(plan): self.lifted_by(plan) for plan in self._plans}
 
         def rank(changes: tuple[Change, ...]) -> tuple[object, ...]:
-            return -lifts[changes], len(changes), [order_of(change) for change in changes]
+            return -lifts[changes], len(changes), [change_sort_key(change) for change in changes]
 
         return tuple((changes, lifts[changes]) for changes in sorted(lifts, key=rank))
 
@@ -127,11 +127,11 @@ class ChangeRanker:
                 Round(
                     changes=self._as_changes(added_bits),
                     lifts=_count_deployments(lifted),
-                    in_all=in_all,
+                    lifted_so_far=in_all,
                     points=_total_cost(lifted),
                     steps=steps,
-                    most=most,
-                    best=self._as_changes(best),
+                    best_lifted=most,
+                    best_changes=self._as_changes(best),
                 )
             )
         return tuple(rounds)

@@ -46,7 +46,7 @@ from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, open_output, refuse_shared_duckdb_file
 from supportable.fleet.results import FleetCheck
 from supportable.fleet.row_answers import Distribute
-from supportable.fleet.rows import KEY, doubted_deployment
+from supportable.fleet.rows import KEY, deployment_with_doubts
 from supportable.fleet.statement import FindAccepted
 from supportable.fleet.support_levels import LevelCounter, choose_engine, clause_texts, list_grouping_columns
 from supportable.pages.numbers import many, number
@@ -157,9 +157,9 @@ def check_fleet(
         # One pass over the rows feeds three counters: the vendors' levels, the answers and the ends of support.
         make_engine, batches = choose_engine(engine, rows_in_effect(fleet, question.as_of))
         levels = _start_levels(question, packs, fleet, make_engine, writer, folder)
-        collector = answering_for_check(question, packs, list_each=answers is not None)
+        collector = make_check_collector(question, packs, list_each=answers is not None)
         end_counter = EndOfSupportCounter(packs, question.as_of, question.known)
-        _count_rows(fleet, answer_writer.passing(batches), levels, collector, end_counter, on_progress)
+        _count_rows(fleet, answer_writer.record_names(batches), levels, collector, end_counter, on_progress)
 
         # The levels, with the missing facts that would decide the undecided ones.
         levels.write_buffered_rows(question.searches, on_progress)
@@ -187,7 +187,7 @@ def check_fleet(
             losses=end_counter.list_coming_ends(collector.list_configurations() if collector is not None else ()),
             ended=end_counter.list_past_ends(),
             unanswered=why_unanswered(question, collector),
-            actions=actions_for(question, collector, on_progress, cache),
+            actions=find_top_actions(question, collector, on_progress, cache),
         )
 
 
@@ -289,7 +289,7 @@ def explain_key(question: FleetQuestion, key: str, cache: Path | None) -> Judgem
     with opened_fleet(question) as (fleet, _):
         packs = compiled_packs(question.question(cache))
         row = _find_row(with_doubts(fleet), key)
-    deployment = derive(doubted_deployment(row, Source(question.inventory, None, f"key {row[KEY]}")))
+    deployment = derive(deployment_with_doubts(row, Source(question.inventory, None, f"key {row[KEY]}")))
     reading = Reading(deployment, read=(), unread=())
     judgement = check_reading(reading, question.question(cache), packs=packs, suggest_rule=False)
     if judgement.empty and not question.documents:
@@ -326,7 +326,7 @@ def start_mapping(where: str) -> str:
         return propose_mapping(inventory)
 
 
-def answering_for(
+def make_answer_collector(
     question: FleetQuestion,
     packs: Sequence[Compiled],
     list_each: bool,
@@ -354,15 +354,17 @@ def answering_for(
     return collector
 
 
-def answering_for_check(
+def make_check_collector(
     question: FleetQuestion, packs: Sequence[Compiled], *, list_each: bool, distribute: Distribute = answer_on_all_cores
 ) -> AnswerCollector | None:
     """Return the collector for `fleet check`. If the summary shows no fixes, the answers also skip the table of products, to save time."""
     is_detailed = question.names_releases or list_each
-    return answering_for(question, packs, list_each, distribute, names_releases=is_detailed, needs_rows=is_detailed)
+    return make_answer_collector(question, packs, list_each, distribute, names_releases=is_detailed, needs_rows=is_detailed)
 
 
-def actions_for(question: FleetQuestion, collector: AnswerCollector | None, on_progress: Progress, cache: Path | None) -> Actions | None:
+def find_top_actions(
+    question: FleetQuestion, collector: AnswerCollector | None, on_progress: Progress, cache: Path | None
+) -> Actions | None:
     """Return the top actions, or `None` without answers or a date."""
     if collector is None or collector.too_many or not question.as_of:
         return None

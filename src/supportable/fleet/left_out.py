@@ -41,7 +41,7 @@ class Paging(NamedTuple):
     """The values that all pages of one export share, such as the search."""
 
 
-class Page(NamedTuple):
+class ExportPage(NamedTuple):
     """A JSON document, whose rows stand under `key`."""
 
     path: Path
@@ -64,9 +64,9 @@ def leave_out(kind: str, path: Path, unread: Sequence[str], hidden: Sequence[str
     return LeftOut(kind, tuple(unread), sentence)
 
 
-def list_missing_pages(pages: Sequence[Page]) -> Iterator[LeftOut]:
+def list_missing_pages(pages: Sequence[ExportPage]) -> Iterator[LeftOut]:
     """Yield a record for each export of which the documents are only some pages."""
-    pages_by_export: dict[tuple[str, tuple[str, ...]], dict[tuple[str, Paging], Page]] = {}
+    pages_by_export: dict[tuple[str, tuple[str, ...]], dict[tuple[str, Paging], ExportPage]] = {}
     for page in pages:
         # A page may have been saved twice.
         pages_by_export.setdefault((page.key, page.paging.export), {})[page.digest, page.paging] = page
@@ -76,9 +76,9 @@ def list_missing_pages(pages: Sequence[Page]) -> Iterator[LeftOut]:
             yield LeftOut("pages", (key,), f"Not checked: {gap}. {advice}")
 
 
-def _describe_gaps(pages: Sequence[Page]) -> Iterator[str]:
+def _describe_gaps(pages: Sequence[ExportPage]) -> Iterator[str]:
     """Yield what is missing from pages that look alike. All lists of NetBox do, so only their totals tell the exports apart."""
-    by_total: dict[int, list[Page]] = {}
+    by_total: dict[int, list[ExportPage]] = {}
     others = []
     for page in pages:
         if page.paging.total > page.rows:
@@ -95,7 +95,7 @@ def _describe_gaps(pages: Sequence[Page]) -> Iterator[str]:
         yield from _describe_gap(others, max(page.rows + page.paging.remaining for page in others))
 
 
-def _describe_gap(pages: Sequence[Page], total: int) -> Iterator[str]:
+def _describe_gap(pages: Sequence[ExportPage], total: int) -> Iterator[str]:
     rows = sum(page.rows for page in pages)
     if rows < total:
         yield f"the export has {many(total, 'row')}, of which {number(rows)} {'is' if rows == 1 else 'are'} here"

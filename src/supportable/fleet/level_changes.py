@@ -2,7 +2,7 @@
 
 The arguments are NumPy arrays with an entry for each *pattern*: a group of deployments for which every rule (*clause*) has the same
 outcome. `counts` has the number of deployments in each, and `states` a code for their level. One result might be that 12 deployments
-fall from "full" to "unsupported", with one clause as the `Reason`.
+fall from "full" to "unsupported", with one clause as the `ClauseReason`.
 """
 
 from __future__ import annotations
@@ -12,9 +12,9 @@ from collections.abc import Iterable
 from fractions import Fraction
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from supportable.fleet.changes import COMBINATIONS, shares
+from supportable.fleet.changes import COMBINATIONS, split_by_cause
 from supportable.fleet.inventory.lazy_libraries import numpy
-from supportable.fleet.results import KINDS, LevelChange, Reason, Shares
+from supportable.fleet.results import LEVEL_CHANGE_KINDS, ClauseReason, LevelChange, Shares
 from supportable.pages.levels import LEVELS
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ class LevelChanges(NamedTuple):
     """The level changes with their rows, and the clauses responsible for each kind of change."""
 
     moves: list[tuple[LevelChange, Any]]
-    because: dict[str, tuple[Reason, ...]]
+    reasons_by_kind: dict[str, tuple[ClauseReason, ...]]
 
 
 def find_level_changes(
@@ -49,15 +49,15 @@ def find_level_changes(
     rows = numpy.flatnonzero(kinds != UNCHANGED)
     rows_by_change: dict[tuple[str, str, str], list[int]] = {}
     for row in rows.tolist():
-        change_key = (KINDS[kinds[row]], state_word(int(before.states[row])), state_word(int(after.states[row])))
+        change_key = (LEVEL_CHANGE_KINDS[kinds[row]], state_word(int(before.states[row])), state_word(int(after.states[row])))
         rows_by_change.setdefault(change_key, []).append(row)
     moves = []
     for change_key, changed_rows in rows_by_change.items():
         moves.append((LevelChange(*change_key, deployments=int(counts[changed_rows].sum()), key=str(keys[changed_rows[0]])), changed_rows))
-    moves.sort(key=lambda move: (KINDS.index(move[0].kind), -move[0].deployments, move[0].before, move[0].after))
+    moves.sort(key=lambda move: (LEVEL_CHANGE_KINDS.index(move[0].kind), -move[0].deployments, move[0].before, move[0].after))
 
     # For each kind of change, count the deployments for which each clause is a cause, and take the first as its example.
-    reasons_by_kind: dict[str, tuple[Reason, ...]] = {}
+    reasons_by_kind: dict[str, tuple[ClauseReason, ...]] = {}
     # A matrix with a line for each changed pattern and a column for each clause.
     causes = responsible.find(select_rows(before, rows), select_rows(after, rows))
     for kind in sorted(set(kinds[rows].tolist())):
@@ -68,14 +68,14 @@ def find_level_changes(
         reasons = []
         for clause in numpy.flatnonzero(deployments).tolist():
             example = str(keys[first_rows[clause]])
-            reasons.append(Reason(responsible.names[clause], int(deployments[clause]), example))
-        reasons_by_kind[KINDS[kind]] = rank_reasons(reasons)
+            reasons.append(ClauseReason(responsible.names[clause], int(deployments[clause]), example))
+        reasons_by_kind[LEVEL_CHANGE_KINDS[kind]] = rank_reasons(reasons)
     return LevelChanges(moves, reasons_by_kind)
 
 
-def rank_reasons(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
+def rank_reasons(reasons: Iterable[ClauseReason]) -> tuple[ClauseReason, ...]:
     """Return one reason for each clause, that with the most deployments first."""
-    reason_by_clause: dict[str, Reason] = {}
+    reason_by_clause: dict[str, ClauseReason] = {}
     for reason in reasons:
         earlier_reason = reason_by_clause.get(reason.clause)
         reason_by_clause[reason.clause] = (
@@ -92,6 +92,6 @@ def add_shares(states_by_pattern: Any, counts: Any) -> Shares:
     totals = [Fraction(0)] * 3
     for states, count in by_states.items():
         by_combination = dict(zip(COMBINATIONS, states, strict=True))
-        for cause, share in enumerate(shares(by_combination)):
+        for cause, share in enumerate(split_by_cause(by_combination)):
             totals[cause] += count * share
     return Shares(*totals)

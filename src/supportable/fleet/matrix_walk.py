@@ -23,19 +23,19 @@ _Masks = tuple[int, int]
 """Two sets of rows of the matrix, with a bit for each row: those that surely fit, and those that may fit."""
 
 
-class Walk(NamedTuple):
+class MatrixWalk(NamedTuple):
     """One table per column, in column order. A matrix without columns has only `truth`."""
 
     tables: tuple[tuple[int, ...], ...]
     truth: int
 
 
-def walk_of(matrix: Matrix, classes: tuple[ValueClasses, ...]) -> Walk | None:
+def compile_walk(matrix: Matrix, classes: tuple[ValueClasses, ...]) -> MatrixWalk | None:
     """Return the tables of a matrix, or `None` if they would be too large."""
     all_rows = (1 << len(matrix.rows)) - 1
     start: _Masks = (all_rows, all_rows)
     if not classes:
-        return Walk((), _truth_of_final_state(matrix, start))
+        return MatrixWalk((), _truth_of_final_state(matrix, start))
     states = [start]
     transitions: list[list[int]] = []
     entries = 0
@@ -52,7 +52,7 @@ def walk_of(matrix: Matrix, classes: tuple[ValueClasses, ...]) -> Walk | None:
         states = list(next_states)
         transitions.append(table)
     truths = [_truth_of_final_state(matrix, state) for state in states]
-    return Walk(_merge_states(transitions, truths, [column.size for column in classes]), truth=0)
+    return MatrixWalk(_merge_states(transitions, truths, [column.size for column in classes]), truth=0)
 
 
 def _list_fitting_rows(matrix: Matrix, column_index: int, column: ValueClasses) -> list[_Masks]:

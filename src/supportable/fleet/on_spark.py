@@ -25,7 +25,7 @@ from supportable.fleet.inventory.formats.opening import is_within_reach
 from supportable.fleet.inventory.lazy_libraries import parquet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet, report_of_normal
 from supportable.fleet.results import FleetCheck
-from supportable.fleet.support_levels import clause_texts, list_grouping_columns, summary_of, with_levels
+from supportable.fleet.support_levels import by_issuer_with_levels, clause_texts, list_grouping_columns, summarise_issuer
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import compiled_with_topics
 from supportable.policy.load import compiled_packs
@@ -95,9 +95,9 @@ def check_fleet(
         frame = frame_in_effect(whole_frame, asked.as_of, asked.inventory)
         groups = list_grouping_columns(frame.columns)
         packs_with_topics = compiled_with_topics(compiled, topics_of_frame(frame, asked.inventory))
-        judges = [IssuerJudge(issuer, packs, groups) for issuer, packs in with_levels(packs_with_topics).items()]
+        judges = [IssuerJudge(issuer, packs, groups) for issuer, packs in by_issuer_with_levels(packs_with_topics).items()]
         issuer_counts = count_frame(session, frame, judges, asked.inventory, asked.alone)
-        issuers = tuple(summary_of(judge.issuer, counts) for judge, counts in zip(judges, issuer_counts, strict=True))
+        issuers = tuple(summarise_issuer(judge.issuer, counts) for judge, counts in zip(judges, issuer_counts, strict=True))
         deployments = sum(issuers[0].levels.values()) if issuers else 0
         if issuers and report is not None and deployments != report.deployments:
             message = f"Spark checked only {deployments} of {report.deployments} deployments"
@@ -109,7 +109,9 @@ def check_fleet(
         texts_by_clause = clause_texts(issuers, packs_with_topics)
         batches = _read_batches(asked, frame, local_file, each_answer=answers is not None)
         report = report or report_of_normal(deployments, asked.inventory)
-        collector, end_counter = _compute_answers(asked, compiled, answer_writer.passing(batches), session, list_each=answers is not None)
+        collector, end_counter = _compute_answers(
+            asked, compiled, answer_writer.record_names(batches), session, list_each=answers is not None
+        )
         if collector is not None:
             collector.answers(on_progress)
             answer_writer.write(collector, bool(report.left_out))
@@ -124,7 +126,7 @@ def check_fleet(
             losses=end_counter.list_coming_ends(collector.list_configurations() if collector is not None else ()),
             ended=end_counter.list_past_ends(),
             unanswered=judging.why_unanswered(asked, collector),
-            actions=judging.actions_for(asked, collector, on_progress, cache),
+            actions=judging.find_top_actions(asked, collector, on_progress, cache),
         )
 
 
@@ -147,7 +149,7 @@ def _compute_answers(
     from supportable.fleet.engines.spark_answers import answer_in_executors
 
     distribute = partial(answer_in_executors, session, question.inventory)
-    collector = judging.answering_for_check(question, compiled, list_each=list_each, distribute=distribute)
+    collector = judging.make_check_collector(question, compiled, list_each=list_each, distribute=distribute)
     end_counter = EndOfSupportCounter(compiled, question.as_of, question.known)
     for batch in batches:
         end_counter.take(with_derived(batch))

@@ -32,19 +32,19 @@ from supportable.fleet.inventory.formats.opening import open_mapped
 from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposing import load_or_propose_mapping
-from supportable.fleet.judging import FleetQuestion, Progress, answering_for
+from supportable.fleet.judging import FleetQuestion, Progress, make_answer_collector
 from supportable.fleet.known_fields import lost_between
 from supportable.fleet.level_changes import add_shares, count_levels, find_level_changes, rank_reasons
 from supportable.fleet.mask_patterns import BatchObserver, collect_patterns, masks_of_side, pair_patterns, save_masks
 from supportable.fleet.results import (
     AttributedChange,
     ChangeDate,
+    ClauseReason,
+    DiffSide,
     FleetDiff,
     FleetForecast,
     IssuerDiff,
     IssuerForecast,
-    Reason,
-    Side,
 )
 from supportable.fleet.snapshots import join
 from supportable.fleet.support_levels import issuers_of_fleets
@@ -73,13 +73,13 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
         tables[issuer], days[issuer] = _forecast_tables(issuer, packs, question, until)
     compiled = compiled_packs(question.question(cache))
     end_counter = EndOfSupportCounter(compiled, question.as_of, question.known)
-    collector = answering_for(question, compiled, list_each=False)
+    collector = make_answer_collector(question, compiled, list_each=False)
     with open_mapped(question.inventory, mapping) as inventory:
         fleet = MappedFleet(inventory, mapping)
         observers: list[BatchObserver] = [end_counter] if collector is None else [end_counter, collector]
         patterns = collect_patterns(tables, rows_in_effect(fleet, question.as_of), on_progress, observers)
         forecasts = tuple(_forecast_levels(issuer, tables[issuer], days[issuer], patterns[issuer]) for issuer in issuers)
-        reasons: list[Reason] = []
+        reasons: list[ClauseReason] = []
         for forecast in forecasts:
             for change_date in forecast.turns:
                 reasons += (*change_date.falls_because, *change_date.others_because)
@@ -105,7 +105,7 @@ def _group_by_issuer(packs: Sequence[Pack]) -> PacksByIssuer:
     return by_issuer
 
 
-def _clause_texts(packs: Iterable[Iterable[Pack]], reasons: Iterable[Reason]) -> dict[str, str]:
+def _clause_texts(packs: Iterable[Iterable[Pack]], reasons: Iterable[ClauseReason]) -> dict[str, str]:
     clause_ids = {reason.clause for reason in reasons}
     texts: dict[str, str] = {}
     for pack in chain.from_iterable(packs):
@@ -147,7 +147,7 @@ def _forecast_levels(issuer: str, moment_tables: MomentTables, days: Sequence[st
         if not level_changes.moves:
             continue
         moves = tuple(move for move, _ in level_changes.moves)
-        reasons_by_kind = dict(level_changes.because)
+        reasons_by_kind = dict(level_changes.reasons_by_kind)
         falls = reasons_by_kind.pop("falls", ())
         others = rank_reasons(chain.from_iterable(reasons_by_kind.values()))
         change_dates.append(ChangeDate(day=day, moves=moves, falls_because=falls, others_because=others))
@@ -199,12 +199,12 @@ def diff_fleets(
         pairs, reports = _pair_patterns_of_two(issuer_tables, before, after, on_progress, observers)
 
     differences = tuple(_compare_levels(issuer, issuer_tables[issuer], pairs.get(issuer)) for issuer in issuers)
-    reasons: list[Reason] = []
+    reasons: list[ClauseReason] = []
     for difference in differences:
         reasons += chain.from_iterable(difference.because.values())
     texts_by_clause = _clause_texts((packs_before, packs_after), reasons)
-    earlier = Side(before.inventory, packs=description_before, as_of=before.as_of, known=before.known)
-    later = Side(after.inventory, packs=description_after, as_of=after.as_of, known=after.known)
+    earlier = DiffSide(before.inventory, packs=description_before, as_of=before.as_of, known=before.known)
+    later = DiffSide(after.inventory, packs=description_after, as_of=after.as_of, known=after.known)
     result = FleetDiff(before=earlier, after=later, issuers=differences, reports=reports, says=texts_by_clause)
     return _with_answers(result, *observers, on_progress)
 
@@ -237,7 +237,7 @@ def _with_answers(result: FleetDiff, before: AnswerCollector, after: AnswerColle
     )
 
 
-def _count_groups(side: Side, answers: Mapping[str, Answer]) -> Side:
+def _count_groups(side: DiffSide, answers: Mapping[str, Answer]) -> DiffSide:
     undated = sum(answer.certainty.is_unknown_only_for_software for answer in answers.values())
     return side._replace(urgency=Counter(answer.group for answer in answers.values()), unknown_only_for_software=undated)
 
@@ -304,7 +304,7 @@ def _compare_levels(issuer: str, moment_tables: MomentTables, table: Any) -> Iss
         before=count_levels(first.states, counts),
         after=count_levels(last.states, counts),
         changes=tuple(changes),
-        because=level_changes.because,
+        because=level_changes.reasons_by_kind,
     )
 
 

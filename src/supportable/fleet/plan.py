@@ -32,13 +32,28 @@ from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.formats.workspace import require_libraries
 from supportable.fleet.inventory.lazy_libraries import pyarrow
-from supportable.fleet.judging import FleetQuestion, Progress, answering_for, list_topics, opened_fleet, refuse_to_overwrite_inventory
+from supportable.fleet.judging import (
+    FleetQuestion,
+    Progress,
+    list_topics,
+    make_answer_collector,
+    opened_fleet,
+    refuse_to_overwrite_inventory,
+)
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, is_workbook, open_output
 from supportable.fleet.output.workbook import Sheets, open_workbook
 from supportable.fleet.plan_processes import plan_on_all_cores
 from supportable.fleet.plan_results import OUTCOMES, TARGET_STATUSES, FleetPlan, count_outcomes, list_blockers, rank_changes
-from supportable.fleet.plan_schedule import Configuration, count_scheduled, jobs_of, list_work, tallied, waiting_of, without_plan
+from supportable.fleet.plan_schedule import (
+    Configuration,
+    count_scheduled,
+    count_systems_by_text,
+    list_jobs,
+    list_waiting_problems,
+    list_work,
+    without_plan,
+)
 from supportable.fleet.plan_sheets import PlannedSystem, add_plans
 from supportable.fleet.reports.plan_words import describe_row_changes, name_item
 from supportable.fleet.sheet_columns import NameCollector
@@ -106,7 +121,7 @@ def _plan_rows(
         collector = _start_answers(question, request, cache, list_each=is_workbook(output))
         names = NameCollector()
         batches = rows_in_effect(fleet, question.as_of)
-        batches = names.passing(batches) if isinstance(writer, Sheets) else batches
+        batches = names.record_names(batches) if isinstance(writer, Sheets) else batches
         standings, answer_indices = _group_rows(batches, judge, grouping, collector, buffer if writer is not None else None, on_progress)
 
         plans = _make_plans(planning, grouping, collector, answer_indices, on_progress)
@@ -139,7 +154,7 @@ def _plan_rows(
             outcomes=outcomes,
             deployments=deployments,
             lifts=rounds,
-            alone=complete_sets,
+            complete_sets=complete_sets,
             blocked=list_blockers(configurations),
             says=texts_by_clause,
             report=fleet.report(),
@@ -147,18 +162,18 @@ def _plan_rows(
             as_of=question.as_of,
             known=question.known,
             until=planning.until,
-            named=request.issuers,
-            first=_count_deployments(configurations, lambda plan: plan.first),
-            jobs=jobs_of(configurations),
+            selected_issuers=request.issuers,
+            fields_needed_first=_count_deployments(configurations, lambda plan: plan.fields_needed_first),
+            jobs=list_jobs(configurations),
             work=work,
-            lasting=by_outcome[NOTHING_TO_DO],
+            without_work=by_outcome[NOTHING_TO_DO],
             without_search={outcome: by_outcome[outcome] for outcome in (ENDS_EARLY, TOO_OLD)},
-            asks=_count_deployments(configurations, lambda plan: plan.asks),
-            short=_count_deployments(configurations, lambda plan: plan.short),
+            questions=_count_deployments(configurations, lambda plan: plan.questions),
+            early_ends=_count_deployments(configurations, lambda plan: plan.early_ends),
             offers=_count_deployments(configurations, lambda plan: plan.offers),
             answers=collector.summarise() if collector is not None else None,
             plans=tuple(plans),
-            waiting=waiting_of(configurations),
+            waiting=list_waiting_problems(configurations),
             without_plan=without_plan(configurations),
             scheduled=count_scheduled(configurations),
             checks=_count_deployments(configurations, lambda plan: plan.checks),
@@ -188,14 +203,14 @@ def _start_answers(question: FleetQuestion, request: Request, cache: Path | None
     """Return a collector of today's answers from the requested vendors."""
     packs = compiled_packs(question.question(cache))
     requested = [compiled for compiled in packs if not request.issuers or compiled.pack.issuer in request.issuers]
-    return answering_for(question, requested, list_each)
+    return make_answer_collector(question, requested, list_each)
 
 
 def _count_deployments(
     configurations: Sequence[Configuration], texts_of: Callable[[ConfigurationPlan], Iterable[str]]
 ) -> tuple[tuple[str, int], ...]:
     """Count the deployments whose plan has each text."""
-    return tallied((texts_of(configuration.plan), configuration.deployments) for configuration in configurations)
+    return count_systems_by_text((texts_of(configuration.plan), configuration.deployments) for configuration in configurations)
 
 
 def _group_rows(
@@ -272,7 +287,7 @@ def _describe_steps(plan: ConfigurationPlan, nodes: Sequence[str]) -> Iterator[s
         when = f"by {task.by}" if task.by else "now"
         for text in (*task.checks, *(step.title for step in task.steps)):
             yield f"{when}: {text.removesuffix('.')}"
-        if behind := list_real_names(name_item(node, nodes) for node in task.behind):
+        if behind := list_real_names(name_item(node, nodes) for node in task.lagging_nodes):
             yield f"{when}: Nodes that are behind: {joined(behind)}"
 
 

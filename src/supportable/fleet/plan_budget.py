@@ -13,12 +13,12 @@ from dataclasses import dataclass, field
 from supportable.answer.groups import URGENT
 from supportable.fleet.configuration_plans import ConfigurationPlan
 from supportable.fleet.output.workbook import BudgetRow
-from supportable.fleet.plan_tasks import Move
+from supportable.fleet.plan_tasks import ReleaseMove
 from supportable.fleet.statement import ListedSystem
 from supportable.pages.numbers import many
 from supportable.report.system_rows import ROWS_MAX, list_names
 
-_NOT_PLANNED = Move("Not planned", "See the fix on the first sheet")
+_NOT_PLANNED = ReleaseMove("Not planned", "See the fix on the first sheet")
 _OTHER_WORK = "Other work"
 
 
@@ -33,7 +33,7 @@ class _BudgetLine:
 
 def list_budget(planned: Iterable[tuple[ListedSystem, ConfigurationPlan | None]], today: str) -> list[BudgetRow]:
     """Return the lines by quarter and product. What is urgent and has no steps gets one too, so that the budget does not look complete."""
-    lines: dict[tuple[Move, str], _BudgetLine] = {}
+    lines: dict[tuple[ReleaseMove, str], _BudgetLine] = {}
     for system, plan in planned:
         tasks = plan.work if plan else ()
         lacks_full_plan = plan is None or not tasks or plan.leaves_problem
@@ -43,7 +43,7 @@ def list_budget(planned: Iterable[tuple[ListedSystem, ConfigurationPlan | None]]
         for task in tasks:
             day = task.by or today
             quarter = "" if task.hosts else name_quarter(day)
-            for move in task.moves or [Move(_OTHER_WORK, "; ".join(step.title for step in task.steps))]:
+            for move in task.moves or [ReleaseMove(_OTHER_WORK, "; ".join(step.title for step in task.steps))]:
                 # What makes time for the other steps must be bought at once.
                 due, key = (today, name_quarter(today)) if move.is_extension else (day, quarter)
                 line = lines.setdefault((move, key), _BudgetLine(due))
@@ -65,7 +65,7 @@ def name_quarter(day: str) -> str:
     return f"{day[:4]} Q{(int(day[5:7]) + 2) // 3}"
 
 
-def _make_row(move: Move, line: _BudgetLine) -> BudgetRow:
+def _make_row(move: ReleaseMove, line: _BudgetLine) -> BudgetRow:
     names = sorted(system.name for system in line.systems)
     system_names = [list_names(names[:ROWS_MAX], len(names))] if names else []
     if line.guests:

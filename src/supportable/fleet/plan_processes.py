@@ -16,7 +16,7 @@ from supportable.errors import SupportableError
 from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.fleet.answered import Steps
+from supportable.fleet.answered import ProgressMessage
 from supportable.fleet.configuration_plans import ConfigurationPlan, plan_configuration
 from supportable.fleet.engines.answer_processes import run_in_workers
 from supportable.fleet.engines.cores import usable_cores
@@ -63,7 +63,7 @@ def plan_on_all_cores(
         for index, plan in zip(order, chain.from_iterable(results), strict=True):
             # Repeating a plan that failed raises its error in this process.
             plans[index] = plan or plan_configuration(planning, deployments[index], find_answer(index))
-            on_progress(Steps(f"{number(len(plans))} of {number(total)} distinct configurations planned", len(plans), total))
+            on_progress(ProgressMessage(f"{number(len(plans))} of {number(total)} distinct configurations planned", len(plans), total))
     return plans
 
 

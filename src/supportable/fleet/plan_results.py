@@ -15,8 +15,8 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import LISTINGS
 from supportable.fleet.answered import FleetAnswers
 from supportable.fleet.configuration_plans import ConfigurationPlan, PlannedChanges
-from supportable.fleet.impact import Change, ChangeRanker, Liftable, Round
-from supportable.fleet.plan_schedule import Configuration, Job, tallied
+from supportable.fleet.impact import Change, ChangeRanker, LiftableGroup, Round
+from supportable.fleet.plan_schedule import Configuration, Job, count_systems_by_text
 from supportable.fleet.results import Ranked
 from supportable.plan.model.cost_model import CostModel
 
@@ -42,8 +42,8 @@ class ChangeReport(NamedTuple):
     change: Change
     does: str
     deployments: int
-    turns_out: ValueCounts
-    comes_with: tuple[tuple[str, ValueCounts], ...]
+    expected_values: ValueCounts
+    side_effects: tuple[tuple[str, ValueCounts], ...]
     clauses: Ranked
 
 
@@ -83,7 +83,7 @@ class FleetPlan(NamedTuple):
     deployments: Mapping[str, int]
     """The planned deployments by `OUTCOMES`."""
     lifts: tuple[Lift, ...]
-    alone: tuple[ChangeSet, ...]
+    complete_sets: tuple[ChangeSet, ...]
     blocked: tuple[Blocker, ...]
     says: Mapping[str, str]
     """The text of each clause."""
@@ -92,18 +92,18 @@ class FleetPlan(NamedTuple):
     as_of: str
     known: str
     until: str
-    named: tuple[str, ...]
+    selected_issuers: tuple[str, ...]
     """The issuers that the user selected."""
-    first: Ranked
+    fields_needed_first: Ranked
     """The unknown fields that identify software, with the number of deployments that have no plan for lack of each."""
     jobs: tuple[Job, ...]
     """The work by due date."""
-    lasting: int
+    without_work: int
     """The number of deployments that need no work before `until`."""
-    asks: Ranked
+    questions: Ranked
     offers: Ranked
     """The kinds of extended support that can be bought."""
-    short: Ranked
+    early_ends: Ranked
     answers: FleetAnswers | None = None
     """The answers before any work, as in `fleet check`; `None` if there are too many configurations."""
     plans: tuple[ConfigurationPlan, ...] = ()
@@ -151,13 +151,13 @@ def list_blockers(configurations: Sequence[Configuration]) -> tuple[Blocker, ...
     for configuration in configurations:
         plan = configuration.plan
         if plan.outcome == "no way":
-            by_obstacle.setdefault((plan.core, plan.obstacles), []).append(configuration)
+            by_obstacle.setdefault((plan.blocking_clauses, plan.obstacles), []).append(configuration)
 
     blockers = []
     for group in by_obstacle.values():
         first = group[0]
         deployments = sum(configuration.deployments for configuration in group)
-        blockers.append(Blocker(first.plan.core, deployments, first.keys[0], first.plan.obstacles))
+        blockers.append(Blocker(first.plan.blocking_clauses, deployments, first.keys[0], first.plan.obstacles))
     return tuple(sorted(blockers, key=lambda blocker: (-blocker.deployments, blocker.clauses)))
 
 
@@ -174,7 +174,7 @@ def rank_changes(configurations: Sequence[Configuration], model: CostModel) -> t
         plan = configuration.plan
         if plan.solution is not None:
             incomplete_plans.append(_CountedPlan(plan.solution, configuration.deployments))
-            candidates.append(Liftable(configuration.deployments, plan.cost, (frozenset(plan.solution.changes),)))
+            candidates.append(LiftableGroup(configuration.deployments, plan.cost, (frozenset(plan.solution.changes),)))
     ranker = ChangeRanker(candidates)
 
     lifts = []
@@ -200,9 +200,9 @@ def _report_change(change: Change, completed_plans: Sequence[_CountedPlan], mode
         change=change,
         does=move.does if move else "",
         deployments=deployments,
-        turns_out=expected_values,
-        comes_with=side_effects,
-        clauses=tallied((solution.clauses[change], deployments) for solution, deployments in plans),
+        expected_values=expected_values,
+        side_effects=side_effects,
+        clauses=count_systems_by_text((solution.clauses[change], deployments) for solution, deployments in plans),
     )
 
 
@@ -217,7 +217,7 @@ def _count_expected_values(check: Change, plans: Sequence[_CountedPlan]) -> Valu
 def _count_side_effects(fields: Collection[str], plans: Sequence[_CountedPlan]) -> tuple[tuple[str, ValueCounts], ...]:
     counts: dict[str, Counter[Value | Absence]] = defaultdict(Counter)
     for solution, deployments in plans:
-        for fact_ref in solution.comes:
+        for fact_ref in solution.side_effects:
             field, _ = fact_ref
             if field in fields:
                 counts[field][solution.choice[fact_ref]] += deployments

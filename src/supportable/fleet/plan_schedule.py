@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.fleet.answered import KEYS_MAX, STATUSES, Groups, HostsShare, ranked, share_hosts
+from supportable.fleet.answered import KEYS_MAX, STATUSES, NameCounts, SharedHostUpgrade, rank_counts, share_hosts
 from supportable.fleet.configuration_plans import ConfigurationPlan
 from supportable.fleet.plan_tasks import Task
 from supportable.pages.words import joined, printable
@@ -36,20 +36,20 @@ class Job(NamedTuple):
     by: str | None
     steps: tuple[str, ...]
     how: tuple[str, ...]
-    why: Groups
+    why: NameCounts
     deployments: int
     keys: tuple[str, ...]
-    groups: Groups
+    groups: NameCounts
     hours: int
     all_keys: tuple[str, ...] = ()
     checks: tuple[str, ...] = ()
     checklists: tuple[StepSummary, ...] = ()
     """The steps in order. A step appears again if its instructions differ between systems. Their resulting status is left out."""
-    hosts: HostsShare | None = None
+    hosts: SharedHostUpgrade | None = None
     """If the job upgrades hypervisor hosts: those hosts and their guests."""
-    waiting: Groups = ()
+    waiting: NameCounts = ()
     """The releases that hosts must have first, with the number of guests that wait for each."""
-    short: tuple[str, ...] = ()
+    early_ends: tuple[str, ...] = ()
     """For the last upgrade of hosts: the support that still ends too early."""
 
 
@@ -57,7 +57,7 @@ _TaskPairs = Sequence[tuple[Task, Configuration]]
 """Tasks, each with the configuration whose plan has it."""
 
 
-def jobs_of(configurations: Iterable[Configuration]) -> tuple[Job, ...]:
+def list_jobs(configurations: Iterable[Configuration]) -> tuple[Job, ...]:
     """Return the work in the order in which it is due, with all steps of each system."""
     return _group_tasks([(task, configuration) for configuration in configurations for task in configuration.plan.tasks])
 
@@ -113,27 +113,27 @@ def _make_job(pairs: _TaskPairs) -> Job:
         how=tuple(dict.fromkeys(checks + instructions)),
         checks=tuple(dict.fromkeys(checks)),
         checklists=tuple(_list_variants(pairs)),
-        why=tallied((task.why, configuration.deployments) for task, configuration in pairs),
+        why=count_systems_by_text((task.why, configuration.deployments) for task, configuration in pairs),
         deployments=deployments,
         keys=tuple(example_keys),
-        groups=ranked(owners),
+        groups=rank_counts(owners),
         hours=hours,
         all_keys=tuple(sorted(all_keys)),
-        waiting=ranked(awaited_releases),
+        waiting=rank_counts(awaited_releases),
     )
     return _add_hosts(job, pairs) if first_task.hosts else job
 
 
 def _add_hosts(job: Job, pairs: _TaskPairs) -> Job:
     """Return the job for hosts with its guests, and with the one reason that most systems give for its date."""
-    reasons = tallied((task.why[:1], configuration.deployments) for task, configuration in pairs if task.by == job.by)
+    reasons = count_systems_by_text((task.why[:1], configuration.deployments) for task, configuration in pairs if task.by == job.by)
     systems = [(task.hosts, configuration.deployments, configuration.keys) for task, configuration in pairs if task.hosts]
     early_ends: list[str] = []
     for task, configuration in pairs:
         if _is_last_on_hosts(task, configuration.plan) and configuration.plan.hosts_end_early:
-            early_ends += configuration.plan.short
+            early_ends += configuration.plan.early_ends
     main_reason = tuple((text, job.deployments) for text, _ in reasons[:1])
-    return job._replace(why=main_reason, hosts=share_hosts(systems), short=tuple(dict.fromkeys(early_ends)))
+    return job._replace(why=main_reason, hosts=share_hosts(systems), early_ends=tuple(dict.fromkeys(early_ends)))
 
 
 def _is_last_on_hosts(task: Task, plan: ConfigurationPlan) -> bool:
@@ -167,7 +167,7 @@ def count_scheduled(configurations: Iterable[Configuration]) -> int:
     return sum(configuration.deployments for configuration in configurations if configuration.plan.tasks)
 
 
-def waiting_of(configurations: Sequence[Configuration]) -> tuple[tuple[str, int, str], ...]:
+def list_waiting_problems(configurations: Sequence[Configuration]) -> tuple[tuple[str, int, str], ...]:
     """Return the problems whose plan depends on an open question, with a count and an example key, largest first."""
     counts = Counter[str]()
     example_keys: dict[str, str] = {}
@@ -176,7 +176,7 @@ def waiting_of(configurations: Sequence[Configuration]) -> tuple[tuple[str, int,
             problems = " ".join(dict.fromkeys(configuration.plan.waiting))
             counts[problems] += configuration.deployments
             example_keys.setdefault(problems, configuration.keys[0])
-    return tuple((text, count, example_keys[text]) for text, count in ranked(counts))
+    return tuple((text, count, example_keys[text]) for text, count in rank_counts(counts))
 
 
 def without_plan(configurations: Iterable[Configuration]) -> dict[str, list[str]]:
@@ -190,9 +190,9 @@ def without_plan(configurations: Iterable[Configuration]) -> dict[str, list[str]
     return {reason: sorted(keys[reason]) for reason in sorted(keys)}
 
 
-def tallied(texts: Iterable[tuple[Iterable[str], int]]) -> Groups:
+def count_systems_by_text(texts: Iterable[tuple[Iterable[str], int]]) -> NameCounts:
     """Return each text with the number of deployments that it applies to, largest first."""
     counts = Counter[str]()
     for sentences, count in texts:
         counts.update(dict.fromkeys(sentences, count))
-    return ranked(counts)
+    return rank_counts(counts)

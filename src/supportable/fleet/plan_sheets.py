@@ -59,7 +59,7 @@ def add_plans(sheets: Sheets, planned: Sequence[PlannedSystem], jobs: Iterable[J
 def _add_plan(system: SheetRow, plan: ConfigurationPlan, nodes: Sequence[str], today: str, checklist: Sequence[str]) -> SheetRow:
     """Return a system's row with its steps, or with the reason why it has none."""
     # An early end of the hosts is on their sheet.
-    early_ends = [] if plan.hosts_end_early else _describe_early_ends(plan.short)
+    early_ends = [] if plan.hosts_end_early else _describe_early_ends(plan.early_ends)
     if plan.tasks:
         deadline_task = _choose_task_for_deadline(system, plan)
         on_hosts = _refer_to_hosts_sheet(plan, are_hosts_first=deadline_task not in plan.own_work)
@@ -73,7 +73,7 @@ def _add_plan(system: SheetRow, plan: ConfigurationPlan, nodes: Sequence[str], t
     if plan.outcome == NOTHING_TO_DO:
         return system._replace(deadline="", fixes=system.fixes or ["No change is needed."])
     # A plan asks about the cluster, which a single machine does not have.
-    questions = () if system.row.has_only_dates else plan.asks
+    questions = () if system.row.has_only_dates else plan.questions
     return system._replace(fixes=["No steps were planned.", *plan.obstacles, *system.fixes, *questions, *early_ends])
 
 
@@ -122,7 +122,7 @@ def _describe_tasks(tasks: Iterable[Task], nodes: Sequence[str]) -> Iterator[str
             first, *others = others
         waiting = [f"Wait until its hosts have {task.waits_for} ({_SEE_HOSTS})."] if task.waits_for else []
         yield " ".join([when, *waiting, *task.checks, first])
-        if lagging_nodes := list_real_names(name_item(node, nodes) for node in task.behind):
+        if lagging_nodes := list_real_names(name_item(node, nodes) for node in task.lagging_nodes):
             yield f"Nodes that are behind: {joined(lagging_nodes)}."
         yield from (f"{when} {title}" for title in others)
 
@@ -146,7 +146,7 @@ def _list_hosts_rows(jobs: Iterable[Job], today: str) -> Iterator[HostsRow]:
         fixes = [
             *(f"{_describe_due_day(job.by)} {title}." for title in job.steps),
             *describe_waiting(job.hosts),
-            *_describe_early_ends(job.short),
+            *_describe_early_ends(job.early_ends),
         ]
         checklist = [line for step in job.checklists for line in (step.introduction, *step.label_lines())]
         yield HostsRow(job.hosts.release, job.hosts.guests, describe_reasons(job), job.by or today, fixes, job.hosts.host_keys, checklist)

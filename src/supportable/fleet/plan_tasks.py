@@ -27,7 +27,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
-from supportable.fleet.answered import OnHosts
+from supportable.fleet.answered import HostUpgrade
 from supportable.pages.html import sentence
 from supportable.pages.words import day_in_words, printable
 from supportable.plan.output.deadline_words import describe_finishing
@@ -45,7 +45,7 @@ _RELEASE_FIELDS = (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR_VERSION)
 _NEEDED_BY_GUEST = "The new release of a guest needs it."
 
 
-class Move(NamedTuple):
+class ReleaseMove(NamedTuple):
     """A change from one release to another, or the purchase of extended support for a release."""
 
     product: str
@@ -62,17 +62,17 @@ class Task(NamedTuple):
     hours: int
     checks: tuple[str, ...] = ()
     """What to make sure of first. Many tasks share these sentences, so a report has each once."""
-    behind: tuple[str, ...] = ()
+    lagging_nodes: tuple[str, ...] = ()
     """If some nodes already have the upgrade: the others, named by their position."""
     fixes_problem: bool = False
     """Whether it is due now because of a problem, and is no routine update."""
-    hosts: OnHosts | None = None
+    hosts: HostUpgrade | None = None
     """Set if the task is an upgrade of hosts."""
     begins_with_extension: bool = False
     """Whether its first step is to buy extended support."""
     waits_for: str = ""
     """The release that a guest's hosts must have first."""
-    moves: tuple[Move, ...] = ()
+    moves: tuple[ReleaseMove, ...] = ()
     """What it changes, for a budget. A release that is only a stop on the way is left out."""
 
     @property
@@ -114,7 +114,7 @@ def list_work(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, ...]:
     if offers and first_own_index is not None:
         purchase = make_plain_step(printable(f"Arrange {name_offers(offers)}"), " ".join(plan_summary.urgent), impact="none")
         first = tasks[first_own_index]
-        moves = (*(Move(printable(offer.product), printable(offer.name), is_extension=True) for offer in offers), *first.moves)
+        moves = (*(ReleaseMove(printable(offer.product), printable(offer.name), is_extension=True) for offer in offers), *first.moves)
         tasks[first_own_index] = first._replace(steps=(purchase, *first.steps), begins_with_extension=True, moves=moves)
     return tuple(tasks)
 
@@ -154,7 +154,7 @@ def _split_off_hosts(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, .
                 task = _make_task(phase, [step], advice, host_problems or [_NEEDED_BY_GUEST])
                 # The effort counts for the hosts themselves, and not again for each guest.
                 hours = 0 if is_guest else task.hours
-                host_tasks.append(task._replace(hosts=OnHosts(host_release, is_guest), hours=hours))
+                host_tasks.append(task._replace(hosts=HostUpgrade(host_release, is_guest), hours=hours))
                 # From vSphere 6.5, the first step reaches 7.0. That has ended too, which is the reason for the second.
                 host_release = _name_reached_release(step.scheduled)
                 host_problems = [problem.text for problem in _list_problems_of_hosts(step.scheduled.after)] or host_problems
@@ -242,14 +242,14 @@ def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: S
         why=tuple(dict.fromkeys(map(printable, reasons))),
         steps=tuple(step.summary for step in steps),
         fixes_problem=phase.by is None and bool(problems),
-        behind=lagging_nodes,
+        lagging_nodes=lagging_nodes,
         checks=checks,
         hours=hours,
         moves=_join_moves(move for step in steps if (move := _find_move(step.scheduled, advice))),
     )
 
 
-def _find_move(scheduled: ScheduledStep, advice: Advice) -> Move | None:
+def _find_move(scheduled: ScheduledStep, advice: Advice) -> ReleaseMove | None:
     """Return the change of release that a step makes. An update within a release is none."""
     field = scheduled.step.field
     if scheduled.program:
@@ -264,15 +264,15 @@ def _find_move(scheduled: ScheduledStep, advice: Advice) -> Move | None:
         target = _name_reached_release(scheduled)
     else:
         return None
-    return Move(printable(product), printable(target)) if product != target else None
+    return ReleaseMove(printable(product), printable(target)) if product != target else None
 
 
-def _join_moves(moves: Iterable[Move]) -> tuple[Move, ...]:
+def _join_moves(moves: Iterable[ReleaseMove]) -> tuple[ReleaseMove, ...]:
     """Join consecutive moves: A to B and B to C become A to C."""
     product_by_target: dict[str, list[str]] = {}
     for move in moves:
         product_by_target.setdefault(move.target, []).extend(product_by_target.pop(move.product, [move.product]))
-    return tuple(Move(product, target) for target, products in product_by_target.items() for product in dict.fromkeys(products))
+    return tuple(ReleaseMove(product, target) for target, products in product_by_target.items() for product in dict.fromkeys(products))
 
 
 def _count_hours(scheduled: ScheduledStep, advice: Advice) -> int:

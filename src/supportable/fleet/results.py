@@ -23,7 +23,7 @@ from supportable.pages.levels import LEVELS, LevelCounts
 NOT_THERE = "not there"
 """In a comparison of two inventories, the state of a deployment that is only in the other one."""
 
-KINDS = (
+LEVEL_CHANGE_KINDS = (
     "falls",
     "rises",
     "becomes undecided",
@@ -103,7 +103,7 @@ class FleetCheck(NamedTuple):
         return GateResult.UNDECIDED if statuses.get(OPEN) else GateResult.MET
 
 
-class Reason(NamedTuple):
+class ClauseReason(NamedTuple):
     """A clause responsible for a change, with the number of affected deployments and an example key.
 
     For a drop in a forecast, `finding` describes the problem of that example.
@@ -130,8 +130,8 @@ class ChangeDate(NamedTuple):
 
     day: str
     moves: tuple[LevelChange, ...]
-    falls_because: tuple[Reason, ...]
-    others_because: tuple[Reason, ...]
+    falls_because: tuple[ClauseReason, ...]
+    others_because: tuple[ClauseReason, ...]
 
     @property
     def falling(self) -> int:
@@ -187,10 +187,10 @@ class IssuerDiff(NamedTuple):
     before: Mapping[str, int]
     after: Mapping[str, int]
     changes: tuple[AttributedChange, ...]
-    because: Mapping[str, tuple[Reason, ...]]
+    because: Mapping[str, tuple[ClauseReason, ...]]
 
 
-class Side(NamedTuple):
+class DiffSide(NamedTuple):
     """The description of one side of a comparison: inventory, packs and dates."""
 
     where: str
@@ -205,8 +205,8 @@ class Side(NamedTuple):
 class FleetDiff(NamedTuple):
     """The result of a comparison. `reports` holds the `InventoryReport` of each inventory read, one or two."""
 
-    before: Side
-    after: Side
+    before: DiffSide
+    after: DiffSide
     issuers: tuple[IssuerDiff, ...]
     reports: tuple[Any, ...]
     says: Mapping[str, str]

@@ -24,7 +24,7 @@ from supportable.facts.fact import Source
 from supportable.facts.single_server import assume_single_server
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.judging import FleetQuestion, Progress, opened_fleet
-from supportable.fleet.rows import KEY, doubted_deployment
+from supportable.fleet.rows import KEY, deployment_with_doubts
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 
@@ -66,7 +66,7 @@ def check_rollout(question: FleetQuestion, changes: Sequence[str], on_progress: 
             row_signature = _signature_without_names(row)
             if row_signature not in outcomes:
                 on_progress(number)
-                stated_deployment = derive(doubted_deployment(row, Source(question.inventory)))
+                stated_deployment = derive(deployment_with_doubts(row, Source(question.inventory)))
                 deployment = assume_single_server(stated_deployment)
                 if deployment is not stated_deployment:
                     notes = [_SINGLE_SERVERS]

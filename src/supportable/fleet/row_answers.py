@@ -16,7 +16,7 @@ from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.make import answer_in_context
 from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment, derive
-from supportable.fleet.rows import doubted_deployment
+from supportable.fleet.rows import deployment_with_doubts
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled, compile_pack
 from supportable.policy.engine.relevance import build_prechecks, facts_for_selection
@@ -40,7 +40,7 @@ class RowAnswerer:
         self._packs_by_outcomes: dict[bytes, list[Compiled]] = {}
 
     def answers(self, rows: Rows) -> list[Answer]:
-        return [self._answer(doubted_deployment(row)) for row in rows]
+        return [self._answer(deployment_with_doubts(row)) for row in rows]
 
     def portable(self) -> PortableAnswerer:
         """Return what another process needs to give the same answers."""

@@ -242,7 +242,7 @@ def deployment_of_row(row: Mapping[str, Any], source: Source | None = None) -> D
     return mark_namesakes(deployment_of(str(row[KEY]), facts, listings))
 
 
-def doubted_deployment(row: Mapping[str, Any], source: Source | None = None) -> Deployment:
+def deployment_with_doubts(row: Mapping[str, Any], source: Source | None = None) -> Deployment:
     """Convert a row to a deployment, including its `|doubts`. A field in doubt becomes `Unknown`, so that no default stands in for it."""
     deployment = deployment_of_row(row, source)
     doubts = row.get(DOUBTS) or ""

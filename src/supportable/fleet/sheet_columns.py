@@ -20,7 +20,7 @@ from supportable.fleet.statement import ListedSystem
 from supportable.redaction.text import redact
 
 
-class Names(NamedTuple):
+class SystemNames(NamedTuple):
     """What the inventory calls the machines of a system, and its labels other than the owner."""
 
     machines: list[str]
@@ -28,14 +28,14 @@ class Names(NamedTuple):
 
 
 class NameCollector:
-    """Collects the `Names` of each system from the batches of a fleet, in their order."""
+    """Collects the `SystemNames` of each system from the batches of a fleet, in their order."""
 
     def __init__(self) -> None:
         self.labels: list[str] = []
-        self.systems: list[Names] = []
+        self.systems: list[SystemNames] = []
         self._keys: list[str] = []
 
-    def passing(self, batches: Iterable[Any]) -> Iterator[Any]:
+    def record_names(self, batches: Iterable[Any]) -> Iterator[Any]:
         """Yield the batches, and add their systems on the way."""
         for batch in batches:
             self._take(batch)
@@ -72,7 +72,7 @@ class NameCollector:
         without_notes = [label for label in without_owner if label not in notes]
         self.labels = [label for label in without_notes if not is_secret_column(label)]
         columns = [_list_texts(batch.column(label + LABEL_SUFFIX)) for label in self.labels]
-        self.systems += [Names(machines, labels) for machines, *labels in zip(list_machines(batch), *columns, strict=True)]
+        self.systems += [SystemNames(machines, labels) for machines, *labels in zip(list_machines(batch), *columns, strict=True)]
 
 
 def _list_texts(column: Any) -> list[str]:

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from supportable.facts.conditions import Condition, Matrix, with_renamed_matrices
 from supportable.policy.engine.clauses import Clause, Level, Pack, Tier, matrices_read
 
-LEVELS = tuple(Tier(id=level.word, label=level.word, level=level, why="") for level in sorted(Level, reverse=True))
+MERGED_TIERS = tuple(Tier(id=level.word, label=level.word, level=level, why="") for level in sorted(Level, reverse=True))
 """The tiers of a merged pack. An issuer's packs may use different tiers, so the common levels are used."""
 
 
@@ -90,7 +90,7 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
         issuer=issuer,
         subject="joined",
         revision="",
-        tiers=LEVELS,
+        tiers=MERGED_TIERS,
         documents=(),
         clauses=tuple(clauses),
         matrices=merged_matrices,

@@ -47,7 +47,7 @@ from supportable.facts.conditions import (
 )
 from supportable.facts.fields import FIELDS
 from supportable.fleet import sql_syntax
-from supportable.fleet.matrix_walk import walk_of
+from supportable.fleet.matrix_walk import compile_walk
 from supportable.fleet.rows import absent_column, complete_column
 from supportable.fleet.sql_classes import class_code
 from supportable.policy.engine.classes import UNKNOWN_CLASS, ValueClasses, classes_read
@@ -57,11 +57,11 @@ _DEPTH_MAX = 20
 _BITS_IN_WORD = 30
 _SIGNS = {"at_least": ">=", "at_most": "<=", "above": ">", "below": "<"}
 
-Column = Callable[[], str]
-"""Writes the expression of a column. It is a function, so that `Conditions.traced` can record which columns it reads."""
+ColumnWriter = Callable[[], str]
+"""Writes the expression of a column. It is a function, so that `ConditionWriter.traced` can record which columns it reads."""
 
 
-class Columns(NamedTuple):
+class TableColumns(NamedTuple):
     """The columns that a relation has: those of the whole row, and the members of the structs of each listing."""
 
     whole: frozenset[str]
@@ -111,13 +111,13 @@ def table_of_two(table: tuple[tuple[int, ...], ...], row: str, column: str) -> s
     return sql_syntax.lookup(tuple(chain.from_iterable(table)), f"3 * {row} + {column}")
 
 
-class Conditions:
+class ConditionWriter:
     """The SQL expressions of a set of conditions (`roots`). `matrices` are the vendors' tables of combinations to which they refer.
 
     `truth` reads the columns of `stages`. Writing an expression has one side effect: `read` records each column that it uses, for `traced`.
     """
 
-    def __init__(self, roots: list[Condition], matrices: tuple[Matrix, ...], columns: Columns) -> None:
+    def __init__(self, roots: list[Condition], matrices: tuple[Matrix, ...], columns: TableColumns) -> None:
         self.columns = columns
         self.matrices = {matrix.id: matrix for matrix in matrices}
         # For each field: its classes, and the truth of each test for each class.
@@ -137,7 +137,7 @@ class Conditions:
         self._columns_read[name] = None
         return sql_syntax.identifier(name)
 
-    def traced(self, column: Column) -> tuple[str, tuple[str, ...]]:
+    def traced(self, column: ColumnWriter) -> tuple[str, tuple[str, ...]]:
         """Return the expression of a column, and the columns that it reads."""
         self._columns_read = {}
         text = column()
@@ -147,10 +147,10 @@ class Conditions:
         """Return the expression of a condition about a whole deployment."""
         return self._truth(condition, None)
 
-    def stages(self) -> list[dict[str, Column]]:
+    def stages(self) -> list[dict[str, ColumnWriter]]:
         """Return the columns to make, stage by stage; a stage reads only the stages before it."""
-        sort_keys: dict[str, Column] = {}
-        class_codes: dict[str, Column] = {}
+        sort_keys: dict[str, ColumnWriter] = {}
+        class_codes: dict[str, ColumnWriter] = {}
         for field, name in self.code_columns.items():
             if field in self.sort_key_columns:
                 sort_keys[self.sort_key_columns[field]] = partial(self._write_sort_key, field)
@@ -160,7 +160,7 @@ class Conditions:
             class_codes[f"w{number}"] = partial(self._write_complete, listing)
             if listing in self.columns.whole and any(FIELDS[field].listing == listing for field in self.item_bits):
                 class_codes[f"p{number}"] = partial(self._write_item_codes, listing)
-        shared_conditions: list[dict[str, Column]] = [
+        shared_conditions: list[dict[str, ColumnWriter]] = [
             {self.own_columns[condition]: partial(self._write, condition, None) for condition in stage} for stage in self.own_column_stages
         ]
         return [sort_keys, class_codes, *shared_conditions]
@@ -363,7 +363,7 @@ class Conditions:
     def _write_in_matrix(self, matrix: Matrix, listing: str | None) -> str:
         """Return whether a vendor's table allows the combination, by one lookup for each of its columns (see `matrix_walk.py`)."""
         columns = tuple(self.classes[column] for column in matrix.columns)
-        state_machine = walk_of(matrix, columns)
+        state_machine = compile_walk(matrix, columns)
         if state_machine is None:
             return self._write_matrix_formula(matrix, listing)
         if not state_machine.tables:
@@ -389,7 +389,7 @@ class Conditions:
         return least([_any_true(listed), _negate(_any_true(ruled_out))])
 
 
-def _pack_item_fields(classes_by_field: Mapping[str, ValueClasses], columns: Columns) -> dict[str, _BitPosition]:
+def _pack_item_fields(classes_by_field: Mapping[str, ValueClasses], columns: TableColumns) -> dict[str, _BitPosition]:
     """Assign bits to the code of each field of an item, filling one word after the other."""
     places: dict[str, _BitPosition] = {}
     # For each listing: the word and the bit.

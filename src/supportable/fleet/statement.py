@@ -27,7 +27,7 @@ from supportable.pages.numbers import many, number
 from supportable.report.system_rows import write_headline
 
 YEAR_DAYS = 365
-COUNTING = (
+COUNTING_NOTE = (
     "The summary counts each system once, under its first end; a cluster is one system. The statement has a row for each of its products."
 )
 
@@ -67,7 +67,7 @@ FIRST_ENDS = {Section.ENDED: "has ended", Section.SOON: f"ends within {SOON_DAYS
 """The sections that the summary counts, with their words."""
 
 
-class Entry(NamedTuple):
+class StatementEntry(NamedTuple):
     """What the statement says of one product. `source` is an address, and `problem` the text by which its risk is accepted."""
 
     section: Section
@@ -82,7 +82,7 @@ class StatementRow(NamedTuple):
     """An entry of one system."""
 
     system: ListedSystem
-    entry: Entry
+    entry: StatementEntry
 
     @property
     def accepted(self) -> str:
@@ -92,7 +92,7 @@ class StatementRow(NamedTuple):
 
 def list_statement(systems: Iterable[ListedSystem]) -> list[StatementRow]:
     """Return all rows, by section and date. In the last section, the systems with one product stand together."""
-    entries_by_answer: dict[int, list[Entry]] = {}
+    entries_by_answer: dict[int, list[StatementEntry]] = {}
     rows = []
     for system in systems:
         if id(system.answer) not in entries_by_answer:
@@ -147,7 +147,7 @@ def describe_first_ends(counts: Mapping[Section, int]) -> list[str]:
     return [f"Support for a product {', '.join(parts)}."] if parts else []
 
 
-def list_entries(answer: Answer) -> list[Entry]:
+def list_entries(answer: Answer) -> list[StatementEntry]:
     """Return an entry for each product, and for each problem, waiver and deadline that no product's entry shows already."""
     entries = [_make_entry(row, answer) for row in answer.stack if not _repeats_dates(row, answer.stack)]
     shown_problems = {entry.problem for entry in entries}
@@ -156,17 +156,17 @@ def list_entries(answer: Answer) -> list[Entry]:
             shown_problems.add(problem.text)
             note = f"{problem.text.removesuffix('.')}, unless {problem.unless}." if problem.unless else problem.text
             product = _name_product(problem.clause, answer)
-            entries.append(Entry(Section.OTHER_PROBLEM, product, problem.last_day, note, problem.address, problem.text))
+            entries.append(StatementEntry(Section.OTHER_PROBLEM, product, problem.last_day, note, problem.address, problem.text))
     for check in answer.fine:
         if check.by_waiver and not any(check.clause in row.clauses for row in answer.stack):
-            entries.append(Entry(Section.OTHER_PROBLEM, "", note=check.text))
+            entries.append(StatementEntry(Section.OTHER_PROBLEM, "", note=check.text))
     for end in list_system_ends(answer):
         section = _choose_section(end.day, answer.as_of)
         # A minor release ends every few months. That is routine until it is near.
         is_routine = end.kind is EndKind.STREAM and not is_soon(end.day, answer.as_of, end.soon_days)
         if section is not Section.LATER and not is_routine:
-            entries.append(Entry(section, end.product, end.day, f"{sentence(end.text)}.", end.address))
-    return entries or [Entry(Section.UNDATED, "", note="No product is known.")]
+            entries.append(StatementEntry(section, end.product, end.day, f"{sentence(end.text)}.", end.address))
+    return entries or [StatementEntry(Section.UNDATED, "", note="No product is known.")]
 
 
 def _repeats_dates(row: StackRow, stack: Sequence[StackRow]) -> bool:
@@ -187,7 +187,7 @@ def _choose_section(day: str, as_of: str) -> Section:
     return Section.YEAR if is_soon(day, as_of, YEAR_DAYS) else Section.LATER
 
 
-def _make_entry(row: StackRow, answer: Answer) -> Entry:
+def _make_entry(row: StackRow, answer: Answer) -> StatementEntry:
     product = product_on_nodes(row)
     # The waivers and the extended support that lift its end.
     notes = [check.text for check in answer.other_checks if check.clause in row.clauses]
@@ -197,12 +197,12 @@ def _make_entry(row: StackRow, answer: Answer) -> Entry:
             notes.append(_describe_status(row, answer))
         elif problem and problem.unless:
             notes.append(f"Unless {problem.unless}.")
-        return Entry(Section.ENDED, product, row.ended, " ".join(notes), row.dates_page, problem.text if problem else "")
+        return StatementEntry(Section.ENDED, product, row.ended, " ".join(notes), row.dates_page, problem.text if problem else "")
     if row.next_end:
         if row.needs_updates:
             notes.append(f"Only {KEEP_UPDATING}.")
-        return Entry(_choose_section(row.next_end, answer.as_of), product, row.next_end, " ".join(notes), row.dates_page)
-    return Entry(Section.UNDATED, product, note=" ".join([_describe_undated(row, answer), *notes]), source=row.dates_page)
+        return StatementEntry(_choose_section(row.next_end, answer.as_of), product, row.next_end, " ".join(notes), row.dates_page)
+    return StatementEntry(Section.UNDATED, product, note=" ".join([_describe_undated(row, answer), *notes]), source=row.dates_page)
 
 
 def _is_end_of(row: StackRow, problem: Problem) -> bool:

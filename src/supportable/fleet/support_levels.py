@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from supportable.fleet.answered import ranked
+from supportable.fleet.answered import rank_counts
 from supportable.fleet.engines.answers import LISTED_MAX
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output
@@ -61,7 +61,7 @@ class LevelCounter:
     def _judges(self) -> list[IssuerJudge]:
         from supportable.fleet.engines.issuers import IssuerJudge
 
-        by_name = with_levels(self.packs).items()
+        by_name = by_issuer_with_levels(self.packs).items()
         return [IssuerJudge(issuer, packs, self._grouping_columns, self._engine, searching=self._searching) for issuer, packs in by_name]
 
     def take(self, batch: Any) -> None:
@@ -93,7 +93,7 @@ class LevelCounter:
     def summarise(self, *, alone: bool) -> tuple[IssuerSummary, ...]:
         """Return each issuer's summary of all batches; with `alone`, also the single facts that would decide its results."""
         self._judge_waiting_batches()
-        return tuple(summary_of(judge.issuer, judge.final_counts() if alone else judge.partial_counts()) for judge in self._judges)
+        return tuple(summarise_issuer(judge.issuer, judge.final_counts() if alone else judge.partial_counts()) for judge in self._judges)
 
 
 def list_grouping_columns(columns: Iterable[str]) -> tuple[str, ...]:
@@ -112,15 +112,15 @@ def choose_engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Itera
     return make_table_engine, batches
 
 
-def summary_of(issuer: str, counts: IssuerCounts) -> IssuerSummary:
+def summarise_issuer(issuer: str, counts: IssuerCounts) -> IssuerSummary:
     """Convert an engine's counts for one issuer into a summary."""
     groups = {name.removesuffix(LABEL_SUFFIX): _rank_groups(values) for name, values in counts.groups.items()}
     return IssuerSummary(
         issuer=issuer,
         levels=_count_by_level(counts.states),
-        failed=ranked(counts.failed),
-        unknown=ranked(counts.unknown),
-        deciding=ranked(counts.deciding_alone),
+        failed=rank_counts(counts.failed),
+        unknown=rank_counts(counts.unknown),
+        deciding=rank_counts(counts.deciding_alone),
         searched=counts.searched,
         groups=groups,
     )
@@ -157,7 +157,7 @@ def by_issuer(compiled: Iterable[Compiled]) -> dict[str, list[Compiled]]:
     return packs_by_issuer
 
 
-def with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
+def by_issuer_with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
     """Group packs by issuer, keeping only the issuers that assign support levels."""
     level_issuers = issuers_of_fleets([compiled_pack.pack for compiled_pack in compiled])
     return by_issuer(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer in level_issuers)

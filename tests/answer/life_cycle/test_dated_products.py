@@ -20,7 +20,7 @@ from supportable.facts.dates import next_date
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import use_only
-from supportable.fleet.rows import DOUBTS, doubted_deployment, uncovered_mark
+from supportable.fleet.rows import DOUBTS, deployment_with_doubts, uncovered_mark
 from supportable.policy.parsing.parse_vocabulary import parse_vocabularies
 from supportable.policy.tables.release_dates import dated_releases
 
@@ -401,7 +401,7 @@ def test_a_stored_row_that_only_names_its_system_stays_not_covered():
 
     row = {"key": "a", "nodes": [{"nodes.name": "a"}], DOUBTS: uncovered_mark("opensuse")}
 
-    assert list_uncovered_systems(doubted_deployment(row)) == ["openSUSE"]
+    assert list_uncovered_systems(deployment_with_doubts(row)) == ["openSUSE"]
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from arrow_tables import table_of
 from fleet_samples import a_dated_pack, a_fleet, for_samples
 from strategies import DAYS
 from supportable.facts.dates import add_days
-from supportable.fleet.changes import kind_of
+from supportable.fleet.changes import classify_level_change
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.changes import ResponsibleClauses, side_of
 from supportable.fleet.engines.snapshots import (
@@ -130,4 +130,4 @@ def test_masks_come_back_from_their_columns(pack, fleet):
     again = masks_from(pa.table(mask_columns(masks)), made.tables.words)
     assert all(np.array_equal(left, other) for left, other in zip(masks, again, strict=True))
     assert states_of(side_of(made, 0, again).levels).max(initial=0) <= SILENT
-    assert kind_of(("full", "full"), ("full", "full")) is None
+    assert classify_level_change(("full", "full"), ("full", "full")) is None

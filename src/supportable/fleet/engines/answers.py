@@ -19,14 +19,14 @@ from supportable.answer.output.notes import describe_undated
 from supportable.answer.sources import documents_of, rules_behind
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODES
-from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STATUSES, DeploymentAnswer, FleetAnswers, Steps, ranked
+from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STATUSES, DeploymentAnswer, FleetAnswers, ProgressMessage, rank_counts
 from supportable.fleet.answers_counted import DeploymentGroup, Usage, count_answers, merge_causes
 from supportable.fleet.engines.answer_processes import answer_on_all_cores
 from supportable.fleet.engines.row_codes import row_at
 from supportable.fleet.engines.row_digests import RowDigester
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.row_answers import Distribute, RowAnswerer, Rows
-from supportable.fleet.rows import KEY, LABEL_SUFFIX, doubted_deployment
+from supportable.fleet.rows import KEY, LABEL_SUFFIX, deployment_with_doubts
 from supportable.fleet.statement import FindAccepted, ListedSystem, count_first_ends
 from supportable.pages.html import sentence
 from supportable.pages.numbers import number
@@ -188,7 +188,7 @@ class AnswerCollector:
 
     def example(self, index: int) -> Deployment:
         """Return a deployment that has the answer at this index."""
-        return doubted_deployment(row_at(self._examples, index))
+        return deployment_with_doubts(row_at(self._examples, index))
 
     def name_releases(self, indices: Sequence[int]) -> dict[int, Answer]:
         """Return the answers at some indexes again, with the releases to move to in their fixes."""
@@ -285,7 +285,7 @@ class AnswerCollector:
         for answer, group in self.list_configurations():
             if answer.certainty.is_unknown_only_for_software:
                 programs.update(dict.fromkeys(answer.typed_words.undated_software, group.labels.total()))
-        cause = sentence(describe_undated([name for name, _ in ranked(programs)]))
+        cause = sentence(describe_undated([name for name, _ in rank_counts(programs)]))
         pairs = zip(rows, self.answers(), strict=True)
         return [row._replace(cause=cause) if answer.certainty.is_unknown_only_for_software else row for row, answer in pairs]
 
@@ -303,8 +303,8 @@ def _count_machines(batch: Any) -> list[int]:
     return [nodes or 1 for nodes in pc.list_value_length(batch.column(NODES)).to_pylist()]
 
 
-def _describe_progress(done: int, total: int) -> Steps:
-    return Steps(f"{number(done)} of {number(total)} distinct configurations checked", done, total)
+def _describe_progress(done: int, total: int) -> ProgressMessage:
+    return ProgressMessage(f"{number(done)} of {number(total)} distinct configurations checked", done, total)
 
 
 def _intern(part: Any, interned: dict[Any, Any]) -> Any:

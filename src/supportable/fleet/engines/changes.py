@@ -23,15 +23,15 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from supportable.fleet.changes import kind_of
+from supportable.fleet.changes import classify_level_change
 from supportable.fleet.engines.run_tables import Words
 from supportable.fleet.engines.snapshots import PERHAPS_FULL, STATES, LevelRange, MomentTables, level_range_at, states_of
 from supportable.fleet.engines.tables import ClauseMasks
-from supportable.fleet.results import KINDS, NOT_THERE
+from supportable.fleet.results import LEVEL_CHANGE_KINDS, NOT_THERE
 
 MISSING_STATE = len(STATES)
 """The state of a row that is on the other side only."""
-UNCHANGED = len(KINDS)
+UNCHANGED = len(LEVEL_CHANGE_KINDS)
 
 _NO_CAP = 3
 """One above the best level: what a clause allows if it does not count against a row."""
@@ -41,12 +41,12 @@ _LEVEL_WORDS = [("silent", "silent") if state is None else (state[0].word, state
 _LEVEL_WORDS.append((NOT_THERE, NOT_THERE))
 
 KIND_BY_STATES = np.full((len(_LEVEL_WORDS), len(_LEVEL_WORDS)), UNCHANGED, np.uint8)
-"""For the states before and after: the index of the kind of change in `KINDS`, or `UNCHANGED`."""
+"""For the states before and after: the index of the kind of change in `LEVEL_CHANGE_KINDS`, or `UNCHANGED`."""
 for _before, _old in enumerate(_LEVEL_WORDS):
     for _after, _new in enumerate(_LEVEL_WORDS):
-        _kind = kind_of(_old, _new)
+        _kind = classify_level_change(_old, _new)
         if _kind is not None:
-            KIND_BY_STATES[_before, _after] = KINDS.index(_kind)
+            KIND_BY_STATES[_before, _after] = LEVEL_CHANGE_KINDS.index(_kind)
 
 
 def state_word(state: int) -> str:

@@ -27,7 +27,7 @@ from supportable.fleet.engines.codes import ValueNumberer, mask_true
 from supportable.fleet.engines.patterns import renumber_within_rows
 from supportable.fleet.engines.run_tables import unpack_items
 from supportable.fleet.plan_schedule import NAMED_MAX
-from supportable.fleet.rows import DOUBTS, KEY, LABEL_SUFFIX, absent_column, doubted_deployment
+from supportable.fleet.rows import DOUBTS, KEY, LABEL_SUFFIX, absent_column, deployment_with_doubts
 
 Codes = NDArray[np.uint32]
 
@@ -58,7 +58,7 @@ class ConfigurationCollector:
         self.fact_codes = fact_codes
         self.whole = _fields_of(None, fact_codes.fields)
         self.items = {listing: _fields_of(listing, fact_codes.fields) for listing in fact_codes.listings}
-        self.renamed = {listing: _fields_of(listing, fact_codes.renamed) for listing in fact_codes.listings}
+        self.renamed = {listing: _fields_of(listing, fact_codes.compared_fields) for listing in fact_codes.listings}
         """The fields of which it matters which items share a value, such as the nodes' domain."""
         self.numbers: dict[bytes, int] = {}
         """The number of the configuration with each signature."""
@@ -118,7 +118,7 @@ class ConfigurationCollector:
         for listing, fields in self.renamed.items():
             for field in fields:
                 self._replace_shared_value(field, row.get(listing) or ())
-        deployment = doubted_deployment(row, Source("inventory"))
+        deployment = deployment_with_doubts(row, Source("inventory"))
         listings = dict(deployment.listings)
         for name, order in places.items():
             if name in listings:

@@ -24,7 +24,7 @@ from supportable.answer.status import LIMITED
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
-from supportable.fleet.answered import STATUSES, EndOfSupport, ProblemCount, ranked
+from supportable.fleet.answered import STATUSES, EndOfSupport, ProblemCount, rank_counts
 from supportable.fleet.answers_counted import DeploymentGroup, merge_groups
 from supportable.fleet.engines.program_ends import End, ProgramEnds
 from supportable.fleet.engines.row_codes import distinct_rows
@@ -37,7 +37,7 @@ from supportable.fleet.rows import (
     columns_read,
     complete_column,
     deployment_of_row,
-    doubted_deployment,
+    deployment_with_doubts,
     fields_bought,
     marks_of_release_sets,
 )
@@ -117,7 +117,7 @@ class EndOfSupportCounter:
         support for a release whose regular support is over, and the ends that depend on the whole system.
         """
         losses = [
-            EndOfSupport(end_date.day, end_date.text, count, tuple(self._keys[end_date]), ranked(self._groups.get(end_date, {})))
+            EndOfSupport(end_date.day, end_date.text, count, tuple(self._keys[end_date]), rank_counts(self._groups.get(end_date, {})))
             for end_date, count in self._counts.items()
             if isinstance(end_date, Ending)
         ]
@@ -142,7 +142,7 @@ class EndOfSupportCounter:
                 problem.fix,
                 self._counts[problem],
                 tuple(self._keys[problem]),
-                ranked(self._groups.get(problem, {})),
+                rank_counts(self._groups.get(problem, {})),
                 problem.unless,
             )
             for problem in self._counts
@@ -214,7 +214,7 @@ class EndOfSupportCounter:
         for mark, indices in codes_by_mark.items():
             if mark not in self._cached_ends:
                 row = {**_row_with_only_node({}), DOUBTS: mark}
-                self._cached_ends[mark] = self._ends_of(doubted_deployment(row))
+                self._cached_ends[mark] = self._ends_of(deployment_with_doubts(row))
             for end_date in self._cached_ends[mark]:
                 yield end_date, numpy.flatnonzero(numpy.isin(codes, indices))
 
@@ -249,5 +249,5 @@ def _as_application(facts: dict[str, Any]) -> Deployment:
 
 def _loss_of(end_date: Ending, groups: Sequence[DeploymentGroup]) -> EndOfSupport:
     keys, labels = merge_groups(groups)
-    owners = ranked({owner: count for owner, count in labels.items() if owner})
+    owners = rank_counts({owner: count for owner, count in labels.items() if owner})
     return EndOfSupport(end_date.day, end_date.text, labels.total(), tuple(keys), owners)

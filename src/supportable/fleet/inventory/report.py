@@ -18,8 +18,8 @@ from typing import NamedTuple
 
 from supportable.errors import Place
 from supportable.files.yaml_text import key_text
-from supportable.fleet.advised import Advised
-from supportable.fleet.answered import ranked
+from supportable.fleet.advised import AdvisedNote
+from supportable.fleet.answered import rank_counts
 from supportable.fleet.left_out import LeftOut
 from supportable.fleet.rows import CONFIGURED_MARK, INFERRED_MARK, INSTANCE_FIELDS, assumption_in, has_instances
 from supportable.pages.numbers import many, number
@@ -241,13 +241,13 @@ def make_report(tally: InventoryTally) -> InventoryReport:
         deployments=tally.deployments,
         rows_set_aside=sum(tally.skipped_by_reason.values()),
         set_aside=tuple(tally.skipped_rows),
-        reasons=ranked(tally.skipped_by_reason),
+        reasons=rank_counts(tally.skipped_by_reason),
         unknown_names=tuple(_list_unknown_names(tally)),
         unknown_cells=sum(tally.unknown_texts.values()) + tally.names_not_listed,
         names_not_listed=tally.names_not_listed,
         duplicates=tally.duplicates,
         duplicate_keys=tuple(duplicate_keys),
-        disagreements=ranked(tally.disagreements - _count_instance_fields(tally)),
+        disagreements=rank_counts(tally.disagreements - _count_instance_fields(tally)),
         lists_in_doubt=tally.lists_in_doubt,
         columns_not_mapped=tally.not_mapped,
         files_ignored=tally.files_ignored,
@@ -293,14 +293,14 @@ def _list_unknown_names(tally: InventoryTally) -> list[UnknownName]:
 def _describe_omissions(tally: InventoryTally) -> Iterator[str]:
     """Yield a sentence for each kind of thing that the inventory states but no answer uses, mostly with its commonest example."""
     for column, name in list(tally.first_mention_by_column.items())[:_OTHERS_SHOWN]:
-        yield Advised(
+        yield AdvisedNote(
             f"The releases in `{column}` count too, such as `{name}`.",
             f"If they do not run on these systems, add `{key_text(column)}: ignored` to the mapping's columns.",
         )
     for column, table in tally.nameless_versions.items():
         line = f"{key_text(column)}: {{names: {table}, of: PRODUCT}}"
         advice = f"Add `{line}` to the mapping's columns."
-        yield Advised(f"Not checked: the column `{column}` has versions of an unnamed product.", advice)
+        yield AdvisedNote(f"Not checked: the column `{column}` has versions of an unnamed product.", advice)
     if tally.ignored_columns:
         yield f"Not checked, because the mapping says `ignored`: {joined([f'`{name}`' for name in tally.ignored_columns])}."
     for (column, text), _ in tally.unchecked.most_common(1):
@@ -313,7 +313,7 @@ def _describe_omissions(tally: InventoryTally) -> Iterator[str]:
         if undated := len(installed) - dated:
             yield f"Installed, in `{column}`: {many(dated, 'program')} dated, {number(undated)} not checked and changing no group."
     if tally.other_names:
-        names = [tally.show(text, text) for text, _ in ranked(tally.other_names)[:_OTHERS_SHOWN]]
+        names = [tally.show(text, text) for text, _ in rank_counts(tally.other_names)[:_OTHERS_SHOWN]]
         more = f" and {number(len(tally.other_names) - len(names))} more" if len(tally.other_names) > len(names) else ""
         yield f"Not checked, because the mapping says `other`: {', '.join(names)}{more}."
     for (sheet, column, text), _ in tally.unmatched.most_common(1):
@@ -343,7 +343,7 @@ def _describe_assumptions(marks: Counter[str]) -> Iterator[str]:
     if inferred := marks[INFERRED_MARK]:
         yield f"For {many(inferred, 'cluster')}, the cluster software was inferred from the operating system and the application."
     assumptions = []
-    for mark, systems in ranked(marks):
+    for mark, systems in rank_counts(marks):
         if assumption := assumption_in(mark):
             assumptions.append(f"{assumption} ({many(systems)})")
     if assumptions:

@@ -26,7 +26,7 @@ from supportable.files.installation import install_command
 from supportable.files.save import write_atomically
 from supportable.fleet.output.files import NOTHING_WRITTEN, explain_errors, real_target
 from supportable.fleet.statement import (
-    COUNTING,
+    COUNTING_NOTE,
     FIRST_ENDS,
     ListedSystem,
     Section,
@@ -199,7 +199,7 @@ def _list_summary(systems: Sequence[ListedSystem], statement: Sequence[Statement
     first_ends, rows = count_listed(systems), Counter(row.entry.section for row in statement)
     for section in Section:
         yield [[section], first_ends[section] if section in FIRST_ENDS else [], rows[section]]
-    yield [[headline, COUNTING]]
+    yield [[headline, COUNTING_NOTE]]
 
 
 def _choose_columns(sheets: Sheets) -> dict[str, int]:

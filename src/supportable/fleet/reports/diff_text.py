@@ -22,7 +22,7 @@ from supportable.fleet.reports.diff_words import (
 )
 from supportable.fleet.reports.text import counted_line, data_quality_lines, reason_lines, wrap_paragraphs
 from supportable.fleet.reports.words import CAUSE_LABELS, change_in_words, describe_kind, round_causes, total_causes
-from supportable.fleet.results import KINDS, FleetDiff, IssuerDiff, Shares
+from supportable.fleet.results import LEVEL_CHANGE_KINDS, FleetDiff, IssuerDiff, Shares
 from supportable.pages.levels import by_level, level_words, sum_levels
 from supportable.pages.numbers import many, number
 from supportable.pages.words import day_in_words, printable, wrap_lines
@@ -113,7 +113,7 @@ def _describe_vendor(issuer_diff: IssuerDiff, clause_texts: Mapping[str, str], w
     for move, shares in issuer_diff.changes:
         text = f"{change_in_words(move)}; caused by {_describe_causes(shares)}; for example `{printable(move.key)}`"
         yield from counted_line(move.deployments, text, width)
-    for kind in (*KINDS, *(kind for kind in issuer_diff.because if kind not in KINDS)):
+    for kind in (*LEVEL_CHANGE_KINDS, *(kind for kind in issuer_diff.because if kind not in LEVEL_CHANGE_KINDS)):
         if issuer_diff.because.get(kind):
             yield f"Rules responsible for systems that {describe_kind(kind, 2)}"
             yield from reason_lines(issuer_diff.because[kind], clause_texts, width)

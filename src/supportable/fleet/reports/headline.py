@@ -5,7 +5,7 @@
 
 `answers` counts the systems ("deployments") by status. Where it is `None`, there are only the levels of support by vendor ("issuer").
 `report` says how the inventory was read: counts are only as reliable as that, so skipped rows are reported next to them.
-`Groups` are pairs of a name, usually an owner's, and a number of systems.
+`NameCounts` are pairs of a name, usually an owner's, and a number of systems.
 """
 
 from __future__ import annotations
@@ -21,9 +21,9 @@ from supportable.fleet.answered import (
     STRICT_VERDICTS,
     EndOfSupport,
     FleetAnswers,
-    Groups,
-    HostsShare,
+    NameCounts,
     ProblemCount,
+    SharedHostUpgrade,
     life_cycle_warnings,
 )
 from supportable.fleet.inventory.report import GROUPING_NOTES, PARTLY_UNGROUPED, UNGROUPED
@@ -161,7 +161,7 @@ def describe_fixes(problem: ProblemCount, shown: int = _FIXES_SHOWN) -> list[str
     return sentences
 
 
-def open_points(answers: FleetAnswers) -> list[tuple[str, Groups]]:
+def open_points(answers: FleetAnswers) -> list[tuple[str, NameCounts]]:
     """Return the non-empty lists of questions, uncovered parts and assumptions, each with its heading."""
     sections = (
         ("Open questions", answers.questions),
@@ -191,7 +191,7 @@ def describe_loss_of_support(loss: EndOfSupport, answers: FleetAnswers | None = 
     return f"{loss.text} on {day_in_words(loss.day)}, affecting {many(loss.deployments)}{customers}"
 
 
-def describe_owners(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
+def describe_owners(groups: NameCounts, shown: int = _GROUPS_SHOWN) -> str:
     """List the largest groups of a label.
 
     >>> describe_owners((("Contoso", 2), ("Fabrikam", 1)))
@@ -201,7 +201,7 @@ def describe_owners(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
     return f"{listed}, and {many(len(groups) - shown, 'other')}" if len(groups) > shown else listed
 
 
-def name_owners(owners: Groups, systems: int) -> str:
+def name_owners(owners: NameCounts, systems: int) -> str:
     """Name the owner of all these systems, or else list the largest owners with their counts.
 
     >>> name_owners((("Contoso", 2),), 2), name_owners((("Contoso", 2),), 3)
@@ -221,24 +221,24 @@ def describe_affected(affected: EndOfSupport | ProblemCount, owners_shown: int =
     return f"{names}; {noun}: {describe_owners(affected.groups, owners_shown)}" if affected.groups else names
 
 
-def describe_hosts(share: HostsShare) -> list[str]:
+def describe_hosts(share: SharedHostUpgrade) -> list[str]:
     """Return a sentence on the hypervisor hosts and virtual machines (guests) that share an upgrade, if there are guests."""
     return [f"One task for all hosts on {share.release}, with {many(share.guests, 'guest')}."] if share.guests else []
 
 
-def describe_waiting(share: HostsShare) -> list[str]:
+def describe_waiting(share: SharedHostUpgrade) -> list[str]:
     """Return a sentence on the guests that wait for their hosts, if any do."""
     return [f"The upgrade of {many(share.waiting, 'guest')} must wait for it."] if share.waiting else []
 
 
-def say_to_wait(waiting: Groups, systems: int) -> Iterator[str]:
+def say_to_wait(waiting: NameCounts, systems: int) -> Iterator[str]:
     """Yield a sentence for each release of the hosts that some of a task's systems wait for."""
     for release, count in waiting:
         opening = "The upgrade" if count == systems else f"For {number(count)} of them, the upgrade"
         yield f"{opening} must wait until the hosts have {release}."
 
 
-def name_hosts_and_guests(share: HostsShare, owners: Groups) -> str:
+def name_hosts_and_guests(share: SharedHostUpgrade, owners: NameCounts) -> str:
     """Name the first hosts with their owners, and the first guests."""
     guests = f"Guests: {list_names(share.guest_keys, share.guests)}"
     if not share.hosts:

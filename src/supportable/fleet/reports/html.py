@@ -48,7 +48,7 @@ from supportable.fleet.reports.words import (
     turn_words,
 )
 from supportable.fleet.results import (
-    KINDS,
+    LEVEL_CHANGE_KINDS,
     FleetCheck,
     FleetDiff,
     FleetForecast,
@@ -59,7 +59,7 @@ from supportable.fleet.results import (
 )
 from supportable.fleet.sheet_rows import list_sheet_rows
 from supportable.fleet.statement import (
-    COUNTING,
+    COUNTING_NOTE,
     ListedSystem,
     count_listed,
     describe_first_ends,
@@ -108,7 +108,7 @@ _FILTERS: Mapping[str, Callable[..., Any]] = {
 _STATEMENT_VALUES: Mapping[str, Any] = {
     "describe_first_ends": describe_first_ends,
     "by_section": lambda rows: [(section, list(section_rows)) for section, section_rows in groupby(rows, lambda row: row.entry.section)],
-    "counting": COUNTING,
+    "counting": COUNTING_NOTE,
     "listed_max": LISTED_MAX,
     "open_rows_max": 1_000,  # A browser lays out a closed section only when it is opened.
 }
@@ -268,5 +268,5 @@ def _bar_of_causes(shares: Shares) -> tuple[BarSegment, ...]:
 
 def _clauses_by_kind(issuer_diff: IssuerDiff) -> Sequence[tuple[str, Any]]:
     """Return the clauses responsible for each kind of change, worst first."""
-    kinds = (*KINDS, *(kind for kind in issuer_diff.because if kind not in KINDS))
+    kinds = (*LEVEL_CHANGE_KINDS, *(kind for kind in issuer_diff.because if kind not in LEVEL_CHANGE_KINDS))
     return [(kind, issuer_diff.because[kind]) for kind in kinds if issuer_diff.because.get(kind)]

@@ -12,7 +12,7 @@ from supportable.facts.dates import add_days
 from supportable.fleet.reports.headline import describe_affected
 from supportable.fleet.reports.text import clause_words
 from supportable.fleet.reports.words import change_in_words, describe_kind, turn_words
-from supportable.fleet.results import ChangeDate, FleetForecast, Reason
+from supportable.fleet.results import ChangeDate, ClauseReason, FleetForecast
 from supportable.pages.calendar import Calendar, CalendarEntry, write_calendar
 from supportable.pages.numbers import many, number
 from supportable.pages.words import day_in_words, printable
@@ -83,7 +83,7 @@ def _write_description(turns: Sequence[tuple[str, ChangeDate]], clause_texts: Ma
     return "\n".join(lines)
 
 
-def _list_reasons(title: str, reasons: Sequence[Reason], clause_texts: Mapping[str, str]) -> Iterator[str]:
+def _list_reasons(title: str, reasons: Sequence[ClauseReason], clause_texts: Mapping[str, str]) -> Iterator[str]:
     if reasons:
         yield f"  {title}"
     for reason in reasons[:CLAUSES_SHOWN]:

@@ -19,6 +19,8 @@ from supportable.fleet.answers_compared import SystemChange
 from supportable.fleet.reports.words import CAUSES, total_causes
 from supportable.fleet.results import (
     ChangeDate,
+    ClauseReason,
+    DiffSide,
     FleetCheck,
     FleetDiff,
     FleetForecast,
@@ -27,9 +29,7 @@ from supportable.fleet.results import (
     IssuerSummary,
     LevelChange,
     Ranked,
-    Reason,
     Shares,
-    Side,
 )
 
 SCHEMA = "supportable/fleet/1"
@@ -238,7 +238,7 @@ def _clauses(ranked: Ranked, clause_texts: Mapping[str, str]) -> list[dict[str, 
     return [{"clause": clause, "says": clause_texts.get(clause, ""), "deployments": count} for clause, count in ranked]
 
 
-def _reasons(reasons: Iterable[Reason], clause_texts: Mapping[str, str]) -> list[dict[str, Any]]:
+def _reasons(reasons: Iterable[ClauseReason], clause_texts: Mapping[str, str]) -> list[dict[str, Any]]:
     return [
         {
             "clause": reason.clause,
@@ -255,7 +255,7 @@ def _move(move: LevelChange) -> dict[str, Any]:
     return {"kind": move.kind, "before": move.before, "after": move.after, "deployments": move.deployments, "key": move.key}
 
 
-def _side(side: Side) -> dict[str, Any]:
+def _side(side: DiffSide) -> dict[str, Any]:
     by_group = None if side.urgency is None else {group.value: side.urgency.get(group, 0) for group in Group}
     return {"inventory": side.where, "packs": side.packs, "as_of": side.as_of, "known": side.known, "by_group": by_group}
 

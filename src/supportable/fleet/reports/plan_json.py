@@ -25,7 +25,7 @@ def render(result: FleetPlan) -> str:
         {"outcome": outcome, "configurations": result.outcomes[outcome], "deployments": result.deployments[outcome]} for outcome in OUTCOMES
     ]
     complete_sets = [
-        {"changes": list(map(_change, change_set.changes)), "deployments": change_set.deployments} for change_set in result.alone
+        {"changes": list(map(_change, change_set.changes)), "deployments": change_set.deployments} for change_set in result.complete_sets
     ]
     not_lifted = []
     for blocker in result.blocked:
@@ -49,12 +49,12 @@ def render(result: FleetPlan) -> str:
                 "outcomes": outcomes,
             },
             "until": result.until,
-            "nothing_to_change": result.lasting,
+            "nothing_to_change": result.without_work,
             "schedule": [_job(job) for job in result.jobs],
-            "ends_early": counted_texts(result.short),
+            "ends_early": counted_texts(result.early_ends),
             "offers": counted_texts(result.offers),
-            "questions": counted_texts(result.asks),
-            "find_out_first": [{"field": field, "deployments": count} for field, count in result.first],
+            "questions": counted_texts(result.questions),
+            "find_out_first": [{"field": field, "deployments": count} for field, count in result.fields_needed_first],
             "order": {"by": "greedy", "rounds": [_lift(lift) for lift in result.lifts]},
             "alone": complete_sets,
             "not_lifted": not_lifted,
@@ -86,12 +86,12 @@ def _checklist(step: StepSummary) -> dict[str, Any]:
 def _lift(lift: Lift) -> dict[str, Any]:
     this_round = lift.round
     best = None
-    if this_round.most is not None:
-        best = {"lifts": this_round.most, "changes": [_change(change) for change in this_round.best]}
+    if this_round.best_lifted is not None:
+        best = {"lifts": this_round.best_lifted, "changes": [_change(change) for change in this_round.best_changes]}
     return {
         "changes": [_change_report(report) for report in lift.changes],
         "lifts": this_round.lifts,
-        "lifted_so_far": this_round.in_all,
+        "lifted_so_far": this_round.lifted_so_far,
         "points": this_round.points,
         "changes_so_far": this_round.steps,
         "best_of_so_many": best,
@@ -103,8 +103,8 @@ def _change_report(report: ChangeReport) -> dict[str, Any]:
         **_change(report.change),
         "does": describe_change(report),
         "deployments": report.deployments,
-        "turns_out": _values(report.turns_out),
-        "comes_with": [{"field": field, "values": _values(values)} for field, values in report.comes_with],
+        "turns_out": _values(report.expected_values),
+        "comes_with": [{"field": field, "values": _values(values)} for field, values in report.side_effects],
         "asked_by": [{"clause": clause, "deployments": count} for clause, count in report.clauses],
     }
 

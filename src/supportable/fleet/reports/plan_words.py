@@ -18,7 +18,7 @@ from itertools import groupby
 
 from supportable.evidence.names import issuer_name
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.fleet.answered import Groups
+from supportable.fleet.answered import NameCounts
 from supportable.fleet.configuration_plans import ENDS_EARLY, NOTHING_TO_DO, TOO_OLD, PlannedChanges
 from supportable.fleet.impact import Change
 from supportable.fleet.plan_results import OUTCOMES, ChangeReport, FleetPlan
@@ -104,13 +104,13 @@ def describe_change(report: ChangeReport) -> str:
 
 def describe_scope(result: FleetPlan) -> str:
     """Describe the inventory, date and target of the plan."""
-    by_vendors = f" by {joined([issuer_name(issuer) for issuer in result.named])}" if result.named else ""
+    by_vendors = f" by {joined([issuer_name(issuer) for issuer in result.selected_issuers])}" if result.selected_issuers else ""
     aim = f"{target_words(result.level)}{by_vendors} until {day_in_words(result.until)}"
     return f"{printable(result.where)}, {days_in_words(result.as_of, result.known)}. Target: {aim}."
 
 
 def _count_outcomes(result: FleetPlan) -> Counter[str]:
-    return Counter({**result.deployments, NOTHING_TO_DO: result.lasting, **result.without_search})
+    return Counter({**result.deployments, NOTHING_TO_DO: result.without_work, **result.without_search})
 
 
 def introduce_plan(result: FleetPlan) -> list[str]:
@@ -228,7 +228,7 @@ def describe_systems(job: Job) -> str:
     return joined([*job.keys, *more]) + (f" ({owners})" if owners else "")
 
 
-def list_later_sections(result: FleetPlan) -> list[tuple[str, Groups]]:
+def list_later_sections(result: FleetPlan) -> list[tuple[str, NameCounts]]:
     """Return the sections that follow the tasks: a heading, and texts with cluster counts."""
     obstacles = tuple(
         (f"{' '.join(blocker.obstacles)} For example: {printable(blocker.key)}.".strip(), blocker.deployments) for blocker in result.blocked
@@ -238,8 +238,8 @@ def list_later_sections(result: FleetPlan) -> list[tuple[str, Groups]]:
         ("Before these changes", result.checks),
         ("Change needed now, but more information is needed to plan it", waiting),
         ("Blockers that no plan can fix", obstacles),
-        ("Support still ends early", result.short),
+        ("Support still ends early", result.early_ends),
         ("Extended support", result.offers),
-        ("More information needed", result.asks),
+        ("More information needed", result.questions),
     )
     return [section for section in sections if section[1]]

@@ -32,7 +32,7 @@ from supportable.fleet.reports.headline import (
     list_headline_caveats,
     open_points,
 )
-from supportable.fleet.results import FleetCheck, IssuerSummary, Reason
+from supportable.fleet.results import ClauseReason, FleetCheck, IssuerSummary
 from supportable.pages.levels import LevelCounts, keep_largest, level_words, levels_in_words
 from supportable.pages.numbers import many, number, share
 from supportable.pages.words import day_in_words, days_in_words, printable, wrap_lines
@@ -146,7 +146,7 @@ def clause_words(clause: str, clause_texts: Mapping[str, str]) -> str:
     return f"{printable(clause)}: {rule_text}" if rule_text else printable(clause)
 
 
-def reason_lines(reasons: Sequence[Reason], clause_texts: Mapping[str, str], width: int) -> Iterator[str]:
+def reason_lines(reasons: Sequence[ClauseReason], clause_texts: Mapping[str, str], width: int) -> Iterator[str]:
     """Yield the clauses responsible for a change, each with an example deployment."""
     for reason in reasons[:SHOWN]:
         text = printable(reason.finding) if reason.finding else clause_words(reason.clause, clause_texts)

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from supportable.answer.endings import name_deadline
 from supportable.answer.groups import Group
-from supportable.fleet.answers_compared import KINDS
+from supportable.fleet.answers_compared import ANSWER_CHANGE_KINDS
 from supportable.fleet.known_fields import describe_loss
 from supportable.pages.words import counted, day_in_words
 from supportable.serve.notify.causes import Cause
@@ -53,7 +53,7 @@ class Transition(NamedTuple):
 
     @property
     def change(self) -> tuple[str, str] | None:
-        """How the answer changed, which is one of `KINDS`, and why; `None` if nothing that matters changed."""
+        """How the answer changed, which is one of `ANSWER_CHANGE_KINDS`, and why; `None` if nothing that matters changed."""
         return _find_news(self.before, self.after, self.day)
 
     @property
@@ -111,7 +111,7 @@ def change_event(database: Database, transition: Transition) -> Event | None:
         path=system_path(transition.system, transition.deployment),
         details=details,
         system=transition.system,
-        rank=KINDS.index(WORSE if before is None else kind),
+        rank=ANSWER_CHANGE_KINDS.index(WORSE if before is None else kind),
         is_bad_news=transition.is_bad_news,
     )
 

@@ -16,7 +16,7 @@ from supportable.facts.deployment import Deployment, Listing, deployment_of, ite
 from supportable.facts.fact import Source
 from supportable.facts.field_names import NODES
 from supportable.facts.unsettled import list_unclear_inputs
-from supportable.fleet.rows import doubted_deployment
+from supportable.fleet.rows import deployment_with_doubts
 from supportable.serve.identifying.citations import Origin, is_live, origin_of, row_source
 from supportable.serve.identifying.identity import identity_of_row, node_names
 from supportable.serve.sources import combining
@@ -34,7 +34,7 @@ from supportable.serve.storage.knowledge import Knowledge, check_size, has_facts
 
 def row_knowledge(facts: str, source: Source) -> Knowledge:
     """Return the facts of a row, given as it is stored."""
-    deployment = doubted_deployment(json.loads(facts), source)
+    deployment = deployment_with_doubts(json.loads(facts), source)
     check_size(len(listing.items) for listing in deployment.listings.values())
     return Knowledge(Reading(deployment, ((source.file, "export"),), ()))
 

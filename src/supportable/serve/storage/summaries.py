@@ -32,7 +32,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence
 from supportable.fleet.answered import ENDED, IN_SUPPORT, refined_status
-from supportable.fleet.answers_compared import KINDS, change_between, has_only_older_doubts, weigh_groups
+from supportable.fleet.answers_compared import ANSWER_CHANGE_KINDS, change_between, has_only_older_doubts, weigh_groups
 from supportable.fleet.known_fields import KnownFields, describe_loss, known_fields, lost_fields
 from supportable.pages.status import CONDITIONAL, LABELS, TONES, label_of, plain_status, shown_status
 from supportable.pages.words import joined
@@ -67,7 +67,7 @@ WARNING = "warning"
 RISK = "risk"
 """The kind of term by which somebody accepts a problem as a known risk: see `Finding.listed_risk`."""
 CHANGED = "changed"
-CHANGE_KINDS = (*KINDS, CHANGED)
+CHANGE_KINDS = (*ANSWER_CHANGE_KINDS, CHANGED)
 """The kinds in the record of changes. A system has `changed` if it has another release, and is neither better nor worse."""
 TERM_MAX = 500
 _UNNAMED = ("other", "none")

@@ -52,7 +52,7 @@ def renew_fleet(fleet: sources.StoredFleet, question: PolicyQuery, policy: str, 
     from supportable.fleet.engines.derived import with_derived
 
     fleet_question, packs = write_fleet_files(fleet, question), compiled_packs(question)
-    answering = judging.answering_for(fleet_question, packs, list_each=True, names_releases=True)
+    answering = judging.make_answer_collector(fleet_question, packs, list_each=True, names_releases=True)
     endings = EndOfSupportCounter(packs, question.as_of, question.known)
     assert answering is not None
     systems: list[JudgedSystem] = []

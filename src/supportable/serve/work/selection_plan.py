@@ -22,7 +22,7 @@ from supportable.fleet.configurations import FactCodes, without_names
 from supportable.fleet.plan import CONFIGURATIONS_MAX
 from supportable.fleet.plan_schedule import Configuration, Job, list_work
 from supportable.fleet.reports import plan_words
-from supportable.fleet.rows import doubted_deployment, topics_among
+from supportable.fleet.rows import deployment_with_doubts, topics_among
 from supportable.pages.numbers import many
 from supportable.plan.make import Planning, Request
 from supportable.policy.engine.topics import topics_of
@@ -63,7 +63,7 @@ class Member(NamedTuple):
     def reading(self) -> Reading:
         if self.known:
             return knowledge_from_json(self.known).reading
-        return Reading(doubted_deployment(self.system.row, Source("inventory")), (), ())
+        return Reading(deployment_with_doubts(self.system.row, Source("inventory")), (), ())
 
     @property
     def topics(self) -> frozenset[str]:
@@ -168,7 +168,13 @@ def _lines_of(plan: ConfigurationPlan, due: Mapping[Line, str]) -> Iterator[Line
         yield "due", due[job]
     if plan.outcome == "no way":
         yield "walls", " ".join(plan.obstacles) or "Rules that cannot be met together."
-    texts_by_section = {"checks": plan.checks, "waiting": plan.waiting, "short": plan.short, "offers": plan.offers, "asks": plan.asks}
+    texts_by_section = {
+        "checks": plan.checks,
+        "waiting": plan.waiting,
+        "short": plan.early_ends,
+        "offers": plan.offers,
+        "asks": plan.questions,
+    }
     for section, texts in texts_by_section.items():
         yield from ((section, text) for text in texts)
 

@@ -13,7 +13,7 @@ from supportable.errors import InventoryError, MappingError
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.mapping.load import list_choices, read_mapping
-from supportable.fleet.rows import doubted_deployment
+from supportable.fleet.rows import deployment_with_doubts
 
 pytestmark = pytest.mark.system("reads inventories")
 
@@ -61,7 +61,7 @@ def write(path, header, rows):
 
 def systems(path, mapping=judging.NO_MAPPING):
     with judging.opened_fleet(judging.FleetQuestion(str(path), mapping)) as (fleet, _):
-        return {row["key"]: doubted_deployment(row) for batch in with_doubts(fleet) for row in batch.to_pylist()}
+        return {row["key"]: deployment_with_doubts(row) for batch in with_doubts(fleet) for row in batch.to_pylist()}
 
 
 def list_ended(found):

@@ -20,7 +20,7 @@ from supportable.fleet.inventory.formats.opening import open_inventory, open_map
 from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
-from supportable.fleet.rows import doubted_deployment
+from supportable.fleet.rows import deployment_with_doubts
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import judge
@@ -55,7 +55,7 @@ def read(path: Path, mapping: str | None = None):
 
 
 def facts(row) -> dict:
-    deployment = doubted_deployment(row)
+    deployment = deployment_with_doubts(row)
     return {**deployment.values, **{name: value for node in deployment.listing("nodes").items for name, value in node.values.items()}}
 
 
@@ -118,7 +118,7 @@ def test_a_single_machine_gets_its_life_cycle_and_a_cluster_gets_a_verdict(tmp_p
     assert "updates for RHEL 9.4 ended" in found["kasse"].headline and "no dates for Kasse" in found["kasse"].headline
     assert [name.text for name in report.unknown_names] == ["Kasse"]
     for key, row in rows.items():
-        deployment = derive(doubted_deployment(row))
+        deployment = derive(deployment_with_doubts(row))
         assert answer_of(Judgement(deployment, judge(deployment, packs), DAY, DAY)).headline == found[key].headline
 
 

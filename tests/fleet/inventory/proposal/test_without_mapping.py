@@ -16,7 +16,7 @@ from supportable.evidence.readers.naming.windows_releases import server_builds
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.proposing import NO_MAPPING, load_or_propose_mapping
-from supportable.fleet.rows import doubted_deployment
+from supportable.fleet.rows import deployment_with_doubts
 
 pytestmark = pytest.mark.system("judges fleets")
 
@@ -31,7 +31,7 @@ def systems(path: Path, content: str | None = None):
         path.write_text(content, encoding="utf-8")
     with judging.opened_fleet(judging.FleetQuestion(str(path))) as (fleet, _):
         rows = [row for batch in with_doubts(fleet) for row in batch.to_pylist()]
-        return {row["key"]: doubted_deployment(row) for row in rows}, fleet.report()
+        return {row["key"]: deployment_with_doubts(row) for row in rows}, fleet.report()
 
 
 def of_node(deployments, *fields: str) -> dict:

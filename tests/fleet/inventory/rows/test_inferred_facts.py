@@ -15,7 +15,7 @@ from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT,
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.mapping.load import read_mapping
-from supportable.fleet.rows import doubted_deployment
+from supportable.fleet.rows import deployment_with_doubts
 
 pytestmark = pytest.mark.system("judges fleets")
 
@@ -26,7 +26,7 @@ INVENTORIES = INPUTS / "inventories"
 def read(folder, text):
     (folder / "a.csv").write_text(text)
     with judging.opened_fleet(judging.FleetQuestion(str(folder / "a.csv"))) as (fleet, _):
-        return {row["key"]: derive(doubted_deployment(row)) for batch in with_doubts(fleet) for row in batch.to_pylist()}
+        return {row["key"]: derive(deployment_with_doubts(row)) for batch in with_doubts(fleet) for row in batch.to_pylist()}
 
 
 def check(path, *mapping):

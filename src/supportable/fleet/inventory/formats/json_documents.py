@@ -1,7 +1,7 @@
 """Converts a JSON document that contains a list of rows, as web services return it, to JSON Lines.
 
 `{"result": [{"name": "a", "os": {"name": "RHEL 8"}}]}` becomes the line `{"name": "a", "os.name": "RHEL 8"}`. The document may be one
-page of a longer export, so a `Page` records what it says about the others.
+page of a longer export, so a `ExportPage` records what it says about the others.
 
 A document may also be a single row, and have a list among its cells, such as a machine's disks. Its keys tell, and never its line breaks.
 """
@@ -21,7 +21,7 @@ from supportable.files.text_lines import open_text
 from supportable.fleet.inventory.columns.header_roles import guess_roles
 from supportable.fleet.inventory.formats.workspace import explain_errors, summarise_error
 from supportable.fleet.inventory.mapping.known_exports import known_exports
-from supportable.fleet.left_out import Page, Paging
+from supportable.fleet.left_out import ExportPage, Paging
 
 _CHARACTERS_AT_MOST = 128 << 20
 _HEAD_CHARACTERS = 1 << 20
@@ -31,7 +31,9 @@ _CELL_KEYS = ("display_value", "value")
 """An object with one of these keys refers to another record, and that key's value becomes the cell."""
 
 
-def to_json_lines(path: Path, encoding: Encoding, folder: Path, key: str | None, key_columns: Collection[str]) -> tuple[Path, Page | None]:
+def to_json_lines(
+    path: Path, encoding: Encoding, folder: Path, key: str | None, key_columns: Collection[str]
+) -> tuple[Path, ExportPage | None]:
     """Return a file of JSON lines: `path` itself, or one in UTF-8 in `folder` with the rows of its document.
 
     `key` names the list to prefer, and `key_columns` are those by which a mapping identifies a system.
@@ -70,7 +72,7 @@ def to_json_lines(path: Path, encoding: Encoding, folder: Path, key: str | None,
     chosen_key = key if key in lists else max(lists, key=lambda name: len(lists[name]))
     lines = "".join(json.dumps(dict(_flatten_row(row)) if isinstance(row, dict) else row) + "\n" for row in lists[chosen_key])
     others = tuple(name for name in lists if name != chosen_key)
-    page = Page(path, chosen_key, len(lists[chosen_key]), sha256(lines.encode()).hexdigest(), _read_paging(document), others)
+    page = ExportPage(path, chosen_key, len(lists[chosen_key]), sha256(lines.encode()).hexdigest(), _read_paging(document), others)
     return _write_lines(lines, folder, place), page
 
 

@@ -29,7 +29,7 @@ from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.column_names import resolve_column
 from supportable.fleet.inventory.mapping.model import ROW_NUMBER, InventoryMapping, SheetJoin
 from supportable.fleet.inventory.report import InventoryTally
-from supportable.fleet.left_out import Page
+from supportable.fleet.left_out import ExportPage
 
 SUFFIXES = {".parquet": "parquet", ".csv": "csv", ".tsv": "csv", ".jsonl": "json", ".ndjson": "json", ".json": "json"}
 SUFFIXES |= dict.fromkeys((".txt", *WORKBOOKS), "csv")
@@ -66,7 +66,7 @@ class Inventory(AbstractContextManager["Inventory"]):
         self.where = where
         self.names_sheet = names_sheet
         """Whether it was given as `FILE#SHEET`, or `FILE#LIST` for a JSON document."""
-        self.pages: tuple[Page, ...] = ()
+        self.pages: tuple[ExportPage, ...] = ()
         self.sources = tuple(sources)
         self.ignored = tuple(ignored)
         self.workspace = workspace

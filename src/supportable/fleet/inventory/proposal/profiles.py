@@ -16,7 +16,7 @@ from pathlib import Path
 
 from supportable.errors import InventoryError, MappingError, Place
 from supportable.files.yaml_text import key_text
-from supportable.fleet.answered import ranked
+from supportable.fleet.answered import rank_counts
 from supportable.fleet.inventory.cells import count_texts, text_column
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import identify_export
@@ -78,7 +78,7 @@ def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> t
         rows += source_rows
     profiles = []
     for name, kind in types.items():
-        frequent = ranked(value_counts[name])[:_VALUES_KEPT]
+        frequent = rank_counts(value_counts[name])[:_VALUES_KEPT]
         profiles.append(ColumnProfile(name, kind, frequent, distinct_count=len(value_counts[name]), filled=filled[name], rows=rows))
     return tuple(profiles)
 

@@ -22,7 +22,7 @@ from supportable.fleet.inventory.mapping.cell_values import may_be_absent
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, Column, InventoryMapping, is_name_of_item
 from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.everywhere import FleetWideFacts, find_unstated_rows
-from supportable.fleet.rows import DOUBTS, INFERRED_MARK, KEY, absent_column, complete_column, doubted_deployment
+from supportable.fleet.rows import DOUBTS, INFERRED_MARK, KEY, absent_column, complete_column, deployment_with_doubts
 
 
 class BatchBuilder:
@@ -140,5 +140,5 @@ def _infer(cells: tuple[tuple[str, object], ...], releases: frozenset[str | None
     """Return the software of a cluster, from its own cells, its nodes' operating systems, and its marks for unclear values."""
     nodes = [{OS_RELEASE: release} for release in releases]
     row = {**dict(cells), KEY: "", NODES: nodes, DOUBTS: " ".join(sorted(doubts))}
-    software = infer_software(derive(doubted_deployment(row)))
+    software = infer_software(derive(deployment_with_doubts(row)))
     return software if isinstance(software, str) else None

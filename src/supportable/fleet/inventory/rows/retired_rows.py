@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
-from supportable.fleet.advised import Advised
+from supportable.fleet.advised import AdvisedNote
 from supportable.fleet.inventory.cells import count_texts, is_among, texts_if_any
 from supportable.fleet.inventory.columns.header_roles import guess_roles
 from supportable.fleet.inventory.formats.opening import Inventory
@@ -56,4 +56,4 @@ class RetiredRows:
             if counts:
                 look = "looks retired, but was" if counts.total() == 1 else "look retired, but were"
                 setting = f"leave_out: {spell_leave_out({column: counts})}"
-                yield Advised(f"{many(counts.total(), 'row')} {look} checked.", f"To skip such rows, set `{setting}` in the mapping.")
+                yield AdvisedNote(f"{many(counts.total(), 'row')} {look} checked.", f"To skip such rows, set `{setting}` in the mapping.")

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from supportable.errors import InventoryError
 from supportable.files.yaml_text import key_text
-from supportable.fleet.advised import Advised
+from supportable.fleet.advised import AdvisedNote
 from supportable.fleet.inventory.columns.header_roles import guess_roles
 from supportable.fleet.inventory.columns.value_roles import TABLE_BY_ROLE
 from supportable.fleet.inventory.formats.opening import Inventory, open_inventory
@@ -21,7 +21,7 @@ from supportable.fleet.inventory.proposal.profiles import count_machines_with_re
 from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
-from supportable.fleet.left_out import LeftOut, Page, leave_out
+from supportable.fleet.left_out import ExportPage, LeftOut, leave_out
 
 _ROWS_SEARCHED = 5_000
 
@@ -43,7 +43,7 @@ def list_unread_sheets(sheets_read: Mapping[Path, Sequence[str]]) -> Iterator[Le
             yield leave_out("sheet", path, unread, hidden)
 
 
-def list_unread_lists(pages: Sequence[Page]) -> Iterator[LeftOut]:
+def list_unread_lists(pages: Sequence[ExportPage]) -> Iterator[LeftOut]:
     """Yield a record for each JSON document that has releases in other lists than the one that was read."""
     for page in pages:
         unread = [key for key in page.other_keys if _holds_releases(page.path, key)]
@@ -74,7 +74,7 @@ def describe_exact_columns(inventory: Inventory, unmapped: Sequence[str]) -> Ite
     """Yield a sentence for each unmapped column that is more exact than that of the operating system."""
     for name in guess_roles(list(inventory.columns())).get("exact system", ()):
         if name in unmapped and any(row[name] for row in read_first_rows(inventory, [name], _ROWS_SEARCHED)):
-            yield Advised(
+            yield AdvisedNote(
                 f"Not checked: the column `{name}` has exact releases, but is not in the mapping.",
                 f"Add `exact: {key_text(name)}` beside `names: {TABLE_BY_ROLE['system']}`.",
             )
