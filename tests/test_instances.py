@@ -14,7 +14,7 @@ from supportable import Advisor
 from supportable.change.make import check_change
 from supportable.evidence.read import read_evidence, read_files
 from supportable.plan.make import Request, plan, render
-from supportable.serve.storage.knowledge import knowledge_from_json
+from supportable.serve.storage.knowledge import evidence_from_json
 from supportable.serve.work.tasks import read_uploads
 from supportable.timeline.make import timeline_of
 
@@ -100,7 +100,7 @@ def test_whatever_holds_one_deployment_keeps_the_worst(advisor):
     files, question = bundles("AGEING", "WEB"), advisor.question(DAY, DAY)
     reading = read_files(files)
     planned = plan(reading, Request(reasons=False), question)
-    stored = knowledge_from_json(read_uploads(list(files.items()), question)).reading
+    stored = evidence_from_json(read_uploads(list(files.items()), question)).reading
     changed = check_change(advisor, reading, "Windows Server 2025", **DATES)
 
     for deployment in (stored.deployment, timeline_of(reading, question).reading.deployment, planned.plan.deployment):

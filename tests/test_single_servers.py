@@ -4,7 +4,7 @@ from supportable import Advisor
 from supportable.evidence.plain_values import deployment_from, with_answers
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
-from supportable.serve.storage.knowledge import Knowledge
+from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.use_cases.merging import apply_answers
 
 SYSTEM, NO_CLUSTER = {"nodes.os.release": "Ubuntu 22.04"}, {"cluster.service": "none"}
@@ -12,7 +12,7 @@ SYSTEM, NO_CLUSTER = {"nodes.os.release": "Ubuntu 22.04"}, {"cluster.service": "
 
 def count_nodes(deployment, *replies):
     """Return the number of nodes after an interview, and after the same replies in the console."""
-    known = Knowledge(Reading(deployment, (), ()))
+    known = StoredEvidence(Reading(deployment, (), ()))
     for reply in replies:
         deployment, known = with_answers(deployment, reply), apply_answers(known, reply)
     return len(deployment.nodes), len(known.reading.deployment.nodes)

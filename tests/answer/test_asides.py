@@ -10,7 +10,7 @@ from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.checking import interpret_remarks
 from supportable.evidence.read import read_files
 from supportable.serve.renewing.quick_check import check_quickly
-from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json
 
 DAY = "2026-12-27"
 LIST = PATRONI_LIST.decode()
@@ -58,9 +58,9 @@ def test_nothing_is_offered_that_is_denied_disputed_or_contradicted(advisor: Adv
 def test_the_console_stores_the_values_and_not_the_line(advisor: Advisor):
     """Its answer is the same."""
     text = "OS: Ubuntu 22.04, login hunter2\nSQL: SQL Server 2017\n"
-    stored = knowledge_to_json(Knowledge(interpret_remarks(read_files({"a.txt": text.encode()}))))
+    stored = evidence_to_json(StoredEvidence(interpret_remarks(read_files({"a.txt": text.encode()}))))
     question = advisor.question(DAY, DAY)
-    answer = check_quickly(knowledge_from_json(stored).reading, advisor.packs(question), question, SharedCache()).answer
+    answer = check_quickly(evidence_from_json(stored).reading, advisor.packs(question), question, SharedCache()).answer
 
     assert "hunter2" not in stored
     assert answer.headline == checked(advisor, text).answer.headline and "Ubuntu 22.04 (line 1)" in answer.questions[0].text

@@ -19,8 +19,8 @@ from supportable.fleet.row_answers import RowAnswerer
 from supportable.fleet.rows import DOUBTS, INVENTORY, deployment_with_doubts, list_programs, program_mark
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
-from supportable.serve.sources.live_sources import row_knowledge
-from supportable.serve.storage.knowledge import knowledge_from_json, knowledge_to_json
+from supportable.serve.sources.live_sources import evidence_of_row
+from supportable.serve.storage.knowledge import evidence_from_json, evidence_to_json
 
 DAY = "2027-01-05"
 STORED = Path(__file__).parents[1] / "stored" / "2fe42dbaf" / "normalised"
@@ -93,11 +93,11 @@ def test_a_normalised_inventory_of_2fe42dbaf_has_the_programs_and_answers_of_its
 
 
 def test_instances_that_a_console_stored_among_its_words_become_programs():
-    plain = json.loads(knowledge_to_json(row_knowledge('{"key": "a"}', INVENTORY)))
+    plain = json.loads(evidence_to_json(evidence_of_row('{"key": "a"}', INVENTORY)))
     facts = [[WORKLOAD_PRODUCT, "sql-server"], [WORKLOAD_RELEASE, "sql-server-2014"]]
     plain["words"] = [["SQL Server 2014", "SQL Server 2014", facts, ["a.csv", None, "one of several instances"]]]
 
-    deployment = knowledge_from_json(json.dumps(plain)).reading.deployment
+    deployment = evidence_from_json(json.dumps(plain)).reading.deployment
 
     assert ([program.name for program in deployment.programs], deployment.parsed_phrases) == (["SQL Server 2014"], ())
 

@@ -17,7 +17,7 @@ from supportable.serve.api.openapi import description
 from supportable.serve.identifying.identity import identity_of, likeness, name_for
 from supportable.serve.sources.changes import changes_between, is_same, reverted
 from supportable.serve.sources.readings import system_of
-from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json
 from supportable.serve.use_cases.corrections import corrected
 from supportable.serve.use_cases.fact_rows import fact_groups, forms_for
 from supportable.serve.use_cases.questions import question_about
@@ -29,7 +29,7 @@ TYPED = {"integer": 3, "version": "8.0", "date": "2026-01-31", "text": "abc"}
 
 
 def known_of(values):
-    return Knowledge(Reading(deployment_from(values), (), ()))
+    return StoredEvidence(Reading(deployment_from(values), (), ()))
 
 
 def change_rows(changes):
@@ -46,7 +46,7 @@ def test_every_field_can_be_set_shown_cleared_and_undone():
         question = question_about(field, before.reading.deployment)
         choice = next((choice for choice in question.choices if choice.facts.get(field, "none") != "none"), None)
         answers = question.read(choice.text) if choice else {field: TYPED[question.kind]}
-        after = knowledge_from_json(knowledge_to_json(corrected(before, field, answers, item="b" if FIELDS[field].listing else "")))
+        after = evidence_from_json(evidence_to_json(corrected(before, field, answers, item="b" if FIELDS[field].listing else "")))
         later = corrected(after, "cluster.name", {"cluster.name": "later"}, item="")
         rows = [row for group in fact_groups(after.reading.deployment, is_saved=True).values() for row in group if row.field == field]
         checks = {

@@ -15,9 +15,9 @@ from console_in_process import console_in_process
 from prerequisites import POSTGRESQL
 from running_console import DAY
 from supportable.serve.identifying.citations import row_source
-from supportable.serve.sources.live_sources import row_knowledge
+from supportable.serve.sources.live_sources import evidence_of_row
 from supportable.serve.storage.database import open_session, open_url, schema_of, upgrade
-from supportable.serve.storage.knowledge import knowledge_to_json
+from supportable.serve.storage.knowledge import evidence_to_json
 from supportable.serve.storage.schema import STEPS
 
 RELEASED, SCHEMA = Path(__file__).parent / "38bc4d2b", 3
@@ -85,7 +85,7 @@ def test_ids_keep_working_and_duplicates_are_offered(released, tmp_path):
         ids = {system for (system,) in session.rows("SELECT id FROM systems")}
         ((row, facts),) = session.rows("SELECT id, facts FROM systems WHERE name = 'sql-a'")
         # As that version saved a row; here, when the export still had another release.
-        old = knowledge_to_json(row_knowledge(facts.replace("sql-server-2019", "sql-server-2016"), row_source("inventory.csv", "sql-a")))
+        old = evidence_to_json(evidence_of_row(facts.replace("sql-server-2019", "sql-server-2016"), row_source("inventory.csv", "sql-a")))
         session.write("INSERT INTO deployments VALUES ('local', 'saved', 'saved', 1, 'Contoso', ?, 9)", (row,))
         session.write(
             "INSERT INTO readings VALUES ('local', 'saved', 1, ?, 'Eva', 'uploaded', 'saved', 'open', '', '', ?)", (f"{DAY}T00:00:00Z", old)

@@ -15,12 +15,12 @@ from supportable.serve.renewing import deployment_answers
 from supportable.serve.renewing.renewal import Renewal
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.folder import Folder
-from supportable.serve.storage.knowledge import Knowledge, knowledge_to_json
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_to_json
 
 
 def add_reading(database: Database, name: str, reading: Reading, *, owner: str = "", number: int = 1) -> None:
     """Store a reading without an answer, and create its deployment if needed."""
-    text = knowledge_to_json(Knowledge(reading))
+    text = evidence_to_json(StoredEvidence(reading))
     database.write(
         """INSERT INTO deployments (tenant, id, name, number, owner) VALUES ('local', ?, ?, ?, ?)
         ON CONFLICT (tenant, id) DO UPDATE SET number = excluded.number, owner = excluded.owner""",

@@ -34,7 +34,7 @@ from supportable.evidence.typed_lines import PASTED, split_text
 from supportable.redaction.text import redact_with_accounts
 from supportable.search.query import TEXT_MAX as QUESTION_MAX
 from supportable.serve.refusals import with_problems
-from supportable.serve.storage.knowledge import Knowledge
+from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.use_cases import intake, merging
 from supportable.serve.web.inputs import MB
 from supportable.serve.work.tasks import UNPACKED_MAX, refuse_several_systems
@@ -90,14 +90,14 @@ class Subject(NamedTuple):
             return self.plain
         if self.evidence is None:
             return advisor.ask(self.words, answers=answers, as_of=self.as_of or None, rule=rule or None)
-        evidence = merging.apply_answers(Knowledge(self.evidence), answers)
+        evidence = merging.apply_answers(StoredEvidence(self.evidence), answers)
         advice = advisor.check(evidence.reading, answers=dict.fromkeys(evidence.marked_unknown), as_of=self.as_of or None)
         return advice._replace(answers=answers, judgement=advice.judgement._replace(asked=redact_with_accounts(self.words)))
 
     def reading(self, advisor: Advisor, answers: Answers) -> Reading:
         """Return the facts of the one system, for a plan, a change or a demand."""
         reading = self.evidence or read_description(self.words, advisor.question(self.as_of or None))
-        return merging.apply_answers(Knowledge(reading), answers).reading
+        return merging.apply_answers(StoredEvidence(reading), answers).reading
 
 
 class _Question(NamedTuple):

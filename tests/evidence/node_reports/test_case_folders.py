@@ -20,7 +20,7 @@ from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.read import read_evidence, read_files
 from supportable.facts.fact import NodeReport, ReportUse, Source
 from supportable.report.rendering import render
-from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json
 from supportable.serve.use_cases.merging import add_evidence
 
 FOLDERS = INPUTS / "case-folders"
@@ -140,11 +140,11 @@ def test_order_copies_older_reports_non_members_and_private_names_change_nothing
 def test_each_folder_has_its_answer_also_on_the_server(name, status, said, unsaid):
     """The server stores only facts, and stores them again with each change."""
     reading = read_evidence(FOLDERS / name)
-    stored = knowledge_to_json(Knowledge(reading))
+    stored = evidence_to_json(StoredEvidence(reading))
 
     assert check(reading).answer.status == status
-    assert knowledge_to_json(knowledge_from_json(stored)) == stored
-    for text in (text_of(reading), text_of(knowledge_from_json(stored).reading)):
+    assert evidence_to_json(evidence_from_json(stored)) == stored
+    for text in (text_of(reading), text_of(evidence_from_json(stored).reading)):
         assert said in text and unsaid not in text
 
 
@@ -334,9 +334,9 @@ def upload(*readings):
     """Return what the server has stored after one upload of each."""
 
     def store(known):
-        return knowledge_from_json(knowledge_to_json(known))
+        return evidence_from_json(evidence_to_json(known))
 
-    known, *later = (store(Knowledge(reading)) for reading in readings)
+    known, *later = (store(StoredEvidence(reading)) for reading in readings)
     for new in later:
         known = store(add_evidence(known, new, {}, machine="", fewer=False))
     return known.reading

@@ -11,7 +11,7 @@ from supportable import Advisor
 from supportable.evidence.layouts.manifest import CollectedItem, Manifest, write_manifest
 from supportable.evidence.node_reports.losses import find_losses
 from supportable.evidence.read import read_files
-from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json
 from supportable.serve.use_cases.merging import add_evidence
 
 pytestmark = pytest.mark.quick
@@ -128,10 +128,10 @@ def test_the_server_keeps_a_loss_until_the_archive_is_uploaded_again():
     """It stores facts, and not the files."""
 
     def store(known):
-        return knowledge_from_json(knowledge_to_json(known))
+        return evidence_from_json(evidence_to_json(known))
 
-    cut = store(store(Knowledge(read_files({"sos.tar.gz": cut_in_its_log(healthy())}))))
-    again = Knowledge(read_files({"sos.tar.gz": packed("gz", healthy())}))
+    cut = store(store(StoredEvidence(read_files({"sos.tar.gz": cut_in_its_log(healthy())}))))
+    again = StoredEvidence(read_files({"sos.tar.gz": packed("gz", healthy())}))
 
     assert [loss.what for loss in find_losses(cut.reading.deployment)] == ["sos.tar.gz"]
     assert find_losses(store(add_evidence(cut, again, {}, machine="", fewer=False)).reading.deployment) == ()

@@ -9,7 +9,7 @@ import pytest
 from support_archives import CIB, COROSYNC, packed
 from supportable import Advisor, read_files
 from supportable.serve.sources.changes import reverted
-from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json
 from supportable.serve.use_cases.merging import add_evidence, apply_answers
 
 DAY = "2026-12-30"
@@ -22,7 +22,7 @@ def check(system):
 
 
 def store(known):
-    return knowledge_from_json(knowledge_to_json(known))
+    return evidence_from_json(evidence_to_json(known))
 
 
 def test_an_archive_inside_an_archive_is_named_with_the_reason():
@@ -52,8 +52,8 @@ def test_other_input_makes_up_for_it():
 
 
 def test_the_console_keeps_the_doubt_until_it_is_answered_or_undone():
-    before = store(Knowledge(read_files(SHOP)))
-    after = store(add_evidence(before, Knowledge(read_files({"cib.xml": CIB[:110]})), {}, machine="", fewer=False))
+    before = store(StoredEvidence(read_files(SHOP)))
+    after = store(add_evidence(before, StoredEvidence(read_files({"cib.xml": CIB[:110]})), {}, machine="", fewer=False))
     later = store(apply_answers(after, {"nodes.virtual": False}))
 
     assert check(later.reading).status == "open"
@@ -62,7 +62,7 @@ def test_the_console_keeps_the_doubt_until_it_is_answered_or_undone():
 
 
 def test_a_failed_item_that_an_earlier_version_stored_keeps_its_effect():
-    plain = json.loads(knowledge_to_json(Knowledge(read_files(SHOP))))
+    plain = json.loads(evidence_to_json(StoredEvidence(read_files(SHOP))))
     plain["lost"] = [["a", "b/MANIFEST.json", "", [["cib.xml", "no connection", "Start it.", "pacemaker", "cluster.fencing_enabled"]]]]
-    answer = check(store(knowledge_from_json(json.dumps(plain))).reading)
+    answer = check(store(evidence_from_json(json.dumps(plain))).reading)
     assert answer.headline == "More information needed: The cluster's configuration could not be read (no connection). Start it"

@@ -19,7 +19,7 @@ from supportable.serve.renewing import deployment_answers
 from supportable.serve.storage import selection
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.folder import Folder
-from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.summaries import summary_of
 
@@ -65,7 +65,7 @@ def stored(folder):
 def judged(advisor, readings):
     found = {}
     for name, reading in readings.items():
-        answer, judgement, *_ = advisor.check(knowledge_from_json(knowledge_to_json(Knowledge(reading))).reading)
+        answer, judgement, *_ = advisor.check(evidence_from_json(evidence_to_json(StoredEvidence(reading))).reading)
         found[name] = (clock.today(), summary_of(answer, judgement.deployment, deployment_answers.endings_of(judgement)))
     return found
 

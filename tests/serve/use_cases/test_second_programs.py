@@ -8,7 +8,7 @@ import pytest
 
 from console_in_process import console_in_process
 from supportable.advisor import Advisor
-from supportable.serve.storage.knowledge import knowledge_from_json
+from supportable.serve.storage.knowledge import evidence_from_json
 
 SYSTEM = "SQL Server 2016 SP3 on Windows Server 2016, two-node failover cluster"
 FOREIGN_RELEASE = Path(__file__).parent / "stored-with-foreign-release.json"
@@ -90,7 +90,7 @@ def test_a_bare_year_and_a_hypervisor_keep_the_application(site):
 
 
 def test_a_stored_release_of_another_product_is_asked_for_again():
-    reading = knowledge_from_json(FOREIGN_RELEASE.read_text()).reading
+    reading = evidence_from_json(FOREIGN_RELEASE.read_text()).reading
     advice = Advisor().check(reading, as_of="2026-12-26")
     assert advice.question.field == "workload.release"
     assert [program.describe() for program in reading.deployment.programs] == ["PostgreSQL 16 is only mentioned"]

@@ -63,7 +63,7 @@ def get_system(call: Call, system: str, full: bool = False) -> Reply:
     by_id = systems.selected(call, {})._replace(ids=(system,), every_row=True)
     rows = list(selection.systems(call.database, by_id, limit=1))
     row = rows[0] if rows else _system_named(call, system)
-    advice = deployments.advice_for(call, systems.knowledge_of(call, row))
+    advice = deployments.advice_for(call, systems.load_evidence(call, row))
     reply = {**_summarise(call, row), **answer_reply(advice, full=full)}
     return truncated_to_fit(reply, first=("findings",), room=None if full else REPLY_BYTES_MAX)
 

@@ -116,7 +116,7 @@ def systems_csv(call: Call) -> Response:
 def get_system(call: Call) -> Response:
     """Get a system with its facts and its full answer."""
     system = systems.load(call)
-    known = systems.knowledge_of(call, system)
+    known = systems.load_evidence(call, system)
     details = {"answer": deployments.advice_for(call, known).plain(), "facts": export_facts(known.reading.deployment)}
     accepted = accepted_until(call.database, [system.id])
     return reply({**_system_json(system, accepted), **details, "kept_as": systems.saved_as(call, system) or None})

@@ -23,7 +23,7 @@ from supportable.report.fact_words import fact_label, value_in_words
 from supportable.serve.identifying.citations import origin_of, report_folder
 from supportable.serve.storage import reports
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.knowledge import knowledge_from_json
+from supportable.serve.storage.knowledge import evidence_from_json
 
 _NAMES_SHOWN, _VALUES_SHOWN = 3, 3
 _STATES = {"yes": "enabled", "no": "disabled"}
@@ -50,8 +50,8 @@ def find_disagreements(database: Database, deployment: str, problem_fields: Coll
         return []
     stored = reports.of_deployment(database, deployment).values()
     newest_first = sorted(stored, key=lambda report: (report.collected_at, report.heard_at), reverse=True)
-    reported = {report.node: knowledge_from_json(report.known).reading.deployment for report in newest_first if report.known}
-    whole = knowledge_from_json(row[0]).reading.deployment
+    reported = {report.node: evidence_from_json(report.known).reading.deployment for report in newest_first if report.known}
+    whole = evidence_from_json(row[0]).reading.deployment
     return [*_list_differences(whole, reported, problem_fields), *list_disagreements(whole, reported)]
 
 

@@ -30,7 +30,7 @@ from supportable.serve.renewing.quick_check import check_quickly
 from supportable.serve.storage import joined, sources
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, confirm_answer, new_run, store_answers, stored_summary
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.knowledge import knowledge_from_json
+from supportable.serve.storage.knowledge import evidence_from_json
 from supportable.serve.storage.sources import Basis, Source
 from supportable.serve.storage.summaries import Summary, find_due_of_routes, summary_of
 from supportable.verdict.waivers import WaiverStatus
@@ -98,7 +98,7 @@ class DeploymentAnswers:
         """Keep a deployment's stored answer under its current name and owner, and make it due; in the caller's transaction."""
         stored = sources.deployment(database, source.deployment)
         summary = stored_summary(database, source)
-        identity = identity_of(knowledge_from_json(stored.known).reading.deployment)
+        identity = identity_of(evidence_from_json(stored.known).reading.deployment)
         system = JudgedSystem("", stored.name, stored.owner, 0, identity=identity)
         store_answers(database, source, basis, [summary], [system], sources.Notes(), StoreOptions("", self._notify))
 
@@ -134,7 +134,7 @@ class DeploymentAnswers:
         return Basis(digest, "", result.day, self._policy)
 
     def _judge(self, facts_json: str, *, question: PolicyQuery, memory: SharedCache) -> Result:
-        reading = knowledge_from_json(facts_json).reading
+        reading = evidence_from_json(facts_json).reading
         answer, assessment, waivers = check_quickly(reading, self._advisor.packs(question), question, memory)
         return self._result(answer, list_coming_ends(assessment), reading.deployment, waivers)
 

@@ -1,6 +1,6 @@
 """Describes the differences between two states of a deployment (the facts about one cluster), and undoes a step of its history.
 
-A state is a `Knowledge`: the facts, the files they came from, and the fields that somebody marked as unknown. If a step corrects the
+A state is a `StoredEvidence`: the facts, the files they came from, and the fields that somebody marked as unknown. If a step corrects the
 cluster's name from "web" to "shop", `changes_between` gives one `Change` from "web" to "shop".
 
 `reverted` works like reverting a commit: values that later steps changed again are left alone.
@@ -24,7 +24,7 @@ from supportable.facts.updating import update_deployment
 from supportable.pages.words import day_in_words
 from supportable.report.fact_words import NOT_KNOWN, fact_label, is_derived, value_in_words
 from supportable.serve.sources.program_changes import compare_programs
-from supportable.serve.storage.knowledge import Knowledge, with_collected
+from supportable.serve.storage.knowledge import StoredEvidence, with_collected
 from supportable.upgrades.unfinished import nodes_differ_in
 
 _StateParts = dict[tuple[Any, ...], Any]
@@ -61,7 +61,7 @@ class Change(NamedTuple):
         return self.after == _MARKED_UNKNOWN
 
 
-def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
+def changes_between(old: StoredEvidence, new: StoredEvidence) -> list[Change]:
     """Return the changes that matter to a user, ignoring sources and inferred facts."""
     before, after = old.reading.deployment, new.reading.deployment
     changes = [Change("name", before.name, after.name)] if before.name != after.name else []
@@ -81,7 +81,7 @@ def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
     return changes
 
 
-def _compare_unknown_marks(old: Knowledge, new: Knowledge) -> Iterator[Change]:
+def _compare_unknown_marks(old: StoredEvidence, new: StoredEvidence) -> Iterator[Change]:
     for field in new.marked_unknown:
         if field not in old.marked_unknown:
             yield Change(fact_label(field), "unanswered", _MARKED_UNKNOWN, field)
@@ -90,7 +90,7 @@ def _compare_unknown_marks(old: Knowledge, new: Knowledge) -> Iterator[Change]:
             yield Change(fact_label(field), _MARKED_UNKNOWN, "unanswered", field)
 
 
-def _compare_waivers(old: Knowledge, new: Knowledge) -> Iterator[Change]:
+def _compare_waivers(old: StoredEvidence, new: StoredEvidence) -> Iterator[Change]:
     """Compare the waivers, which are a vendor's written exceptions to a rule (`clause`). Another source alone is no change."""
     before = {waiver.clause: waiver for waiver in old.reading.waivers}
     after = {waiver.clause: waiver for waiver in new.reading.waivers}
@@ -191,14 +191,14 @@ def listing_in_words(listing: Listing) -> str:
     return f"{names}, possibly more" if names else NOT_KNOWN
 
 
-def is_same(old: Knowledge, new: Knowledge) -> bool:
+def is_same(old: StoredEvidence, new: StoredEvidence) -> bool:
     """Whether two states are identical, including their sources."""
     return _split_into_parts(old) == _split_into_parts(new) and not any(
         _list_newly_set_aside(old.reading.deployment, new.reading.deployment)
     )
 
 
-def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledge:
+def reverted(now: StoredEvidence, *, before: StoredEvidence, after: StoredEvidence) -> StoredEvidence:
     """Return the current state without the step that led from `before` to `after`."""
     current, old, new = _split_into_parts(now), _split_into_parts(before), _split_into_parts(after)
     # No later step has changed anything.
@@ -221,7 +221,7 @@ def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledg
     return with_collected(undone, (*remaining_records, *before.reading.deployment.collected))
 
 
-def _split_into_parts(evidence: Knowledge) -> _StateParts:
+def _split_into_parts(evidence: StoredEvidence) -> _StateParts:
     reading, deployment = evidence.reading, evidence.reading.deployment
     state: _StateParts = {("name",): deployment.name, **{("fact", field): fact for field, fact in deployment.facts.items()}}
     state[("chosen main",)] = evidence.chosen_main
@@ -247,7 +247,7 @@ def _split_into_parts(evidence: Knowledge) -> _StateParts:
     return state | {(name, member): True for name, members in sets.items() for member in members}
 
 
-def _join_parts(state: _StateParts, template: Knowledge) -> Knowledge:
+def _join_parts(state: _StateParts, template: StoredEvidence) -> StoredEvidence:
     """Reverse `_split_into_parts`. What a `_StateParts` does not hold is taken from `template`."""
 
     def members(kind: str) -> tuple[Any, ...]:

@@ -10,7 +10,7 @@ follows:
    different values give "sources disagree".
 
 Most other public functions remove some facts from a source, so that another source shows through. None changes its arguments.
-They work on a `Knowledge`, whose facts are in `.reading.deployment`. A *listing* is a list in there, such as "nodes"; an *item* is
+They work on a `StoredEvidence`, whose facts are in `.reading.deployment`. A *listing* is a list in there, such as "nodes"; an *item* is
 one member. `Listing(items)` makes a *partial* list: it cites no source, and does not claim that there are no other items.
 """
 
@@ -35,7 +35,7 @@ from supportable.serve.identifying.nodes import is_host_name, matched
 from supportable.serve.sources.changes import derived_again
 from supportable.serve.sources.program_changes import identify_program
 from supportable.serve.sources.program_edits import with_chosen_main
-from supportable.serve.storage.knowledge import Knowledge, has_deployment_file, without_assumed
+from supportable.serve.storage.knowledge import StoredEvidence, has_deployment_file, without_assumed
 
 _Facts = Mapping[str, Fact]
 _FactFilter = Callable[[_Facts, str, str], _Facts]
@@ -45,17 +45,17 @@ _FactFilter = Callable[[_Facts, str, str], _Facts]
 class Live(NamedTuple):
     """The live sources of a system."""
 
-    rows: Sequence[Knowledge] = ()
-    reports: Sequence[Knowledge] = ()
-    overdue_reports: Sequence[Knowledge] = ()
+    rows: Sequence[StoredEvidence] = ()
+    reports: Sequence[StoredEvidence] = ()
+    overdue_reports: Sequence[StoredEvidence] = ()
 
 
-def own_part(evidence: Knowledge) -> Knowledge:
+def own_part(evidence: StoredEvidence) -> StoredEvidence:
     """Return only what people uploaded or stated, without the facts of live sources."""
     return without_sources(evidence, is_live)
 
 
-def combined(evidence: Knowledge, live: Live) -> Knowledge:
+def combined(evidence: StoredEvidence, live: Live) -> StoredEvidence:
     """Return what people added to `evidence`, on top of the live sources."""
     by_people = own_part(evidence)
     if not any(live):
@@ -72,7 +72,7 @@ def combined(evidence: Knowledge, live: Live) -> Knowledge:
     return on_top(by_people, live_facts)
 
 
-def with_edits(live_facts: Knowledge, evidence: Knowledge) -> Knowledge:
+def with_edits(live_facts: StoredEvidence, evidence: StoredEvidence) -> StoredEvidence:
     """Return the facts of live sources with the main application that people chose, and without the programs that they overruled."""
     deployment = with_chosen_main(live_facts.reading.deployment, evidence)
     hidden = {identify_program(entry.program) for entry in evidence.overruled}
@@ -80,7 +80,7 @@ def with_edits(live_facts: Knowledge, evidence: Knowledge) -> Knowledge:
     return with_deployment(live_facts, deployment.with_programs(remaining))
 
 
-def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:
+def on_top(upper: StoredEvidence, lower: StoredEvidence) -> StoredEvidence:
     """Return the facts of both, and those of `upper` where they differ."""
     top = upper.reading.deployment
     bottom = giving_way(lower, top).reading.deployment
@@ -90,7 +90,7 @@ def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:
     return with_deployment(_with_files_of(upper, lower), deployment)
 
 
-def giving_way(evidence: Knowledge, newer: Deployment) -> Knowledge:
+def giving_way(evidence: StoredEvidence, newer: Deployment) -> StoredEvidence:
     """Return `evidence` without the facts that `newer` states, and without those that depend on a value that it changes.
 
     For example, another release of the application also removes the old release's service pack. A list that `newer` gives too is no
@@ -129,7 +129,7 @@ def changed_part(old: Deployment, new: Deployment) -> Deployment:
     return part._replace(listings=listings)
 
 
-def making_room(evidence: Knowledge, other: Deployment) -> Knowledge:
+def making_room(evidence: StoredEvidence, other: Deployment) -> StoredEvidence:
     """Prepare `evidence` to lie on top of a new source `other`, so that it hides a fact of that source only by having another value.
 
     A list that lacks an item of `other` is no longer complete, and a field that `other` states is no longer marked as unknown.
@@ -143,7 +143,7 @@ def making_room(evidence: Knowledge, other: Deployment) -> Knowledge:
     return with_deployment(evidence, deployment._replace(listings=listings))._replace(marked_unknown=unknown)
 
 
-def with_deleted_cleared(old: Knowledge, edited: Knowledge) -> Knowledge:
+def with_deleted_cleared(old: StoredEvidence, edited: StoredEvidence) -> StoredEvidence:
     """Mark the live facts that an edit deleted as "not known", so that they stay away until their source gives them anew."""
     remaining = _facts_by_item(edited.reading.deployment)
     deleted_fields = []
@@ -154,7 +154,7 @@ def with_deleted_cleared(old: Knowledge, edited: Knowledge) -> Knowledge:
     return edited._replace(marked_unknown=tuple(dict.fromkeys((*edited.marked_unknown, *deleted_fields))))
 
 
-def without_nodes(evidence: Knowledge, nodes: Collection[str]) -> Knowledge:
+def without_nodes(evidence: StoredEvidence, nodes: Collection[str]) -> StoredEvidence:
     """Return facts without some nodes, given by their host names, and without the programs on those."""
     deployment = evidence.reading.deployment
     deployment = deployment.with_programs(program for program in deployment.programs if item_key("nodes", program.node) not in nodes)
@@ -162,12 +162,12 @@ def without_nodes(evidence: Knowledge, nodes: Collection[str]) -> Knowledge:
     return with_deployment(evidence, deployment.with_nodes(remaining)) if nodes else evidence
 
 
-def only_nodes_of(evidence: Knowledge, other: Deployment) -> Knowledge:
+def only_nodes_of(evidence: StoredEvidence, other: Deployment) -> StoredEvidence:
     """Return facts without the nodes that another source lacks."""
     return without_nodes(evidence, _item_keys("nodes", evidence.reading.deployment.node_list) - _item_keys("nodes", other.node_list))
 
 
-def without_sources(evidence: Knowledge, is_gone: Callable[[Source], bool]) -> Knowledge:
+def without_sources(evidence: StoredEvidence, is_gone: Callable[[Source], bool]) -> StoredEvidence:
     """Return `evidence` without the sources that `is_gone` selects. A fact that also cites another source stays."""
     reading = _drop_files(evidence.reading, is_gone)
     deployment = _drop_facts(reading.deployment, is_gone)
@@ -230,7 +230,7 @@ def every_fact(deployment: Deployment) -> Iterator[tuple[tuple[str, str, str], F
         yield from (((listing, item, field), fact) for field, fact in facts.items())
 
 
-def _merge_live_sources(live: Live) -> Knowledge:
+def _merge_live_sources(live: Live) -> StoredEvidence:
     """Return the facts of all rows and reports as one source. Rows give way to current reports, but not to overdue ones."""
     reports = [*live.reports, *live.overdue_reports]
     nodes = {}
@@ -248,7 +248,7 @@ def _merge_live_sources(live: Live) -> Knowledge:
     return with_deployment(reduce(_with_files_of, sources), merge_deployments([source.reading.deployment for source in sources]))
 
 
-def _align_row_nodes(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:
+def _align_row_nodes(row: StoredEvidence, nodes: tuple[Item, ...]) -> StoredEvidence:
     """Match a row's nodes with `nodes`, which are those of all live sources."""
     deployment = matched(row.reading.deployment, deployment_of("", {}, {"nodes": Listing(nodes)}), fewer=True)
     row_nodes = deployment.nodes
@@ -258,7 +258,7 @@ def _align_row_nodes(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:
     return with_deployment(row, deployment)
 
 
-def _without_cleared(live_facts: Knowledge, evidence: Knowledge) -> Knowledge:
+def _without_cleared(live_facts: StoredEvidence, evidence: StoredEvidence) -> StoredEvidence:
     """Return live facts without those that somebody has set to "not known"."""
     present = _facts_by_item(evidence.reading.deployment)
 
@@ -270,7 +270,7 @@ def _without_cleared(live_facts: Knowledge, evidence: Knowledge) -> Knowledge:
     return with_deployment(live_facts, with_chosen_facts(live_facts.reading.deployment, without_marked_unknown))
 
 
-def _with_files_of(evidence: Knowledge, other: Knowledge) -> Knowledge:
+def _with_files_of(evidence: StoredEvidence, other: StoredEvidence) -> StoredEvidence:
     """Add the files, waivers and asides of another source."""
     first, second = evidence.reading, other.reading
     waived_clauses = {waiver.clause for waiver in first.waivers}
@@ -295,7 +295,7 @@ def _with_files_of(evidence: Knowledge, other: Knowledge) -> Knowledge:
     )
 
 
-def with_deployment(evidence: Knowledge, deployment: Deployment) -> Knowledge:
+def with_deployment(evidence: StoredEvidence, deployment: Deployment) -> StoredEvidence:
     """Return the same files and waivers with other facts."""
     return evidence._replace(reading=evidence.reading._replace(deployment=deployment))
 

@@ -14,7 +14,7 @@ from supportable.facts.fact import USER_INPUT, Fact, Observation, Source, fact_f
 from supportable.report.fact_words import fact_label, value_in_words
 from supportable.serve.sources.changes import derived_again
 from supportable.serve.sources.combining import every_fact, with_chosen_facts, with_deployment
-from supportable.serve.storage.knowledge import Dispute, Knowledge
+from supportable.serve.storage.knowledge import Dispute, StoredEvidence
 
 
 class Side(StrEnum):
@@ -38,7 +38,7 @@ class DisputeRow(NamedTuple):
     date: str
 
 
-def list_disputes(evidence: Knowledge) -> list[DisputeRow]:
+def list_disputes(evidence: StoredEvidence) -> list[DisputeRow]:
     """Return a row for each fact that is still disputed."""
     deployment = evidence.reading.deployment
     files = {file for file, _ in (*evidence.reading.read, *evidence.reading.unread)}
@@ -53,7 +53,7 @@ def list_disputes(evidence: Knowledge) -> list[DisputeRow]:
     return rows
 
 
-def settle_disputes(evidence: Knowledge, side: Side) -> Knowledge:
+def settle_disputes(evidence: StoredEvidence, side: Side) -> StoredEvidence:
     """Return the facts with the values of one side, as the user's own statements."""
 
     def choose(facts: Mapping[str, Fact], *_: str) -> Mapping[str, Fact]:
@@ -69,7 +69,7 @@ def settle_disputes(evidence: Knowledge, side: Side) -> Knowledge:
     return with_deployment(evidence, settled._replace(parsed_phrases=before.parsed_phrases))
 
 
-def _find_dispute(evidence: Knowledge, field: str, fact: Fact) -> Dispute | None:
+def _find_dispute(evidence: StoredEvidence, field: str, fact: Fact) -> Dispute | None:
     return next((dispute for dispute in evidence.disputes if dispute.is_behind(field, fact)), None)
 
 

@@ -20,7 +20,7 @@ from supportable.serve.identifying.citations import is_live
 from supportable.serve.identifying.nodes import matched
 from supportable.serve.sources.combining import every_fact, giving_way, with_chosen_facts, with_deployment
 from supportable.serve.sources.program_edits import end_edits, with_chosen_main
-from supportable.serve.storage.knowledge import Dispute, Knowledge, without_assumed
+from supportable.serve.storage.knowledge import Dispute, StoredEvidence, without_assumed
 
 _FactKey = tuple[str, str, str]
 """A listing, the key of its item, and a field."""
@@ -92,7 +92,7 @@ def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
     return Weighed(_apply_winners(winners, sent), _apply_winners(winners, stored), tuple(disputes))
 
 
-def give_way_to_report(evidence: Knowledge, reported: Deployment, times: EntryTimes) -> Knowledge:
+def give_way_to_report(evidence: StoredEvidence, reported: Deployment, times: EntryTimes) -> StoredEvidence:
     """Return what people added, without what a node's report replaces."""
     reported = with_chosen_main(reported, evidence)
     evidence = end_edits(evidence, reported.programs)

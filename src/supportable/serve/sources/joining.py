@@ -23,13 +23,13 @@ from supportable.serve.sources import combining, live_sources, matching
 from supportable.serve.sources.changes import reverted
 from supportable.serve.sources.entered_facts import EntryTimes, give_way_to_report, weigh
 from supportable.serve.sources.entry_times import date_entries
-from supportable.serve.sources.live_sources import joined_knowledge, with_live
+from supportable.serve.sources.live_sources import evidence_of_part, with_live
 from supportable.serve.sources.older_reports import current_part, set_older_aside
 from supportable.serve.sources.readings import DEPLOYMENTS_MAX, How, Readings, SavedDeployment, system_of
 from supportable.serve.storage import joined, names, reports, sources
 from supportable.serve.storage.answers import NO_OWNER, listed_owner
 from supportable.serve.storage.joined import Joined
-from supportable.serve.storage.knowledge import Knowledge, has_facts
+from supportable.serve.storage.knowledge import StoredEvidence, has_facts
 from supportable.serve.storage.names import Named
 
 _AUTOMATIC_DEPLOYMENTS_MAX = DEPLOYMENTS_MAX // 2
@@ -59,7 +59,7 @@ def save_row(readings: Readings, row: Named, *, how: How = How.JOINED) -> SavedD
     if readings.is_name_taken(name):
         name = f"{name[:70]} ({live_sources.fleet_name(readings, row.fleet)[:40]})"
     owner = "" if row.owner == NO_OWNER else row.owner
-    new = readings.create(readings.free_name(name), owner, joined_knowledge(part), origin=row.id)
+    new = readings.create(readings.free_name(name), owner, evidence_of_part(part), origin=row.id)
     joined.add(readings.database, part._replace(deployment=new.id))
     # What somebody said is not this row is not its deployment either.
     for other in joined.kept_apart_from(readings.database, row.id):
@@ -73,7 +73,7 @@ def join_row(readings: Readings, deployment: str, row: Named) -> SavedDeployment
     part = _make_part(readings, row, deployment, stored.number + 1)
     joined.add(readings.database, part)
     joined.forget_apart(readings.database, row.id, [system_of(deployment)])
-    evidence = combining.making_room(live_sources.without_copied_rows(stored.known), joined_knowledge(part).reading.deployment)
+    evidence = combining.making_room(live_sources.without_copied_rows(stored.known), evidence_of_part(part).reading.deployment)
     return readings.write(with_live(readings, stored, evidence), how=How.JOINED)
 
 
@@ -113,7 +113,7 @@ def join_deployment(readings: Readings, deployment: str, other: str) -> SavedDep
     return readings.write(with_live(readings, stored, by_people), how=How.JOINED)
 
 
-def _give_way_to_reports(readings: Readings, evidence: Knowledge, deployment: str, times: EntryTimes) -> Knowledge:
+def _give_way_to_reports(readings: Readings, evidence: StoredEvidence, deployment: str, times: EntryTimes) -> StoredEvidence:
     """Return `evidence` without what the current reports of a deployment's nodes replace."""
     for report in reports.of_deployment(readings.database, deployment).values():
         if report.known and not report.overdue:
@@ -168,7 +168,7 @@ def split_reports(readings: Readings, deployment: str) -> SavedDeployment:
     stored, live = readings.load(deployment), live_sources.live_of(readings, deployment)._replace(rows=())
     if not any(live):
         raise not_found("source")
-    evidence = combining.combined(Knowledge(Reading(deployment_of("", {}), (), ())), live)
+    evidence = combining.combined(StoredEvidence(Reading(deployment_of("", {}), (), ())), live)
     name = readings.free_name(name_for(evidence.reading.deployment))
     new = readings.create(name, sources.deployment(database, deployment).owner, evidence)
     reports.move(database, reports.of_deployment(database, deployment), of=deployment, to=new.id)

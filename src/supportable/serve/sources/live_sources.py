@@ -29,19 +29,19 @@ from supportable.serve.storage import joined, names, reports, sources
 from supportable.serve.storage.answers import NO_OWNER, listed_owner
 from supportable.serve.storage.collection_dates import incomplete_reports, losses_to_store
 from supportable.serve.storage.joined import NOT_TAKEN_OVER, Joined
-from supportable.serve.storage.knowledge import Knowledge, check_size, has_facts, knowledge_from_json
+from supportable.serve.storage.knowledge import StoredEvidence, check_size, evidence_from_json, has_facts
 
 
-def row_knowledge(facts: str, source: Source) -> Knowledge:
+def evidence_of_row(facts: str, source: Source) -> StoredEvidence:
     """Return the facts of a row, given as it is stored."""
     deployment = deployment_with_doubts(json.loads(facts), source)
     check_size(len(listing.items) for listing in deployment.listings.values())
-    return Knowledge(Reading(deployment, ((source.file, "export"),), ()))
+    return StoredEvidence(Reading(deployment, ((source.file, "export"),), ()))
 
 
-def joined_knowledge(row: Joined) -> Knowledge:
+def evidence_of_part(row: Joined) -> StoredEvidence:
     """Return the facts that a deployment has taken over from a row."""
-    return row_knowledge(row.facts, row_source(row.export, row.name, fleet=row.fleet))
+    return evidence_of_row(row.facts, row_source(row.export, row.name, fleet=row.fleet))
 
 
 def has_row(part: Joined) -> bool:
@@ -59,18 +59,18 @@ def live_of(readings: Readings, deployment: str) -> Live:
     """Return the live sources of a deployment."""
     rows = filter(has_row, joined.parts_of(readings.database, deployment))
     reported = [report for report in reports.of_deployment(readings.database, deployment).values() if report.known]
-    row_facts = [joined_knowledge(row) for row in rows]
-    current = [knowledge_from_json(report.known) for report in reported if not report.overdue]
-    overdue = [knowledge_from_json(report.known) for report in reported if report.overdue]
+    row_facts = [evidence_of_part(row) for row in rows]
+    current = [evidence_from_json(report.known) for report in reported if not report.overdue]
+    overdue = [evidence_from_json(report.known) for report in reported if report.overdue]
     return Live(rows=row_facts, reports=current, overdue_reports=overdue)
 
 
-def with_live(readings: Readings, stored: SavedDeployment, evidence: Knowledge) -> SavedDeployment:
+def with_live(readings: Readings, stored: SavedDeployment, evidence: StoredEvidence) -> SavedDeployment:
     """Return a deployment with what people added to `evidence`, on top of its live sources as they are now."""
     return stored._replace(known=combining.combined(evidence, live_of(readings, stored.id)))
 
 
-def refresh(readings: Readings, stored: SavedDeployment, evidence: Knowledge, *, how: How, by: str = "") -> SavedDeployment:
+def refresh(readings: Readings, stored: SavedDeployment, evidence: StoredEvidence, *, how: How, by: str = "") -> SavedDeployment:
     """Write a reading after a live source has changed, unless every fact still has the same value from the same sources."""
     new = with_live(readings, stored, evidence)
     # A deployment counts as lost until a later step follows, so a source that returns is recorded even with the same facts.
@@ -81,7 +81,7 @@ def refresh(readings: Readings, stored: SavedDeployment, evidence: Knowledge, *,
     return stored
 
 
-def _is_worth_a_reading(old: Knowledge, new: Knowledge) -> bool:
+def _is_worth_a_reading(old: StoredEvidence, new: StoredEvidence) -> bool:
     """Whether two states differ in what could not be collected, in their doubts, in a fact, or in the source of a fact."""
     before, after = old.reading.deployment, new.reading.deployment
     if incomplete_reports(before) != incomplete_reports(after) or losses_to_store(before) != losses_to_store(after):
@@ -95,7 +95,7 @@ def _list_doubts(deployment: Deployment) -> set[tuple[object, ...]]:
     return {(record.fields, record.reason, origin_of(record.source)) for record in list_unclear_inputs(deployment)}
 
 
-def _list_origins(evidence: Knowledge) -> set[tuple[object, Origin]]:
+def _list_origins(evidence: StoredEvidence) -> set[tuple[object, Origin]]:
     """Return each typed phrase, program, list and fact, paired with each row or report that it comes from."""
     deployment = evidence.reading.deployment
     origins: set[tuple[object, Origin]] = {((words.typed, words.warning), origin_of(words.source)) for words in deployment.parsed_phrases}
@@ -171,16 +171,16 @@ def _keep_or_delete_sourceless(readings: Readings, stored: SavedDeployment, deta
         readings.delete(stored.id)
         return
     for part in filter(has_row, detached):
-        copy = row_knowledge(part.facts, row_source(part.export, part.name))
+        copy = evidence_of_row(part.facts, row_source(part.export, part.name))
         if reassigned:
             # The row goes on changing elsewhere. Its names stay, so that it is found again when the owners agree.
             nodes = Listing(tuple(item_of(node.name, {}) for node in copy.reading.deployment.nodes))
-            copy = Knowledge(Reading(deployment_of("", {}, {NODES: nodes}), (), ()))
+            copy = StoredEvidence(Reading(deployment_of("", {}, {NODES: nodes}), (), ()))
         evidence = combining.on_top(evidence, combining.with_edits(copy, evidence))
     readings.write(with_live(readings, stored, evidence), how=How.LOST)
 
 
-def without_copied_rows(evidence: Knowledge) -> Knowledge:
+def without_copied_rows(evidence: StoredEvidence) -> StoredEvidence:
     """Return facts without the copies that `_keep_or_delete_sourceless` made of lost rows. They would hide a new row."""
     exports = [file for file, reader in evidence.reading.read if reader == "export"]
     copies = {file for file in exports if not is_live(Source(file))}
@@ -224,7 +224,7 @@ def remove_report(readings: Readings, stored: SavedDeployment, node: str) -> Non
         readings._replace(person="").write(with_live(readings, stored, stored.known), how=How.LOST)
 
 
-def _drop_replaced_facts(evidence: Knowledge, before: Joined, after: Joined) -> Knowledge:
+def _drop_replaced_facts(evidence: StoredEvidence, before: Joined, after: Joined) -> StoredEvidence:
     """Return facts without what people added about things that an export has now changed.
 
     If the row's release changes from `before` to `after`, a release that somebody had entered goes, and so does a node that the row lost.
@@ -236,7 +236,7 @@ def _drop_replaced_facts(evidence: Knowledge, before: Joined, after: Joined) -> 
         without_copy = combining.without_sources(evidence, lambda source: source._replace(file="") == copied)
         read = tuple((file, reader) for file, reader in without_copy.reading.read if reader != "export")
         return without_copy._replace(reading=without_copy.reading._replace(read=read))
-    old, new = (with_chosen_main(joined_knowledge(row).reading.deployment, evidence) for row in (before, after))
+    old, new = (with_chosen_main(evidence_of_part(row).reading.deployment, evidence) for row in (before, after))
     evidence = end_edits(evidence, list_missing(new.programs, among=old.programs))
     evidence = combining.giving_way(evidence, combining.changed_part(old, new))
     return combining.without_nodes(evidence, set(node_names(old)).difference(node_names(new)))

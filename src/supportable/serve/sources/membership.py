@@ -20,7 +20,7 @@ from supportable.serve.sources import combining
 from supportable.serve.sources.readings import Readings, SavedDeployment
 from supportable.serve.storage import joined, names, refused_reports, reports, sources
 from supportable.serve.storage.answers import listed_owner
-from supportable.serve.storage.knowledge import knowledge_from_json
+from supportable.serve.storage.knowledge import evidence_from_json
 
 
 class Membership(Enum):
@@ -181,7 +181,7 @@ def _is_member_by_other_source(readings: Readings, stored: SavedDeployment, node
 def _load_reported_identities(readings: Readings, deployment: str) -> dict[str, Identity]:
     """Return, by node, the cluster that its last report to a deployment describes."""
     stored = reports.of_deployment(readings.database, deployment)
-    return {node: identity_of(knowledge_from_json(report.known).reading.deployment) for node, report in stored.items() if report.known}
+    return {node: identity_of(evidence_from_json(report.known).reading.deployment) for node, report in stored.items() if report.known}
 
 
 def _load_claims(readings: Readings, owner: str) -> dict[str, Identity]:

@@ -30,10 +30,10 @@ from supportable.serve.sources.combining import every_fact, with_deployment, wit
 from supportable.serve.sources.program_changes import identify_subject
 from supportable.serve.storage import reports
 from supportable.serve.storage.collection_dates import date_report
-from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, with_collected, with_programs
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, with_collected, with_programs
 
 
-def set_older_aside(sent: Knowledge, stored: Knowledge) -> Knowledge:
+def set_older_aside(sent: StoredEvidence, stored: StoredEvidence) -> StoredEvidence:
     """Return new evidence without what newer stored reports show. The record of each report says how it was used."""
     comparisons = [_ReportComparison(record, sent, stored) for record in sent.reading.deployment.collected]
     # A report that is `OUTSIDE` is of a machine that is no member of the cluster.
@@ -64,7 +64,7 @@ def set_older_aside(sent: Knowledge, stored: Knowledge) -> Knowledge:
     return with_collected(remaining, (updated_records.get(record, record) for record in sent.reading.deployment.collected))
 
 
-def without_outdated_programs(evidence: Knowledge, other: Knowledge) -> Knowledge:
+def without_outdated_programs(evidence: StoredEvidence, other: StoredEvidence) -> StoredEvidence:
     """Return a state without the programs of its reports for which a newer report of the same machine is among `other`.
 
     A program stays unless that has the whole of the same file, such as the list of packages, or names its product again.
@@ -85,9 +85,9 @@ def without_outdated_programs(evidence: Knowledge, other: Knowledge) -> Knowledg
     return with_programs(evidence, (program for program in programs if program not in outdated))
 
 
-def current_part(report: reports.Report, stored: Knowledge) -> Deployment:
+def current_part(report: reports.Report, stored: StoredEvidence) -> Deployment:
     """Return the facts of a node's report, without those that a newer upload shows."""
-    sent = with_collected(knowledge_from_json(report.known), [date_report(report.node, report.collected_at)])
+    sent = with_collected(evidence_from_json(report.known), [date_report(report.node, report.collected_at)])
     uploads = [record for record in stored.reading.deployment.collected if not is_live(record.source)]
     # An upload from a machine whose clock ran ahead must not silence the nodes.
     plausible = [record for record in uploads if record.date <= clock.today()]
@@ -101,7 +101,7 @@ class _ReportComparison:
     newer report shows the same things.
     """
 
-    def __init__(self, record: NodeReport, sent: Knowledge, stored: Knowledge) -> None:
+    def __init__(self, record: NodeReport, sent: StoredEvidence, stored: StoredEvidence) -> None:
         self.record = record
         current = [other for other in stored.reading.deployment.collected if other.use.is_current]
         self.newer = [other for other in current if is_newer(other, record)]
@@ -130,7 +130,7 @@ class _ReportComparison:
         return not list_names(other).isdisjoint(list_names(self.record))
 
 
-def _list_items(record: NodeReport, evidence: Knowledge) -> list[ReportItem]:
+def _list_items(record: NodeReport, evidence: StoredEvidence) -> list[ReportItem]:
     """Return what each file of a report is about. Its content is not stored, so this goes by the readers (parsers) that read it."""
     items = []
     for file, readers in evidence.reading.read:
@@ -139,14 +139,14 @@ def _list_items(record: NodeReport, evidence: Knowledge) -> list[ReportItem]:
     return items
 
 
-def _view_of(record: NodeReport, evidence: Knowledge) -> ReportIndex:
+def _view_of(record: NodeReport, evidence: StoredEvidence) -> ReportIndex:
     """Return what a stored report shows, so that `ReportIndex.covers` can tell whether it has all that an older file has."""
     report = Report(record)
     report.items = _list_items(record, evidence)
     return ReportIndex(report)
 
 
-def _drop_outdated(sent: Knowledge, stored: Deployment, overtaken: Sequence[_ReportComparison]) -> Knowledge:
+def _drop_outdated(sent: StoredEvidence, stored: Deployment, overtaken: Sequence[_ReportComparison]) -> StoredEvidence:
     """Remove what newer reports outdate: facts of nodes, facts of the cluster, items of lists, and last whole files."""
     sent_deployment = sent.reading.deployment
     stored_nodes = {node_key(node.name): node.facts for node in stored.nodes}

@@ -18,10 +18,10 @@ from supportable.facts.fact import USER_INPUT, Source
 from supportable.facts.programs import Program
 from supportable.serve.identifying.citations import is_exported, is_live
 from supportable.serve.sources.program_changes import compare_programs, identify_program, identify_subject, list_missing
-from supportable.serve.storage.knowledge import Knowledge, Overruled, with_programs
+from supportable.serve.storage.knowledge import Overruled, StoredEvidence, with_programs
 
 
-def set_programs(evidence: Knowledge, wanted: Sequence[Program]) -> Knowledge:
+def set_programs(evidence: StoredEvidence, wanted: Sequence[Program]) -> StoredEvidence:
     """Return the state with exactly these programs. One that it has already keeps its source."""
     deployment = evidence.reading.deployment
     wanted_keys = set(map(identify_program, wanted))
@@ -47,7 +47,7 @@ def _as_entered(program: Program) -> Program:
     return program._replace(source=Source(USER_INPUT), column="") if is_live(program.source) else program
 
 
-def with_chosen_main(live: Deployment, evidence: Knowledge) -> Deployment:
+def with_chosen_main(live: Deployment, evidence: StoredEvidence) -> Deployment:
     """Return what a live source gives, as if it had chosen the same main application as the people did."""
     chosen_main = evidence.chosen_main
     if chosen_main is None:
@@ -58,7 +58,7 @@ def with_chosen_main(live: Deployment, evidence: Knowledge) -> Deployment:
     return without_main(live)
 
 
-def end_edits(evidence: Knowledge, restated_programs: Iterable[Program]) -> Knowledge:
+def end_edits(evidence: StoredEvidence, restated_programs: Iterable[Program]) -> StoredEvidence:
     """Return the state without the edits that are outdated, now that a live source has given these programs."""
     # A report does not speak for an export.
     subjects = {(identify_subject(program), is_exported(program.source)) for program in restated_programs}

@@ -31,7 +31,7 @@ from supportable.serve.storage.collection_dates import (
     with_set_aside,
 )
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json, renamed, with_collected
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json, renamed, with_collected
 from supportable.serve.storage.sources import Source
 
 DEPLOYMENTS_MAX = 20_000
@@ -58,7 +58,7 @@ class SavedDeployment(NamedTuple):
     name: str
     number: int
     digest: str
-    known: Knowledge
+    known: StoredEvidence
 
 
 def system_of(deployment: str) -> str:
@@ -83,12 +83,12 @@ class Readings(NamedTuple):
         row = self.database.row(query, deployment, number)
         if row is None:
             raise not_found("deployment" if number is None else "reading")
-        evidence = knowledge_from_json(row["known"])
+        evidence = evidence_from_json(row["known"])
         if number is None:
             evidence = self._with_report_dates(deployment, evidence)
         return SavedDeployment(row["deployment"], row["name"], row["number"], row["digest"], evidence)
 
-    def _with_report_dates(self, deployment: str, evidence: Knowledge) -> Knowledge:
+    def _with_report_dates(self, deployment: str, evidence: StoredEvidence) -> StoredEvidence:
         """Return the current facts of a deployment with the dates of the uploads that they cite, and of its nodes' last reports."""
         facts = evidence.reading.deployment
         reported = dates_of_reports(self.database, deployment)
@@ -116,7 +116,7 @@ class Readings(NamedTuple):
             candidate = f"{name[: NAME_MAX - 5]} {next(numbers)}"
         return candidate
 
-    def create(self, name: str, owner: str, evidence: Knowledge, *, origin: str = "") -> SavedDeployment:
+    def create(self, name: str, owner: str, evidence: StoredEvidence, *, origin: str = "") -> SavedDeployment:
         """Add a deployment, whose first reading the caller writes. `origin` is the id of the row that it is made from."""
         self.database.begin()
         if self.total() >= DEPLOYMENTS_MAX:
@@ -129,13 +129,13 @@ class Readings(NamedTuple):
         self.database.write(insert, new.id, name, owner, origin)
         return new
 
-    def advice_for(self, evidence: Knowledge, *, as_of: str = "") -> Advice:
+    def advice_for(self, evidence: StoredEvidence, *, as_of: str = "") -> Advice:
         return self.advisor.check(evidence.reading, answers=dict.fromkeys(evidence.marked_unknown), as_of=as_of or None)
 
     def write(self, stored: SavedDeployment, *, how: str, by: str = "") -> SavedDeployment:
         """Write the reading after the last one, in the name of the person or of the node or fleet `by`."""
         evidence, number = renamed(stored.known, stored.name), stored.number + 1
-        text = knowledge_to_json(evidence)
+        text = evidence_to_json(evidence)
         advice, digest = self.advice_for(evidence), sha256(text.encode()).hexdigest()
         self.database.begin()
         self._check_name(stored)

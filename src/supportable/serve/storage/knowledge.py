@@ -5,7 +5,7 @@ names of the files. The files themselves are not stored, because they may contai
 
 >>> from supportable.evidence.plain_values import deployment_from as deployment_with
 >>> reading = Reading(deployment_with({}, name="moss"), read=(("moss.yaml", "deployment-file"),), unread=())
->>> knowledge_from_json(knowledge_to_json(Knowledge(reading))).reading.read
+>>> evidence_from_json(evidence_to_json(StoredEvidence(reading))).reading.read
 (('moss.yaml', 'deployment-file'),)
 
 JSON that earlier versions stored must still load, so all keys that are read with `get` may be missing.
@@ -82,7 +82,7 @@ class Overruled(NamedTuple):
     replacement: Program | None
 
 
-class Knowledge(NamedTuple):
+class StoredEvidence(NamedTuple):
     """A reading, the fields answered with "nobody knows", and the number of unread files beyond those that the reading lists.
 
     `chosen_main` is the program that somebody made the main application.
@@ -111,23 +111,23 @@ def without_assumed(deployment: Deployment) -> Deployment:
     return deployment.with_own_facts(facts).with_phrases(words for words in deployment.parsed_phrases if words.source != INFERRED)
 
 
-def renamed(evidence: Knowledge, name: str) -> Knowledge:
+def renamed(evidence: StoredEvidence, name: str) -> StoredEvidence:
     """Return the same facts under another deployment name."""
     return evidence._replace(reading=evidence.reading._replace(deployment=evidence.reading.deployment.with_name(name)))
 
 
-def with_programs(evidence: Knowledge, programs: Iterable[Program]) -> Knowledge:
+def with_programs(evidence: StoredEvidence, programs: Iterable[Program]) -> StoredEvidence:
     """Return the same facts with exactly these programs."""
     return evidence._replace(reading=evidence.reading._replace(deployment=evidence.reading.deployment.with_programs(programs)))
 
 
-def with_collected(evidence: Knowledge, collected: Iterable[NodeReport]) -> Knowledge:
+def with_collected(evidence: StoredEvidence, collected: Iterable[NodeReport]) -> StoredEvidence:
     """Return the same facts with these records of when they were collected."""
     deployment = mark_namesakes(evidence.reading.deployment._replace(collected=tuple(collected)))
     return evidence._replace(reading=evidence.reading._replace(deployment=deployment))
 
 
-def knowledge_to_json(evidence: Knowledge) -> str:
+def evidence_to_json(evidence: StoredEvidence) -> str:
     """Return the JSON to store; refuse a deployment that is too large."""
     reading = evidence.reading
     words = [_store_phrase(phrase) for phrase in reading.deployment.parsed_phrases]
@@ -165,7 +165,7 @@ def has_deployment_file(read: Iterable[tuple[str, str]]) -> bool:
     return any(reader == "deployment-file" for _, reader in read)
 
 
-def _disputes_to_store(evidence: Knowledge) -> list[object]:
+def _disputes_to_store(evidence: StoredEvidence) -> list[object]:
     """Return the field, value and source of both sides of each dispute that is not settled."""
     deployment = evidence.reading.deployment
     items = [item for listing in deployment.listings.values() for item in listing.items]
@@ -191,8 +191,8 @@ def check_size(lists: Iterable[int], size_bytes: int = 0) -> None:
         raise Refusal(413, message, "send one cluster at a time, or use `supportable check`; upload many clusters as a fleet")
 
 
-def knowledge_from_json(text: str) -> Knowledge:
-    """Parse what `knowledge_to_json` returned."""
+def evidence_from_json(text: str) -> StoredEvidence:
+    """Parse what `evidence_to_json` returned."""
     plain = json.loads(text)
     deployment = restore_snapshot(plain["deployment"])
     written_for = {unread.typed: unread.field for unread in deployment.parsed_phrases}
@@ -230,7 +230,7 @@ def knowledge_from_json(text: str) -> Knowledge:
     disputes = tuple(map(_load_dispute, plain.get("disputes", ())))
     overruled = tuple(Overruled(program_from(old), program_from(new) if new else None) for old, new in plain.get("overruled", ()))
     chosen_main = program_from(plain["chosen_main"]) if "chosen_main" in plain else None
-    return Knowledge(reading, tuple(plain["nobody_knows"]), plain["more_unread"], disputes, overruled, chosen_main)
+    return StoredEvidence(reading, tuple(plain["nobody_knows"]), plain["more_unread"], disputes, overruled, chosen_main)
 
 
 def _list_noted_releases(plain: Mapping[str, Any]) -> list[Program]:

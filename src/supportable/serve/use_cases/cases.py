@@ -240,7 +240,7 @@ def _read_new_facts(call: Call, case: CaseFile) -> Reading:
         return components.added(case, components.new_component(call.given))
     if call["kind"] == "fact":
         return read_field_values(case.deployment, [f"{call['field']}={call['value']}"])
-    sent = intake.sent_knowledge(call)
+    sent = intake.read_sent_evidence(call)
     if (sent is not None) == bool(call["deployment"]):
         raise Refusal(422, "new evidence must be either files and text, or a saved deployment", "send one of the two")
     if sent is None:

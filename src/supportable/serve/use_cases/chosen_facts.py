@@ -27,7 +27,7 @@ from supportable.pages.words import counted, joined
 from supportable.policy.tables.choices import Choice
 from supportable.policy.tables.products import impossible_combinations
 from supportable.serve.refusals import Refusal, with_problems
-from supportable.serve.storage.knowledge import Knowledge, without_assumed
+from supportable.serve.storage.knowledge import StoredEvidence, without_assumed
 from supportable.serve.use_cases.intake import Sent, with_sent_words
 from supportable.serve.use_cases.listed_products import CLUSTER_SOFTWARE, LISTS, NODE_COUNT, list_choices
 from supportable.serve.use_cases.merging import apply_answers
@@ -77,9 +77,9 @@ def _join_facts(chosen: Sequence[Chosen]) -> dict[str, Value]:
     return {field: value for selection in chosen for field, value in selection.choice.facts.items()}
 
 
-def join_chosen(chosen: Sequence[Chosen], sent: Sent | None) -> Knowledge:
+def join_chosen(chosen: Sequence[Chosen], sent: Sent | None) -> StoredEvidence:
     """Return the facts of the lists, the files and the text; refuse files or a text that contradict a choice."""
-    evidence = sent.known if sent else Knowledge(Reading(deployment_of(tasks.UNNAMED, {}), read=(), unread=()))
+    evidence = sent.known if sent else StoredEvidence(Reading(deployment_of(tasks.UNNAMED, {}), read=(), unread=()))
     _refuse_contradiction(chosen, without_assumed(evidence.reading.deployment), "the files show")
     facts = _join_facts(chosen)
     evidence = _add_text(evidence, facts, sent.words if sent else "")
@@ -94,7 +94,7 @@ def join_chosen(chosen: Sequence[Chosen], sent: Sent | None) -> Knowledge:
     return evidence._replace(reading=evidence.reading._replace(deployment=_infer_software(evidence.reading.deployment)))
 
 
-def _add_text(evidence: Knowledge, facts: Mapping[str, Value], text: str) -> Knowledge:
+def _add_text(evidence: StoredEvidence, facts: Mapping[str, Value], text: str) -> StoredEvidence:
     """Add the choices first and then the text, because the choices give its words their context."""
     with_choices = _add_missing(evidence, facts)
     whole = with_sent_words(with_choices, text)
@@ -105,7 +105,7 @@ def _add_text(evidence: Knowledge, facts: Mapping[str, Value], text: str) -> Kno
     return whole
 
 
-def _add_missing(evidence: Knowledge, facts: Mapping[str, Value]) -> Knowledge:
+def _add_missing(evidence: StoredEvidence, facts: Mapping[str, Value]) -> StoredEvidence:
     """Add the chosen facts that are not known yet. What files or a text show keeps its source, and may be more exact."""
     shown = without_assumed(evidence.reading.deployment)
     return apply_answers(evidence, {field: value for field, value in facts.items() if not _is_shown(shown, field)})

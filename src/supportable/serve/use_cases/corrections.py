@@ -17,13 +17,13 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.restating import OWNER_FIELDS, list_details
 from supportable.facts.updating import remaining_phrases, update_deployment
 from supportable.serve.sources.changes import derived_again
-from supportable.serve.storage.knowledge import Knowledge
+from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.use_cases.merging import apply_answers
 
 EVERY_ITEM = "*"
 
 
-def corrected(evidence: Knowledge, field: str, answers: Answers, *, item: str) -> Knowledge:
+def corrected(evidence: StoredEvidence, field: str, answers: Answers, *, item: str) -> StoredEvidence:
     """Return the state after `field` was set to `answers`. If all answers are null, the fact is cleared.
 
     `item` selects a node or another item of the field's list. Without it, a node fact is set on the nodes that have no value, or on all

@@ -40,7 +40,7 @@ from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import joined, reports, sources
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Row
-from supportable.serve.storage.knowledge import PROGRAMS_MAX, Knowledge, renamed
+from supportable.serve.storage.knowledge import PROGRAMS_MAX, StoredEvidence, renamed
 from supportable.serve.storage.summaries import with_end_of_answer
 from supportable.serve.use_cases import intake, merging
 from supportable.serve.use_cases.chosen_facts import join_chosen, read_chosen
@@ -121,22 +121,22 @@ def history(call: Call, deployment: str) -> Sequence[Row]:
     return call.database.rows(f"{columns} FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC", deployment)
 
 
-def advice_for(call: Call, evidence: Knowledge, *, as_of: str = "") -> Advice:
+def advice_for(call: Call, evidence: StoredEvidence, *, as_of: str = "") -> Advice:
     """Return the answer for a set of facts."""
     return readings_of(call).advice_for(evidence, as_of=as_of)
 
 
-def todays_advice(call: Call, evidence: Knowledge, source: sources.Source) -> Advice:
+def todays_advice(call: Call, evidence: StoredEvidence, source: sources.Source) -> Advice:
     """Return the answer for the page of a system. As in lists, it is not Fine while its fleet or deployment is overdue."""
     advice = advice_for(call, evidence)
     return advice._replace(answer=advice.answer.with_overdue(describe_overdue(call.database, call.console.settings, source)))
 
 
-def reading_without_words(call: Call, evidence: Knowledge) -> Reading:
+def reading_without_words(call: Call, evidence: StoredEvidence) -> Reading:
     """Return the reading for features that use only facts; reject it if its status depends on other words of its question."""
     reading = evidence.reading
     unread_words = [f"“{word.typed}”" for word in reading.deployment.words if word.is_unread]
-    without_words = Knowledge(reading._replace(deployment=reading.deployment.with_phrases(())))
+    without_words = StoredEvidence(reading._replace(deployment=reading.deployment.with_phrases(())))
     if unread_words and advice_for(call, without_words).answer.status != advice_for(call, evidence).answer.status:
         hint = "accept it unchecked under Answer; or under Settings, enter it as a fact or delete its line"
         raise Refusal(409, f"the answer depends on {', '.join(unread_words)}, which plans, timelines and cases would ignore", hint)
@@ -146,10 +146,10 @@ def reading_without_words(call: Call, evidence: Knowledge) -> Reading:
 def create(call: Call) -> SavedDeployment:
     """Save the facts of a request as a new deployment."""
     if chosen := read_chosen(call.given, clock.today()):
-        combined = join_chosen(chosen, intake.sent_knowledge(call, is_addition=True))
+        combined = join_chosen(chosen, intake.read_sent_evidence(call, is_addition=True))
         new = add_new(call, combined, name=call["name"], owner=call["owner"])
         return save(call, new, how="uploaded" if combined.reading.read else "asked")
-    how, evidence, words = intake.sent_knowledge(call) or ("", None, "")
+    how, evidence, words = intake.read_sent_evidence(call) or ("", None, "")
     if evidence is not None:
         evidence = merging.apply_answers(intake.with_sent_words(evidence, words), answers_of(call.given))
     if evidence is None or not (intake.has_facts(evidence.reading.deployment) or evidence.reading.asides.mentioned):
@@ -157,7 +157,7 @@ def create(call: Call) -> SavedDeployment:
     return save(call, add_new(call, evidence, name=call["name"], owner=call.given.get("owner", "")), how=how)
 
 
-def add_new(call: Call, evidence: Knowledge, *, name: str, owner: str) -> SavedDeployment:
+def add_new(call: Call, evidence: StoredEvidence, *, name: str, owner: str) -> SavedDeployment:
     """Add a deployment without a reading. Without a name, it gets one from its facts."""
     owner, readings = _check_owner(call, owner), readings_of(call)
     call.database.begin()
@@ -192,7 +192,7 @@ def update(call: Call) -> SavedDeployment:
     stored = load(call)
     if call.given.get("output"):
         call = _with_output_read(call, stored)
-    sent = intake.sent_knowledge(call, is_addition=not call.given.get("replace"))
+    sent = intake.read_sent_evidence(call, is_addition=not call.given.get("replace"))
     # Read again under the lock: the nodes of a cluster may send their bundles at the same moment.
     stored = load_for_change(call)
 
@@ -221,7 +221,7 @@ def update(call: Call) -> SavedDeployment:
     return save_changed(call, stored, stored._replace(name=name or stored.name, known=evidence), how=how)
 
 
-def _apply_sent(call: Call, stored: SavedDeployment, sent: intake.Sent) -> Knowledge:
+def _apply_sent(call: Call, stored: SavedDeployment, sent: intake.Sent) -> StoredEvidence:
     """Return the stored facts with the files and words of a request. With `replace`, those replace them and the nodes' reports."""
     if call["replace"]:
         reports.discard_facts(call.database, stored.id)
@@ -357,7 +357,7 @@ def _current_status(call: Call, deployment: str, rows: Sequence[Row]) -> Deploym
     )
 
 
-def _status_change_date(call: Call, evidence: Knowledge, *, after: str, to: str) -> str | None:
+def _status_change_date(call: Call, evidence: StoredEvidence, *, after: str, to: str) -> str | None:
     """Return the date on which the status changed because an end-of-support date passed."""
     day = after
     while (answer := advice_for(call, evidence, as_of=day).answer).status != to:

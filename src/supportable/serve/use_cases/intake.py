@@ -2,7 +2,7 @@
 
 They come as uploaded `files`, as `pasted` text, as JSON `facts`, or as a description in `words`, such as "SQL Server 2022 on Windows
 Server 2022". The box for pasted text may hold both command output, which is read as one more file, and words. The result is a
-`Knowledge`: the facts, with the files that they came from. Files and pasted text are untrusted, so worker processes
+`StoredEvidence`: the facts, with the files that they came from. Files and pasted text are untrusted, so worker processes
 (`console.readers`) read them.
 """
 
@@ -27,7 +27,7 @@ from supportable.facts.fact import USER_INPUT
 from supportable.search.query import TEXT_MAX
 from supportable.serve import clock
 from supportable.serve.refusals import Refusal, with_problems
-from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json
 from supportable.serve.storage.knowledge import has_facts as has_facts
 from supportable.serve.use_cases.questions import read_pasted_output
 from supportable.serve.use_cases.upgrade_requests import list_requests, read_description
@@ -61,11 +61,11 @@ class Sent(NamedTuple):
     """
 
     how: str
-    known: Knowledge
+    known: StoredEvidence
     words: str = ""
 
 
-def sent_knowledge(call: Call, *, is_addition: bool = False) -> Sent | None:
+def read_sent_evidence(call: Call, *, is_addition: bool = False) -> Sent | None:
     """Return what a request provides, or `None`. An addition to a known system may consist of words alone."""
     given = call.given
     files: list[tuple[str, Path | bytes]] = [(upload.name, upload.path) for upload in given.get("files", ())]
@@ -87,7 +87,7 @@ def sent_knowledge(call: Call, *, is_addition: bool = False) -> Sent | None:
     if given.get("facts"):
         with within_facts():
             stored = call.console.readers.start(partial(tasks.read_values, given["facts"]), reuse=True).result()
-        return Sent("sent", knowledge_from_json(stored), words)
+        return Sent("sent", evidence_from_json(stored), words)
     if given.get("words"):
         return Sent("asked", _without_files(_describe(call, given["words"])))
     return None
@@ -118,8 +118,8 @@ def read_sent_output(call: Call, advice: Advice) -> OutputFacts:
     return read_pasted_output(call.given, advice, lambda read: call.console.readers.start(read, reuse=True).result())
 
 
-def _without_files(deployment: Deployment) -> Knowledge:
-    return Knowledge(Reading(deployment, read=(), unread=()))
+def _without_files(deployment: Deployment) -> StoredEvidence:
+    return StoredEvidence(Reading(deployment, read=(), unread=()))
 
 
 def _split_pasted_text(call: Call) -> BoxText:
@@ -129,12 +129,12 @@ def _split_pasted_text(call: Call) -> BoxText:
     return call.console.readers.start(partial(split_text, text), reuse=True).result()
 
 
-def with_sent_words(evidence: Knowledge, words: str) -> Knowledge:
+def with_sent_words(evidence: StoredEvidence, words: str) -> StoredEvidence:
     """Add the facts that words state. What they ask is not stored."""
     return evidence._replace(reading=with_words(evidence.reading, words, today=clock.today()).reading)
 
 
-def check_understood(before: Knowledge, after: Knowledge) -> None:
+def check_understood(before: StoredEvidence, after: StoredEvidence) -> None:
     """Refuse a text without files of which nothing was recognised: it may be output that no reader knows."""
     new = [phrase for phrase in after.reading.deployment.parsed_phrases if phrase not in before.reading.deployment.parsed_phrases]
     has_new_program = after.reading.deployment.programs != before.reading.deployment.programs
@@ -144,7 +144,7 @@ def check_understood(before: Knowledge, after: Knowledge) -> None:
         raise with_problems(422, [ErrorDetail("no facts were found, so nothing was saved", None, _FILES_HINT), *why])
 
 
-def asked_beside(call: Call, evidence: Knowledge) -> WithWords:
+def asked_beside(call: Call, evidence: StoredEvidence) -> WithWords:
     """Return what the pasted text of a request asks about a system."""
     return with_words(evidence.reading, _split_pasted_text(call).words, today=clock.today())
 
@@ -163,10 +163,10 @@ def within_facts() -> Iterator[None]:
         raise
 
 
-def read_files(call: Call, files: list[tuple[str, Path | bytes]]) -> Knowledge:
+def read_files(call: Call, files: list[tuple[str, Path | bytes]]) -> StoredEvidence:
     """Read files in a worker. If none contains facts, reject them with a reason for each."""
     task = partial(tasks.read_uploads, files, call.console.question())
-    evidence = knowledge_from_json(call.console.readers.start(task, reuse=True).result())
+    evidence = evidence_from_json(call.console.readers.start(task, reuse=True).result())
     reading = evidence.reading
     if has_facts(reading.deployment) or reading.waivers or reading.asides.mentioned:
         return evidence

@@ -35,14 +35,14 @@ from supportable.serve.sources.entered_facts import EntryTimes, list_entered, we
 from supportable.serve.sources.older_reports import set_older_aside, without_outdated_programs
 from supportable.serve.sources.program_changes import identify_subject
 from supportable.serve.sources.program_edits import set_programs
-from supportable.serve.storage.knowledge import Dispute, Knowledge, has_deployment_file, without_assumed
+from supportable.serve.storage.knowledge import Dispute, StoredEvidence, has_deployment_file, without_assumed
 from supportable.serve.use_cases.upgrade_requests import list_requests
 
 _UNRECOGNISED_PREFIX = "# From your question; it applies until you delete this line: "
 _HINT_IN_A_FORM = "# Uncomment and fill in the lines you can answer. A fact that has no key can stay in a comment, which is not checked.\n"
 
 
-def add_evidence(old: Knowledge, new: Knowledge, times: EntryTimes, *, machine: str, fewer: bool) -> Knowledge:
+def add_evidence(old: StoredEvidence, new: StoredEvidence, times: EntryTimes, *, machine: str, fewer: bool) -> StoredEvidence:
     """Merge new evidence into existing facts. A file replaces one of the same name, and a waiver an earlier one for the same rule.
 
     `times` says when people entered the old facts. `machine` names the machine of output that does not identify it. With `fewer`,
@@ -156,7 +156,7 @@ def _is_reported(node: Item) -> bool:
     return any(source.file.startswith(f"{folder}/") for source in node.fact(OS_RELEASE).sources)
 
 
-def apply_answers(evidence: Knowledge, answers: Answers) -> Knowledge:
+def apply_answers(evidence: StoredEvidence, answers: Answers) -> StoredEvidence:
     """Apply answers. One about nodes is set on those without a value, or on all if each has one."""
     if not answers:
         return evidence
@@ -189,7 +189,7 @@ def _spare_known_nodes(answered: Deployment, old: Deployment) -> Deployment:
     return answered.with_nodes(nodes)
 
 
-def prepare_edit(evidence: Knowledge, file: str) -> str:
+def prepare_edit(evidence: StoredEvidence, file: str) -> str:
     """Return a deployment file for editing, with the unrecognised words that it lacks as comments."""
     comments = ""
     for words in evidence.reading.deployment.parsed_phrases:
@@ -198,7 +198,7 @@ def prepare_edit(evidence: Knowledge, file: str) -> str:
     return comments + file.replace(COMMANDS_HINT.format(file="cluster.yaml"), _HINT_IN_A_FORM)
 
 
-def apply_edit(old: Knowledge, edited: Knowledge, *, text: str) -> Knowledge:
+def apply_edit(old: StoredEvidence, edited: StoredEvidence, *, text: str) -> StoredEvidence:
     """Replace the facts with those of an edited deployment file. An unchanged fact keeps its source.
 
     Anything that the file does not show is preserved: waivers, lists other than nodes, disputed

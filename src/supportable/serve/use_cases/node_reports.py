@@ -31,7 +31,7 @@ from supportable.serve.sources.older_reports import current_part, without_outdat
 from supportable.serve.sources.readings import NAME_MAX, How, SavedDeployment
 from supportable.serve.storage import joined, keys, refused_reports, reports
 from supportable.serve.storage.answers import listed_owner
-from supportable.serve.storage.knowledge import ITEMS_MAX, Knowledge, knowledge_from_json
+from supportable.serve.storage.knowledge import ITEMS_MAX, StoredEvidence, evidence_from_json
 from supportable.serve.storage.refused_reports import Refused
 from supportable.serve.storage.reports import Report
 from supportable.serve.use_cases import deployments, intake
@@ -56,7 +56,7 @@ def receive(call: Call) -> Receipt:
     """Add the bundle of a request to the deployment of its token, or to its system among those of the token's owner."""
     upload = call[BUNDLE.name]
     node, collected_at, text = call.console.readers.start(partial(read_bundle, upload.path, call.console.question()), reuse=True).result()
-    sent = knowledge_from_json(text)
+    sent = evidence_from_json(text)
     if not intake.has_facts(sent.reading.deployment):
         raise Refusal(422, "no fact was read from the bundle", "run `supportable collect` as root, and read what it could not collect")
     call.database.begin()
@@ -86,7 +86,7 @@ def receive(call: Call) -> Receipt:
     return Receipt(stored.id, node, "changed" if is_changed else "unchanged")
 
 
-def _deployment_for(call: Call, scope: keys.Scope, node: str, sent: Knowledge) -> SavedDeployment:
+def _deployment_for(call: Call, scope: keys.Scope, node: str, sent: StoredEvidence) -> SavedDeployment:
     """Return the deployment that a report is for. A new one has no reading yet."""
     if scope.deployment or scope.new_deployment:
         deployment = scope.deployment or _find_created_deployment(call, scope)
@@ -109,7 +109,7 @@ def _find_created_deployment(call: Call, scope: keys.Scope) -> str:
     return next((str(row[0]) for row in call.database.rows(query, name, scope.owner)), "")
 
 
-def _decide_placement(call: Call, token: keys.Key, stored: SavedDeployment, report: Report, sent: Knowledge) -> Placement:
+def _decide_placement(call: Call, token: keys.Key, stored: SavedDeployment, report: Report, sent: StoredEvidence) -> Placement:
     """Return where a report goes, or refuse it. Only an enrolled node can move; a token for a deployment stays bound to it."""
     scope, node = token.scope, report.node
     if not (stored.number and (scope.deployment or scope.new_deployment)):
@@ -131,7 +131,7 @@ def _decide_placement(call: Call, token: keys.Key, stored: SavedDeployment, repo
 
 def _place(call: Call, token: keys.Key, stored: SavedDeployment, report: Report, placement: Placement) -> SavedDeployment:
     """Add a report to the deployment of its token, or move its node with the token. Return the deployment that has it."""
-    sent, readings = knowledge_from_json(report.known), deployments.readings_of(call)
+    sent, readings = evidence_from_json(report.known), deployments.readings_of(call)
     refused_reports.forget(call.database, token, report.node)
     if placement.membership is Membership.STAYS:
         return _add_report(call, stored, report, sent)
@@ -159,7 +159,7 @@ def _is_only_a_machine(call: Call, stored: SavedDeployment, node: str) -> bool:
     return not (has_parts or by_people.waivers or intake.has_facts(by_people.deployment))
 
 
-def _name_after_cluster(call: Call, stored: SavedDeployment, sent: Knowledge) -> SavedDeployment:
+def _name_after_cluster(call: Call, stored: SavedDeployment, sent: StoredEvidence) -> SavedDeployment:
     """Give a machine's deployment the name of the cluster that it has formed, unless somebody chose its name."""
     before, cluster = stored.known.reading.deployment, identity_of(sent.reading.deployment).cluster[:NAME_MAX]
     is_generated = not identity_of(before).cluster and stored.name == name_for(before)
@@ -196,7 +196,7 @@ def _accept(call: Call, refused: Refused, stored: SavedDeployment, *, is_confirm
     return True
 
 
-def _add_report(call: Call, stored: SavedDeployment, report: Report, sent: Knowledge) -> SavedDeployment:
+def _add_report(call: Call, stored: SavedDeployment, report: Report, sent: StoredEvidence) -> SavedDeployment:
     """Store a report, and combine the sources again. It replaces what people had added about the facts that it states."""
     key, readings = (call.database, stored.id), deployments.readings_of(call)
     earlier, reported = reports.of_deployment(*key), current_part(report, stored.known)
@@ -222,7 +222,7 @@ def _add_report(call: Call, stored: SavedDeployment, report: Report, sent: Knowl
     return joining.with_waiting_rows(readings, saved)
 
 
-def _find_departed(earlier: Mapping[str, Report], node: str, sent: Knowledge) -> set[str]:
+def _find_departed(earlier: Mapping[str, Report], node: str, sent: StoredEvidence) -> set[str]:
     """Return the nodes that have left the cluster: this node no longer lists them, or never did and they no longer report.
 
     Any other node that this one does not list may only have another configuration, and then the two disagree.
@@ -231,7 +231,7 @@ def _find_departed(earlier: Mapping[str, Report], node: str, sent: Knowledge) ->
         return set()
     unlisted = earlier.keys() - {node, *node_names(sent.reading.deployment)}
     last = earlier[node].known if node in earlier else ""
-    listed_before = node_names(knowledge_from_json(last).reading.deployment) if last and unlisted else []
+    listed_before = node_names(evidence_from_json(last).reading.deployment) if last and unlisted else []
     # Until its cluster showed another node with the same host name, this node reported under that host name alone.
     listed_before.append(host_key(node))
     no_longer_listed = unlisted.intersection(listed_before)

@@ -17,7 +17,7 @@ from supportable.serve.refusals import Refusal
 from supportable.serve.sources.combining import with_deployment
 from supportable.serve.sources.program_changes import list_missing
 from supportable.serve.sources.program_edits import set_programs
-from supportable.serve.storage.knowledge import Knowledge
+from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.use_cases import deployments
 from supportable.serve.use_cases.deployments import SavedDeployment
 from supportable.serve.web.calls import Call
@@ -92,7 +92,7 @@ def _read_form(call: Call, deployment: Deployment, changed: Program | None) -> l
     return programs
 
 
-def _make_main(call: Call, stored: SavedDeployment, program: Program) -> Knowledge:
+def _make_main(call: Call, stored: SavedDeployment, program: Program) -> StoredEvidence:
     known = stored.known
     if not can_be_main(program, known.reading.deployment):
         hint = "that is a release with rules here, such as `PostgreSQL 16`, which runs on all nodes"

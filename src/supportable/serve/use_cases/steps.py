@@ -19,7 +19,7 @@ from supportable.serve.sources.changes import Change, changes_between, is_same, 
 from supportable.serve.sources.entry_times import date_entries
 from supportable.serve.sources.readings import How
 from supportable.serve.storage.database import Row
-from supportable.serve.storage.knowledge import Knowledge
+from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.use_cases import deployments, merging
 from supportable.serve.use_cases.deployments import SavedDeployment
 from supportable.serve.use_cases.waivers import with_waiver
@@ -67,7 +67,7 @@ def active_answers(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> 
             yield Step(row, changes)
 
 
-def _without_step(call: Call, stored: SavedDeployment, number: int) -> Knowledge:
+def _without_step(call: Call, stored: SavedDeployment, number: int) -> StoredEvidence:
     before, after = (deployments.load(call, stored.id, number=step).known for step in (number - 1, number))
     return reverted(stored.known, before=before, after=after)
 

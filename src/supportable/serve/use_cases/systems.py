@@ -27,7 +27,7 @@ from supportable.serve.sources.readings import How, system_of
 from supportable.serve.standing import cutoffs
 from supportable.serve.storage import held, joined, names, selection
 from supportable.serve.storage.answers import NO_OWNER
-from supportable.serve.storage.knowledge import Knowledge
+from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.storage.orders import count_columns
 from supportable.serve.storage.selection import CURRENT, OVERDUE, Selection, System
 from supportable.serve.storage.summaries import CHANGE_KINDS, OPEN_STATUSES, STATUSES
@@ -183,18 +183,18 @@ def load(call: Call) -> System:
     return rows[0]
 
 
-def knowledge_of(call: Call, system: System) -> Knowledge:
+def load_evidence(call: Call, system: System) -> StoredEvidence:
     """Return the facts of a system. For a fleet row, their source is the export."""
     if system.deployment:
         return deployments.load(call, system.deployment).known
     export = fleets.load(call, system.fleet).files["export"][0]
-    return live_sources.row_knowledge(system.facts, row_source(export, system.name))
+    return live_sources.evidence_of_row(system.facts, row_source(export, system.name))
 
 
 def plan(call: Call, system: System) -> tasks.Report | None:
     """Return the plan for a system, or `None` while it is being computed."""
     options = read_plan_options(call.given)
-    reading, question = knowledge_of(call, system).reading, call.console.question()
+    reading, question = load_evidence(call, system).reading, call.console.question()
     want = read_targets(call.given, reading.deployment, question.as_of)
     task = partial(tasks.plan, reading, question, **options, want=want)
     return call.console.report(("plan", system.id, system.facts, *options.values(), *want.items()), task)

@@ -11,7 +11,7 @@ from supportable.errors import ErrorDetail, Place
 from supportable.evidence.waiver import Waiver, parse_ending
 from supportable.facts.fact import USER_INPUT, Source
 from supportable.serve.refusals import with_problems
-from supportable.serve.storage.knowledge import Knowledge
+from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 
@@ -25,7 +25,7 @@ FORM = (
 )
 
 
-def with_waiver(call: Call, evidence: Knowledge) -> Knowledge:
+def with_waiver(call: Call, evidence: StoredEvidence) -> StoredEvidence:
     """Add the waiver of a request to a deployment's facts, replacing any waiver for the same rule."""
     policies, name = call.console.policies, call["clause"]
     clause = policies.clause(name) if name in policies.pack_of else None

@@ -113,7 +113,7 @@ def _system_page(call: Call) -> Response:
     system = systems.load(call)
     if system.deployment:
         return go_to("deployments", system.deployment)
-    known = systems.knowledge_of(call, system)
+    known = systems.load_evidence(call, system)
     values = answer_values(call.console.advisor, deployments.todays_advice(call, known, Source(fleet=system.fleet)))
     values["risks"] = risks.of_answer(call, system.id, values["advice"].answer)
     chosen = systems.selected(call, {"fleet": system.fleet})._replace(ids=(system.id,))
@@ -137,7 +137,7 @@ def _plan_tab(call: Call) -> Response:
     if system.deployment:
         return go_to("deployments", system.deployment, "plan")
     report = None if call.refused else systems.plan(call, system)
-    options = list_plan_options(systems.knowledge_of(call, system).reading.deployment, call.console.question().as_of)
+    options = list_plan_options(systems.load_evidence(call, system).reading.deployment, call.console.question().as_of)
     return show_report(call, report, template="system_frame", name=f"{system.id}-plan", row=system, options=options)
 
 
@@ -145,7 +145,7 @@ def _change_tab(call: Call) -> Response:
     system = systems.load(call)
     if system.deployment:
         return go_to("deployments", system.deployment, "change")
-    return show(call, "planned_change", **change_values(call, systems.knowledge_of(call, system).reading), row=system)
+    return show(call, "planned_change", **change_values(call, systems.load_evidence(call, system).reading), row=system)
 
 
 def _save_as_deployment(call: Call) -> Response:

@@ -20,7 +20,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.serve.identifying.citations import report_folder
 from supportable.serve.identifying.nodes import named
 from supportable.serve.refusals import Refusal
-from supportable.serve.storage.knowledge import Knowledge, knowledge_to_json
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_to_json
 from supportable.serve.work.tasks import UNNAMED, UNPACKED_MAX
 
 _HINT = "send the .tar.gz or .zip that `supportable collect` wrote on one node"
@@ -47,7 +47,7 @@ def read_bundle(path: Path, question: PolicyQuery) -> tuple[str, str, str]:
         node, reading = full_name, _read_as(full_name, data)
     reading = keep_worst_instance(reading, question)
     deployment = named(reading.deployment, reading.deployment, machine=node)
-    return node, collected_at, knowledge_to_json(Knowledge(reading._replace(deployment=deployment, waivers=())))
+    return node, collected_at, evidence_to_json(StoredEvidence(reading._replace(deployment=deployment, waivers=())))
 
 
 def _read_as(node: str, data: bytes) -> Reading:

@@ -31,7 +31,7 @@ from supportable.report.system_rows import describe_urgency
 from supportable.serve.standing import Standing, groups_of
 from supportable.serve.storage import selection, sources
 from supportable.serve.storage.database import open_database
-from supportable.serve.storage.knowledge import knowledge_from_json
+from supportable.serve.storage.knowledge import evidence_from_json
 from supportable.serve.storage.selection import Selection, System
 from supportable.serve.storage.system_sets import set_id, store_sets
 from supportable.serve.work.fleet_tasks import report_progress
@@ -62,7 +62,7 @@ class Member(NamedTuple):
     @property
     def reading(self) -> Reading:
         if self.known:
-            return knowledge_from_json(self.known).reading
+            return evidence_from_json(self.known).reading
         return Reading(deployment_with_doubts(self.system.row, Source("inventory")), (), ())
 
     @property

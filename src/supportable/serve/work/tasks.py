@@ -22,7 +22,7 @@ from supportable.evidence.read import Reading, read_files
 from supportable.instances import keep_worst_instance
 from supportable.policy.question import PolicyQuery
 from supportable.report.rendering import render
-from supportable.serve.storage.knowledge import Knowledge, has_facts, knowledge_to_json
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_to_json, has_facts
 
 if TYPE_CHECKING:
     from supportable.case.mail.mail_facts import MailFacts
@@ -45,7 +45,7 @@ def read_uploads(files: Sequence[tuple[str, Path | bytes]], query: PolicyQuery) 
     reading = read_files(contents, name=UNNAMED, bytes_max=UNPACKED_MAX)
     if not has_facts(reading.deployment):
         refuse_several_systems(reading)
-    return knowledge_to_json(Knowledge(interpret_remarks(keep_worst_instance(reading, query))))
+    return evidence_to_json(StoredEvidence(interpret_remarks(keep_worst_instance(reading, query))))
 
 
 def refuse_several_systems(reading: Reading) -> None:
@@ -58,7 +58,7 @@ def refuse_several_systems(reading: Reading) -> None:
 
 def read_values(values: Mapping[str, Any]) -> str:
     """Return the facts in plain values, in their stored form."""
-    return knowledge_to_json(Knowledge(Reading(deployment_from(values, name=UNNAMED), (), ())))
+    return evidence_to_json(StoredEvidence(Reading(deployment_from(values, name=UNNAMED), (), ())))
 
 
 def read_mail(name: str, mail: Path | bytes) -> MailFacts:
