@@ -8,7 +8,7 @@ import pytest
 
 from html_page import Page
 from moving_nodes import site_in
-from supportable.serve.storage.summaries import Finding, Summary, change_of
+from supportable.serve.storage.summaries import StoredProblem, Summary, change_of
 
 pytestmark = pytest.mark.system("judges fleets by all packs")
 
@@ -142,7 +142,7 @@ def test_the_console_records_the_same(tmp_path):
 
 
 def test_stored_answers_give_notifications_the_resolved_problem():
-    ended = Finding("not-supported", "A 1 ended.", None, None, "a.life", "2024-01-01")
+    ended = StoredProblem("not-supported", "A 1 ended.", None, None, "a.life", "2024-01-01")
     before = Summary("not-supported", "", (), (ended,), (), (), (), "", "", (), 1, has_doubt=True)
     after = before._replace(status="in-support", problems=())
 

@@ -24,9 +24,9 @@ from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import Basis, Notes, Source, StoredFleet
-from supportable.serve.storage.summaries import Finding, Summary
+from supportable.serve.storage.summaries import StoredProblem, Summary
 
-FENCING, OLD = (Finding("not-supported", text, None, None) for text in ("Fencing is off.", "The release is too old."))
+FENCING, OLD = (StoredProblem("not-supported", text, None, None) for text in ("Fencing is off.", "The release is too old."))
 GOOD = Summary("supported", "Supported", (), (), (), (), (), "", "", (), 2)
 OPEN, UNCOVERED = GOOD._replace(status="open", questions=("Which release?",)), GOOD._replace(status="not-covered", not_covered=("Mixed?",))
 BAD, WORSE = (GOOD._replace(status="not-supported", problems=problems) for problems in ((FENCING,), (FENCING, OLD)))

@@ -26,11 +26,11 @@ from supportable.serve.storage import acceptances, sources
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.sources import Basis, Notes, Source
-from supportable.serve.storage.summaries import Finding, Summary
+from supportable.serve.storage.summaries import StoredProblem, Summary
 
 ORIGIN = "https://support.example.com"
 GOOD = Summary("supported", "Supported", (), (), (), (), (), "", "", (), 2)
-BAD = GOOD._replace(status="not-supported", problems=(Finding("not-supported", "Fencing is off.", "Turn it on.", None),))
+BAD = GOOD._replace(status="not-supported", problems=(StoredProblem("not-supported", "Fencing is off.", "Turn it on.", None),))
 EVERYBODY, RED, BLUE = Recipient(MAIL, "all"), Recipient(MAIL, "red", ("Red",)), Recipient(MAIL, "blue", ("Blue",))
 
 

@@ -13,7 +13,7 @@ from supportable.serve.storage.answers import NO_OWNER, JudgedSystem, StoreOptio
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import Basis, Notes, Source
-from supportable.serve.storage.summaries import END, PROBLEM, STATUSES, Finding, Summary, change_of
+from supportable.serve.storage.summaries import END, PROBLEM, STATUSES, StoredProblem, Summary, change_of
 
 ENDS = [Ending("2027-01-12", "A ends"), Ending("2027-01-31", "B ends"), Ending("2029-05-01", "C ends")]
 OWNERS, PROBLEMS, PRODUCTS = ("Ann", "Bö", ""), ("It is old.", "It is off."), ("A", "B", "C")
@@ -21,7 +21,7 @@ NAMES = ("sql", "SQL_", "Äb", "100%")
 
 
 def summary(status="supported", problems=(), endings=(), products=()):
-    findings = tuple(Finding("not-supported", text, None, None) for text in problems)
+    findings = tuple(StoredProblem("not-supported", text, None, None) for text in problems)
     conditions = ("it is on",) if status == "supported-if" else ()
     return Summary(status, "Headline", conditions, findings, (), (), tuple(sorted(endings)), "", "", tuple(products), 2)
 
@@ -148,6 +148,6 @@ def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database
 def test_an_upgrade_to_a_release_with_extended_support_available_is_better():
     """One problem replaces another, but a purchase can remove the new one; the reverse is worse."""
     old = summary("not-supported", ["2012 has ended."])
-    newer = summary("open")._replace(problems=(Finding("not-supported", "2016 has ended.", None, "you bought more"),))
+    newer = summary("open")._replace(problems=(StoredProblem("not-supported", "2016 has ended.", None, "you bought more"),))
 
     assert [change_of(old, newer)[0], change_of(newer, old)[0]] == ["better", "worse"]

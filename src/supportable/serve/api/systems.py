@@ -18,7 +18,7 @@ from supportable.serve.storage import changes, selection
 from supportable.serve.storage.acceptances import accepted_until
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.selection import System, Tally
-from supportable.serve.storage.summaries import END, PRODUCT, QUESTION, RISK, Finding, plain_summary
+from supportable.serve.storage.summaries import END, PRODUCT, QUESTION, RISK, StoredProblem, plain_summary
 from supportable.serve.use_cases import deployments, system_files, systems
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS
 from supportable.serve.use_cases.systems import AFTER, CHANGE, FILTER, FLEET, OWNER, RUN
@@ -29,7 +29,7 @@ _ONLY_FOR_COMPARING = ("known", "blind_spots", "may_lack_fixes", "asked_fields")
 """The keys of a stored summary that the API leaves out."""
 
 
-def _problem_json(problem: Finding) -> dict[str, Any]:
+def _problem_json(problem: StoredProblem) -> dict[str, Any]:
     return {
         "status": problem.status,
         "text": problem.text,

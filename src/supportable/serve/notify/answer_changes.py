@@ -21,7 +21,7 @@ from supportable.serve.notify.disagreements import Disagreement, find_disagreeme
 from supportable.serve.notify.events import ANSWER_CHANGED, SUPPORT_MOVED, Event, system_path
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.summaries import (
-    Finding,
+    StoredProblem,
     Summary,
     change_of,
     list_gone_problems,
@@ -159,7 +159,7 @@ def _loss_lines(before: Summary, after: Summary, disagreements: Sequence[Disagre
     return lines
 
 
-def name_first(problems: Sequence[Finding]) -> str:
+def name_first(problems: Sequence[StoredProblem]) -> str:
     """Return the first of some problems and the number of the others, in one line."""
     first, *others = problems
     return f"{first.words} And {counted(len(others), 'more problem')}." if others else first.words
@@ -175,7 +175,7 @@ def count_further_problems(why: str, before: Summary, after: Summary) -> str:
     return f"{why.rstrip('.')}. And {counted(len(further), noun)}."
 
 
-def _not_named_in(why: str, problems: Sequence[Finding]) -> list[Finding]:
+def _not_named_in(why: str, problems: Sequence[StoredProblem]) -> list[StoredProblem]:
     return [problem for problem in problems if problem.text not in why]
 
 
@@ -185,12 +185,12 @@ def _remark_for_same_status(kind: str, new_problems: int) -> str:
     return "a problem was fixed" if kind == BETTER else "changed"
 
 
-def _new_problem_lines(problems: Sequence[Finding]) -> list[str]:
+def _new_problem_lines(problems: Sequence[StoredProblem]) -> list[str]:
     """Return the lines for problems that follow other news, such as a problem that was resolved."""
     return _problem_lines(problems, prefix="New problem: ")
 
 
-def _problem_lines(problems: Sequence[Finding], *, prefix: str = "", after: int = 0) -> list[str]:
+def _problem_lines(problems: Sequence[StoredProblem], *, prefix: str = "", after: int = 0) -> list[str]:
     """Return the first problems with their fixes, and the number of the others. They come `after` so many that were named already."""
     shown_problems = problems[: max(_PROBLEMS_SHOWN - after, 0)]
     lines = []

@@ -19,7 +19,7 @@ from supportable.answer.status import NOT_SUPPORTED
 from supportable.pages.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.summaries import RISK, Finding
+from supportable.serve.storage.summaries import RISK, StoredProblem
 
 _IDS_AT_ONCE = 500
 
@@ -174,7 +174,7 @@ def of_system(database: Database, system: str) -> list[Acceptance]:
     return [Acceptance(*row) for row in database.rows(query, system, clock.today())]
 
 
-def match(of_system: Sequence[Acceptance], findings: Iterable[Finding]) -> dict[str, Acceptance]:
+def match(of_system: Sequence[Acceptance], findings: Iterable[StoredProblem]) -> dict[str, Acceptance]:
     """Return the acceptance that lasts longest for each accepted problem of a system, by the problem's text."""
     accepted = {}
     for finding in findings:
@@ -195,7 +195,7 @@ class AcceptedRisks:
             if acceptance.until >= day:
                 self._by_system.setdefault(acceptance.system, []).append(acceptance)
 
-    def describe(self, system: str, owner: str, findings: Iterable[Finding]) -> dict[str, str]:
+    def describe(self, system: str, owner: str, findings: Iterable[StoredProblem]) -> dict[str, str]:
         """Return the note on each accepted problem of a system, by the problem's text."""
         candidates = (*self._by_system.get("", ()), *self._by_system.get(system, ()))
         of_system = [entry for entry in candidates if entry.owner in ("", owner)]

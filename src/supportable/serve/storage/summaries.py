@@ -65,7 +65,7 @@ ALL_RELEASES = "all releases"
 WARNING = "warning"
 """The kind of the term that keeps a supported system from being fine: see `Summary.has_doubt`."""
 RISK = "risk"
-"""The kind of term by which somebody accepts a problem as a known risk: see `Finding.listed_risk`."""
+"""The kind of term by which somebody accepts a problem as a known risk: see `StoredProblem.listed_risk`."""
 CHANGED = "changed"
 CHANGE_KINDS = (*ANSWER_CHANGE_KINDS, CHANGED)
 """The kinds in the record of changes. A system has `changed` if it has another release, and is neither better nor worse."""
@@ -78,7 +78,7 @@ _STORED_KEYS = (
 """The keys in the JSON of a `Summary`, in the order of its fields."""
 
 
-class Finding(NamedTuple):
+class StoredProblem(NamedTuple):
     """The stored part of a `Problem`. It is stored as a list, so the order of the fields must stay.
 
     `unless` is the purchase that would remove it, `clause` the id of its rule, and `last_day` the end of support that has passed, if any.
@@ -127,7 +127,7 @@ class Summary(NamedTuple):
     status: str
     headline: str
     conditions: tuple[str, ...]
-    problems: tuple[Finding, ...]
+    problems: tuple[StoredProblem, ...]
     questions: tuple[str, ...]
     not_covered: tuple[str, ...]
     endings: tuple[Ending, ...]
@@ -158,7 +158,7 @@ class Summary(NamedTuple):
         return label_of(LIMITED, self.problems) if self.status == LIMITED else STATUSES[self.status]
 
     @property
-    def ended(self) -> Finding | None:
+    def ended(self) -> StoredProblem | None:
         """The problem with the earliest past end of support."""
         past_ends = [problem for problem in self.problems if problem.last_day]
         return min(past_ends, key=lambda problem: problem.last_day, default=None)
@@ -229,7 +229,7 @@ def listed_status(answer: Answer) -> str:
     return refined_status(answer) if answer.status == OPEN else shown_status(answer)
 
 
-def finding_of(problem: Problem, among: Iterable[Problem] = ()) -> Finding:
+def summarise_problem(problem: Problem, among: Iterable[Problem] = ()) -> StoredProblem:
     """Return the parts of a problem that a summary has. `among` are all problems of its answer."""
     details = (
         problem.clause,
@@ -241,7 +241,9 @@ def finding_of(problem: Problem, among: Iterable[Problem] = ()) -> Finding:
         problem.node_count,
     )
     final = max(filter(problem.is_earlier_phase_of, among), key=lambda later: later.last_day, default=None)
-    return Finding(problem.status, problem.text, problem.fix, problem.unless, *details, finding_of(final).risk if final else "")
+    return StoredProblem(
+        problem.status, problem.text, problem.fix, problem.unless, *details, summarise_problem(final).risk if final else ""
+    )
 
 
 def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]) -> Summary:
@@ -252,9 +254,9 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
     operating_systems = _list_names(deployment, "nodes.os.release")
     platforms = (*_list_names(deployment, "cluster.service"), *_list_names(deployment, "nodes.hypervisor"))
     # Several vendors' rules may give the same text. The first of them stands for all.
-    problems_by_text: dict[str, Finding] = {}
+    problems_by_text: dict[str, StoredProblem] = {}
     for problem in answer.findings:
-        problems_by_text.setdefault(problem.text, finding_of(problem, answer.findings))
+        problems_by_text.setdefault(problem.text, summarise_problem(problem, answer.findings))
     asked_fields = [field for question in answer.questions for field in question.fields]
     main_products = releases or other_releases or products
     program_rows = []
@@ -340,7 +342,7 @@ def summary_to_json(summary: Summary) -> str:
 def summary_from_json(text: str) -> Summary:
     """Parse the stored form of a summary."""
     plain: dict[str, Any] = {name: _with_tuples(value) for name, value in json.loads(text).items()}
-    problems = tuple(Finding(*fields) for fields in plain["problems"])
+    problems = tuple(StoredProblem(*fields) for fields in plain["problems"])
     endings = tuple(Ending(*fields) for fields in plain["endings"])
     field_by_key = zip(_STORED_KEYS, Summary._fields, strict=True)
     summary = Summary(**{field: plain[key] for key, field in field_by_key if key in plain})
@@ -367,7 +369,7 @@ def under_later_policy(before: Summary, after: Summary) -> Summary:
 def list_reworded(before: Summary, after: Summary) -> Iterator[tuple[str, str]]:
     """Yield the old and the new `risk` of each problem that the same facts have in other words under a later policy."""
 
-    def meaning_of(problem: Finding) -> tuple[object, ...]:
+    def meaning_of(problem: StoredProblem) -> tuple[object, ...]:
         return problem.clause, problem.status, problem.last_day, bool(problem.unless), problem.cause
 
     risk_by_meaning = {meaning_of(problem): problem.risk for problem in after.problems}
@@ -451,7 +453,7 @@ def _list_releases(summary: Summary) -> list[str]:
     return [name for name in names if not any(other.startswith(f"{name} ") for other in names)]
 
 
-def list_new_problems(before: Summary, after: Summary) -> list[Finding]:
+def list_new_problems(before: Summary, after: Summary) -> list[StoredProblem]:
     """Return the problems that are new, more severe, or on more nodes. The reason of `change_of` names at most the first."""
     new_or_worse = find_new_or_worse(_with_rules_of(before, after).as_answer().findings, after.as_answer().findings)
     return [problem for problem in after.problems if problem.as_problem() in new_or_worse]
@@ -462,7 +464,7 @@ def list_lost_fields(before: Summary, after: Summary) -> list[str]:
     return [field for field in lost_fields(before.known, after.known) if not _is_of_replaced_release(field, before, after)]
 
 
-def list_gone_problems(before: Summary, after: Summary) -> list[Finding]:
+def list_gone_problems(before: Summary, after: Summary) -> list[StoredProblem]:
     """Return the problems that the later answer does not have, whether they were fixed or their facts went missing."""
     gone = subtract_problems(before.as_answer().findings, after.as_answer().findings)
     return [problem for problem in before.problems if problem.as_problem() in gone]

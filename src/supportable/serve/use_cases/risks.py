@@ -1,6 +1,6 @@
 """Accepts a risk: a team's own decision to live with a problem until some day. Unlike a vendor's waiver, it changes no answer.
 
-An `Acceptance` is for one system, for all systems of an owner, or for all systems. It names its problem by the `risk` of a `Finding`,
+An `Acceptance` is for one system, for all systems of an owner, or for all systems. It names its problem by the `risk` of a `StoredProblem`,
 which is the problem's text without the names of nodes. So it also applies when another node gets the same problem.
 """
 
@@ -20,7 +20,7 @@ from supportable.serve.sources.readings import system_of
 from supportable.serve.storage import acceptances, joined, selection
 from supportable.serve.storage.acceptances import Acceptance
 from supportable.serve.storage.selection import System
-from supportable.serve.storage.summaries import TERM_MAX, Finding, finding_of, term
+from supportable.serve.storage.summaries import TERM_MAX, StoredProblem, summarise_problem, term
 from supportable.serve.use_cases import systems
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
@@ -97,7 +97,7 @@ def accept(call: Call, *, problem: str, system: str, owner: str) -> Risk:
     return risk
 
 
-def find_problem(call: Call, text: str, *, system: System | None, owner: str = "") -> Finding | None:
+def find_problem(call: Call, text: str, *, system: System | None, owner: str = "") -> StoredProblem | None:
     """Return the problem that a text names, with or without its nodes: of one system, or else of any that the sender may see."""
     text = term(text)
     if not text:
@@ -140,7 +140,7 @@ def withdraw(call: Call) -> None:
 
 def of_answer(call: Call, system: str, answer: Answer) -> SystemRisks:
     """Return which problems of a system's answer are accepted today."""
-    findings = [finding_of(problem, answer.findings) for problem in answer.findings]
+    findings = [summarise_problem(problem, answer.findings) for problem in answer.findings]
     risks = {finding.text: finding.listed_risk for finding in findings}
     return SystemRisks(system, risks, acceptances.match(acceptances.of_system(call.database, system), findings))
 

@@ -31,7 +31,7 @@ from supportable.serve.storage.acceptances import AcceptedRisks
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.selection import Selection
-from supportable.serve.storage.summaries import finding_of
+from supportable.serve.storage.summaries import summarise_problem
 from supportable.serve.work.fleet_tasks import report_progress
 from supportable.serve.work.selection_plan import Member, load_members, plan_members
 
@@ -71,7 +71,7 @@ def _list_systems(members: Sequence[Member], selection: Selection, question: Pol
     for system, _ in members:
         answer, overdue = answers[system.id], selection.cutoffs.describe_overdue(system.seen_by, system.seen_at)
         answer = shared.setdefault((id(answer), overdue), answer.with_overdue(overdue))
-        accepted = risks.describe(system.id, system.owner, [finding_of(problem, answer.findings) for problem in answer.findings])
+        accepted = risks.describe(system.id, system.owner, [summarise_problem(problem, answer.findings) for problem in answer.findings])
         owner = "" if system.owner == NO_OWNER else system.owner
         systems.append(ListedSystem(system.name, owner, answer, system.node_names, accepted=accepted))
     return systems
