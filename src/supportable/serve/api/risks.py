@@ -11,7 +11,7 @@ from starlette.responses import Response
 
 from supportable.serve.api.replies import AT, PAGING, page, reply
 from supportable.serve.use_cases import risks
-from supportable.serve.use_cases.risks import DECISION, OWNER, PROBLEM, SYSTEM, Risk
+from supportable.serve.use_cases.risks import DECISION, OWNER, PROBLEM, SYSTEM_ID, Risk
 from supportable.serve.web.calls import Call, Route
 
 
@@ -40,6 +40,6 @@ def withdraw_risk(call: Call) -> Response:
 
 ROUTES = (
     Route(f"GET {AT}/risks", list_risks, PAGING, response="Risk[]"),
-    Route(f"POST {AT}/risks", accept_risk, (PROBLEM, SYSTEM, OWNER, *DECISION), response="Risk", status=201),
+    Route(f"POST {AT}/risks", accept_risk, (PROBLEM, SYSTEM_ID, OWNER, *DECISION), response="Risk", status=201),
     Route(f"DELETE {AT}/risks/{{risk}}", withdraw_risk, status=204),
 )

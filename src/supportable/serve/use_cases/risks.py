@@ -27,7 +27,7 @@ from supportable.serve.web.inputs import Input
 
 ACCEPTANCES_MAX = 20_000
 PROBLEM = Input("problem", "Problem", required=True, maximum=4 * TERM_MAX, help="The full text of a problem, as in the filter `problem`.")
-SYSTEM = Input("system", "System", help="The id of one system. Without it, all that have the problem now or get it later.")
+SYSTEM_ID = Input("system", "System", help="The id of one system. Without it, all that have the problem now or get it later.")
 OWNER = Input("owner", "Owner", help="Without `system`: only the systems of this owner.")
 DECISION = (
     Input("reason", "Reason", required=True, help="Why the risk is acceptable, or what is planned.", is_redacted=True),

@@ -14,7 +14,7 @@ from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.selection import System
 from supportable.serve.storage.summaries import term
 from supportable.serve.use_cases import risks, systems
-from supportable.serve.use_cases.risks import DECISION, OWNER, PROBLEM, SYSTEM
+from supportable.serve.use_cases.risks import DECISION, OWNER, PROBLEM, SYSTEM_ID
 from supportable.serve.views.frame import PAGE, go_to, show
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input
@@ -81,7 +81,7 @@ def _withdraw(call: Call) -> Response:
 
 ROUTES = (
     Route("GET /risks", _list_page, (PAGE,)),
-    Route("GET /risks/new", _form_page, (PROBLEM._replace(required=False), SYSTEM, OWNER)),
-    Route("POST /risks/new", _accept, (PROBLEM, SYSTEM, _SCOPE, *DECISION), back=_form_page),
+    Route("GET /risks/new", _form_page, (PROBLEM._replace(required=False), SYSTEM_ID, OWNER)),
+    Route("POST /risks/new", _accept, (PROBLEM, SYSTEM_ID, _SCOPE, *DECISION), back=_form_page),
     Route("POST /risks/{risk}/withdraw", _withdraw),
 )
