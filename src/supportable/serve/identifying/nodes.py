@@ -42,7 +42,7 @@ def named(new: Deployment, old: Deployment, *, machine: str) -> Deployment:
     return new.with_nodes(node._replace(name=machine) if node.name == UNNAMED_MACHINE else node for node in nodes)
 
 
-def matched(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
+def align_node_names(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
     """Return the old deployment, with the name of each new node given to the most similar placeholder.
 
     If the new list is complete and lacks old nodes, it is refused, unless `fewer` confirms their removal.

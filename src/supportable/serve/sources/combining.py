@@ -31,7 +31,7 @@ from supportable.facts.reported_versions import separate_versions
 from supportable.facts.restating import drop_outdated_details
 from supportable.facts.updating import outdated_by, remaining_phrases, stated_facts, stated_fields, update_deployment
 from supportable.serve.identifying.citations import is_live
-from supportable.serve.identifying.nodes import is_host_name, matched
+from supportable.serve.identifying.nodes import align_node_names, is_host_name
 from supportable.serve.sources.changes import derived_again
 from supportable.serve.sources.program_changes import identify_program
 from supportable.serve.sources.program_edits import with_chosen_main
@@ -68,7 +68,7 @@ def combined(evidence: StoredEvidence, live: Live) -> StoredEvidence:
         # The live sources show more than one machine's own facts, so "no cluster" is assumed no longer.
         by_people = with_deployment(by_people, without_assumed(by_people.reading.deployment))
     # A node that people only counted takes the name that a source gives it.
-    by_people = with_deployment(by_people, matched(by_people.reading.deployment, live_facts.reading.deployment, fewer=True))
+    by_people = with_deployment(by_people, align_node_names(by_people.reading.deployment, live_facts.reading.deployment, fewer=True))
     return on_top(by_people, live_facts)
 
 
@@ -83,20 +83,20 @@ def with_edits(live_facts: StoredEvidence, evidence: StoredEvidence) -> StoredEv
 def on_top(upper: StoredEvidence, lower: StoredEvidence) -> StoredEvidence:
     """Return the facts of both, and those of `upper` where they differ."""
     top = upper.reading.deployment
-    bottom = giving_way(lower, top).reading.deployment
+    bottom = without_superseded_facts(lower, top).reading.deployment
     deployment = update_deployment(bottom, top)._replace(
         name=top.name, parsed_phrases=(*bottom.parsed_phrases, *top.parsed_phrases), collected=(*bottom.collected, *top.collected)
     )
     return with_deployment(_with_files_of(upper, lower), deployment)
 
 
-def giving_way(evidence: StoredEvidence, newer: Deployment) -> StoredEvidence:
+def without_superseded_facts(evidence: StoredEvidence, newer: Deployment) -> StoredEvidence:
     """Return `evidence` without the facts that `newer` states, and without those that depend on a value that it changes.
 
     For example, another release of the application also removes the old release's service pack. A list that `newer` gives too is no
     longer complete, but keeps its items.
     """
-    old, newer = separate_versions(matched(evidence.reading.deployment, newer, fewer=True), newer)
+    old, newer = separate_versions(align_node_names(evidence.reading.deployment, newer, fewer=True), newer)
     newer_facts = _facts_by_item(newer)
 
     def without_outdated(facts: _Facts, listing: str, item: str) -> _Facts:
@@ -134,7 +134,7 @@ def making_room(evidence: StoredEvidence, other: Deployment) -> StoredEvidence:
 
     A list that lacks an item of `other` is no longer complete, and a field that `other` states is no longer marked as unknown.
     """
-    deployment = matched(evidence.reading.deployment, other, fewer=True)
+    deployment = align_node_names(evidence.reading.deployment, other, fewer=True)
     listings = {
         name: Listing(listing.items) if _item_keys(name, other.listing(name)) - _item_keys(name, listing) else listing
         for name, listing in deployment.listings.items()
@@ -241,7 +241,7 @@ def _merge_live_sources(live: Live) -> StoredEvidence:
     rows = [_align_row_nodes(row, tuple(nodes.values())) for row in live.rows]
     if rows and live.reports:
         reported = merge_deployments([report.reading.deployment for report in live.reports])
-        rows = [giving_way(row, reported) for row in rows]
+        rows = [without_superseded_facts(row, reported) for row in rows]
         if reported.node_list.complete:
             rows = [only_nodes_of(row, reported) for row in rows]
     sources = [*reports, *rows]
@@ -250,7 +250,7 @@ def _merge_live_sources(live: Live) -> StoredEvidence:
 
 def _align_row_nodes(row: StoredEvidence, nodes: tuple[Item, ...]) -> StoredEvidence:
     """Match a row's nodes with `nodes`, which are those of all live sources."""
-    deployment = matched(row.reading.deployment, deployment_of("", {}, {"nodes": Listing(nodes)}), fewer=True)
+    deployment = align_node_names(row.reading.deployment, deployment_of("", {}, {"nodes": Listing(nodes)}), fewer=True)
     row_nodes = deployment.nodes
     if len(row_nodes) == 1 and len(nodes) > 1:
         # An export without a column for the cluster has a row for each machine, so this is not the complete list of nodes.

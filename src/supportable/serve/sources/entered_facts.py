@@ -17,8 +17,8 @@ from supportable.facts.fact import ABSENT, USER_INPUT, Fact, Known, NodeReport, 
 from supportable.facts.updating import outdated_by
 from supportable.serve import clock
 from supportable.serve.identifying.citations import is_live
-from supportable.serve.identifying.nodes import matched
-from supportable.serve.sources.combining import every_fact, giving_way, with_chosen_facts, with_deployment
+from supportable.serve.identifying.nodes import align_node_names
+from supportable.serve.sources.combining import every_fact, with_chosen_facts, with_deployment, without_superseded_facts
 from supportable.serve.sources.program_edits import end_edits, with_chosen_main
 from supportable.serve.storage.knowledge import Dispute, StoredEvidence, without_assumed
 
@@ -96,7 +96,7 @@ def give_way_to_report(evidence: StoredEvidence, reported: Deployment, times: En
     """Return what people added, without what a node's report replaces."""
     reported = with_chosen_main(reported, evidence)
     evidence = end_edits(evidence, reported.programs)
-    weighed = weigh(reported, matched(evidence.reading.deployment, reported, fewer=True), times)
+    weighed = weigh(reported, align_node_names(evidence.reading.deployment, reported, fewer=True), times)
     # Where an entered fact won, `weigh` has copied it to the report's side. It must not replace itself.
     entered_winners = list_entered(weighed.sent) - list_entered(reported)
 
@@ -104,7 +104,7 @@ def give_way_to_report(evidence: StoredEvidence, reported: Deployment, times: En
         return {field: fact for field, fact in facts.items() if (field, fact) not in entered_winners}
 
     evidence = evidence._replace(disputes=evidence.disputes + weighed.disputes)
-    return giving_way(with_deployment(evidence, weighed.stored), with_chosen_facts(weighed.sent, without_entered_winners))
+    return without_superseded_facts(with_deployment(evidence, weighed.stored), with_chosen_facts(weighed.sent, without_entered_winners))
 
 
 def _choose_winner(field: str, entered: Fact, time: EntryTime, *, reported: Fact, within: Deployment) -> Fact | Dispute | None:

@@ -238,7 +238,7 @@ def _drop_replaced_facts(evidence: StoredEvidence, before: Joined, after: Joined
         return without_copy._replace(reading=without_copy.reading._replace(read=read))
     old, new = (with_chosen_main(evidence_of_part(row).reading.deployment, evidence) for row in (before, after))
     evidence = end_edits(evidence, list_missing(new.programs, among=old.programs))
-    evidence = combining.giving_way(evidence, combining.changed_part(old, new))
+    evidence = combining.without_superseded_facts(evidence, combining.changed_part(old, new))
     return combining.without_nodes(evidence, set(node_names(old)).difference(node_names(new)))
 
 

@@ -30,7 +30,7 @@ from supportable.facts.reported_versions import place_versions
 from supportable.facts.single_server import drop_second_node
 from supportable.facts.updating import remaining_phrases, stated_fields, update_deployment
 from supportable.serve.identifying.citations import report_folder
-from supportable.serve.identifying.nodes import is_placeholder, matched, named
+from supportable.serve.identifying.nodes import align_node_names, is_placeholder, named
 from supportable.serve.sources.entered_facts import EntryTimes, list_entered, weigh
 from supportable.serve.sources.older_reports import set_older_aside, without_outdated_programs
 from supportable.serve.sources.program_changes import identify_subject
@@ -100,7 +100,7 @@ def _merge_facts(
     old: Deployment, reading: Reading, times: EntryTimes, *, machine: str, fewer: bool
 ) -> tuple[Deployment, tuple[Dispute, ...]]:
     new = named(reading.deployment, old, machine=machine)
-    earlier = matched(old, new, fewer=fewer)
+    earlier = align_node_names(old, new, fewer=fewer)
     if new.facts or len(new.nodes) > 1:
         # The evidence shows more than one machine's own facts, so "no cluster" is assumed no longer.
         earlier = without_assumed(earlier)
