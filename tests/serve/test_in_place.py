@@ -14,9 +14,9 @@ from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading
 from supportable.facts.fields import FIELDS
 from supportable.serve.api.openapi import description
-from supportable.serve.identifying.identity import identity_of, likeness, name_for
-from supportable.serve.sources.changes import changes_between, is_same, reverted
-from supportable.serve.sources.readings import system_of
+from supportable.serve.identifying.identity import compare_identities, identity_of, propose_deployment_name
+from supportable.serve.sources.changes import changes_between, is_same_state, revert_step
+from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json
 from supportable.serve.use_cases.corrections import corrected
 from supportable.serve.use_cases.fact_rows import fact_groups, forms_for
@@ -52,7 +52,7 @@ def test_every_field_can_be_set_shown_cleared_and_undone():
         checks = {
             "listed": (("b",) if FIELDS[field].listing else ()) in [row.items for row in rows if row.form],
             "in the history": field in [change.field for change in changes_between(before, after)],
-            "undone past a later step": is_same(reverted(later, before=before, after=after), other),
+            "undone past a later step": is_same_state(revert_step(later, before=before, after=after), other),
         }
         faults += [(field, name) for name, holds in checks.items() if not holds]
 
@@ -80,7 +80,7 @@ def test_uploads_are_named_and_matched_by_their_content():
         return deployment_from({**named, "nodes": {"partial": partial, "items": [{"name": node, "os": "RHEL 9"} for node in nodes]}})
 
     assert [
-        name_for(deployment)
+        propose_deployment_name(deployment)
         for deployment in (cluster("c", "a"), cluster("", "A.example.org"), cluster("", *"dcba"), cluster("", "node 1"))
     ] == [
         "c",
@@ -90,7 +90,7 @@ def test_uploads_are_named_and_matched_by_their_content():
     ]
 
     def alike(one, other):
-        return likeness(identity_of(one), identity_of(other))
+        return compare_identities(identity_of(one), identity_of(other))
 
     assert alike(cluster("", "A.example.org"), cluster("c", "a", "b")) == ("both have the node a", True)
     assert alike(cluster("", "a", "b"), cluster("", "b", "c")) == ("both have the node b", False)
@@ -200,7 +200,7 @@ def test_the_api_examples_match_their_schemas_and_are_accepted(console):
 
     for name, body in ((name, body) for name, body in bodies.items() if body):
         method, path, _ = operations[name]
-        at = path.partition("{tenant}")[2].format(deployment="example", case="example-1", fleet="example", system=system_of("example"))
+        at = path.partition("{tenant}")[2].format(deployment="example", case="example-1", fleet="example", system=system_id_of("example"))
         sent = [console.api.request(method, at, json=value, headers={"if-match": "*"}) for value in ({}, body["example"])]
         assert fits(body["schema"], body["example"]) and sent[1].is_success, (name, sent[1].text)
         assert fits(body["schema"], {}) == sent[0].is_success, name

@@ -39,7 +39,7 @@ from supportable.facts.short_term import long_term_only
 from supportable.facts.updating import stated_facts
 from supportable.mcp.arguments import reading_of
 from supportable.plan.model.option_values import parse_field_values
-from supportable.serve.sources.combining import on_top
+from supportable.serve.sources.combining import overlay_evidence
 from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.use_cases.corrections import corrected
 from supportable.serve.use_cases.merging import apply_answers
@@ -156,7 +156,7 @@ def by_upload(system, new):
 
 def by_statement_over_a_report(system, new):
     stated = read_files({"a.json": file_of(new.identifiers).encode()})
-    return on_top(StoredEvidence(stated), saved(system)).reading.deployment
+    return overlay_evidence(StoredEvidence(stated), saved(system)).reading.deployment
 
 
 def by_change(system, new):

@@ -8,7 +8,7 @@ import pytest
 
 from support_archives import CIB, COROSYNC, packed
 from supportable import Advisor, read_files
-from supportable.serve.sources.changes import reverted
+from supportable.serve.sources.changes import revert_step
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json
 from supportable.serve.use_cases.merging import add_evidence, apply_answers
 
@@ -58,7 +58,7 @@ def test_the_console_keeps_the_doubt_until_it_is_answered_or_undone():
 
     assert check(later.reading).status == "open"
     assert check(store(apply_answers(later, {"cluster.fencing_enabled": True})).reading).status == "supported"
-    assert check(reverted(later, before=before, after=after).reading).status == "supported"
+    assert check(revert_step(later, before=before, after=after).reading).status == "supported"
 
 
 def test_a_failed_item_that_an_earlier_version_stored_keeps_its_effect():

@@ -12,7 +12,7 @@ from supportable.answer.endings import Ending
 from supportable.errors import ErrorDetail
 from supportable.serve import clock
 from supportable.serve.config import Settings
-from supportable.serve.identifying.identity import Identity
+from supportable.serve.identifying.identity import ClusterIdentity
 from supportable.serve.notify import imports, routing, scans
 from supportable.serve.notify.reminders import finish_pass
 from supportable.serve.notify.returned_risks import scan_acceptances
@@ -63,7 +63,7 @@ def step(database, summary, how="reported", by="n1", nodes=()):
     number = len(database.rows("SELECT 1 FROM readings")) + 1
     columns = "tenant, deployment, number, at, person, how, name, status, headline, digest, known"
     database.write(f"INSERT INTO readings ({columns}) VALUES ('local', 'db', ?, '', ?, ?, '', '', '', '', '')", number, by, how)
-    system = JudgedSystem("", "db", "Red", 0, identity=Identity("", dict.fromkeys(nodes, "")))
+    system = JudgedSystem("", "db", "Red", 0, identity=ClusterIdentity("", dict.fromkeys(nodes, "")))
     basis = Basis(str(number), "", clock.today(), "")
     store_answers(database, Source(deployment="db"), basis, [summary], [system], Notes(), StoreOptions("9999", True))
 

@@ -22,8 +22,8 @@ from supportable.serve.api.facts import export_facts
 from supportable.serve.api.replies import AT, PAGING, location, page, reply, when_ready
 from supportable.serve.api.sources import matches_json, source_json
 from supportable.serve.refusals import Refusal
-from supportable.serve.sources.changes import Change
-from supportable.serve.sources.readings import system_of
+from supportable.serve.sources.changes import FactChange
+from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import selection
 from supportable.serve.storage.knowledge import check_size
 from supportable.serve.use_cases import deployments, intake, steps, support_calendar, system_sources, systems, waivers
@@ -79,7 +79,7 @@ def _status_json(current: DeploymentStatus) -> dict[str, Any]:
     }
 
 
-def _change_json(change: Change) -> dict[str, Any]:
+def _change_json(change: FactChange) -> dict[str, Any]:
     return {"what": change.what, "before": change.before, "after": change.after, "field": change.field, "items": change.items}
 
 
@@ -95,7 +95,7 @@ def _deployment_json(call: Call, stored: SavedDeployment) -> dict[str, Any]:
     return {
         "id": stored.id,
         "name": stored.name,
-        "system": system_of(stored.id),
+        "system": system_id_of(stored.id),
         "owner": deployments.owner_of(call, stored.id),
         "reading": stored.number,
         **_advice_json(call, advice),
@@ -120,7 +120,7 @@ def create_deployment(call: Call) -> Response:
     """Create a deployment from files and pasted text, from facts, or from a description."""
     stored = deployments.create(call)
     looks_like = [{"id": other.id, "name": other.name, "why": other.why} for other in steps.matches(call, stored)]
-    alike = {"looks_like": looks_like, "matches": matches_json(call, system_of(stored.id))}
+    alike = {"looks_like": looks_like, "matches": matches_json(call, system_id_of(stored.id))}
     return reply({**_deployment_json(call, stored), **alike}, 201, headers=location("deployments", stored.id))
 
 

@@ -11,7 +11,7 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.serve.api.replies import AT, reply
-from supportable.serve.sources.readings import system_of
+from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import joined
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.use_cases import deployments, report_refusals, system_sources
@@ -61,7 +61,7 @@ def list_sources(call: Call) -> Response:
 
 def join_systems(call: Call) -> Response:
     """Make two systems one deployment with the sources of both. The ids of both keep working."""
-    return _reply_with_sources(call, system_of(system_sources.join(call).id))
+    return _reply_with_sources(call, system_id_of(system_sources.join(call).id))
 
 
 def split_system(call: Call) -> Response:

@@ -30,7 +30,7 @@ def _key(node: Item) -> str:
     return item_key("nodes", node.name)
 
 
-def named(new: Deployment, old: Deployment, *, machine: str) -> Deployment:
+def name_unnamed_machine(new: Deployment, old: Deployment, *, machine: str) -> Deployment:
     """Give the unnamed machine in new evidence a name. The name is required if the deployment already has nodes."""
     nodes = new.nodes
     has_unnamed_machine = any(node.name == UNNAMED_MACHINE for node in nodes)

@@ -23,7 +23,7 @@ from supportable.facts.deployment import Deployment
 from supportable.policy.load import load_all_packs
 from supportable.policy.question import PolicyQuery
 from supportable.serve import clock
-from supportable.serve.identifying.identity import Identity, identity_of
+from supportable.serve.identifying.identity import ClusterIdentity, identity_of
 from supportable.serve.refusals import Refusal
 from supportable.serve.renewing.due_dates import DueDates
 from supportable.serve.renewing.quick_check import check_quickly
@@ -46,7 +46,7 @@ class Result(NamedTuple):
     summary: Summary
     day: str
     due: str
-    identity: Identity
+    identity: ClusterIdentity
 
 
 def _known_nodes_only(deployment: Deployment) -> Deployment | None:

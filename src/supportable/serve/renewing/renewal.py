@@ -38,7 +38,7 @@ from supportable.serve.notify.settings import SILENT_AFTER_HOURS
 from supportable.serve.refusals import refusal_of
 from supportable.serve.renewing.deployment_answers import BATCH, DeploymentAnswers
 from supportable.serve.sources import following
-from supportable.serve.sources.readings import Readings
+from supportable.serve.sources.readings import DeploymentStore
 from supportable.serve.storage import joined, sources
 from supportable.serve.storage.answers import StoreOptions
 from supportable.serve.storage.database import Database, open_database
@@ -195,9 +195,9 @@ class Renewal:
             work.append(Pending("", f"{deployments_left} left"))
         return work
 
-    def readings(self, database: Database) -> Readings:
+    def readings(self, database: Database) -> DeploymentStore:
         """Return the deployments, to write in the server's own name."""
-        return Readings(database, self._advisor, self.store_deployment, notify=self._notify)
+        return DeploymentStore(database, self._advisor, self.store_deployment, notify=self._notify)
 
     def store_deployment(self, database: Database, deployment: str, advice: Advice) -> None:
         """Store the answer for a deployment's latest facts, in the caller's transaction.
@@ -240,7 +240,7 @@ class Renewal:
 
     def _follow_sources(self, database: Database, agreed: Agreed, *, may_judge: bool) -> None:
         """Update one batch of deployments whose fleet rows have changed, or whose nodes' reports have become overdue."""
-        tasks = following.tasks(database, clock.now(-self._overdue_after))
+        tasks = following.list_tasks(database, clock.now(-self._overdue_after))
         with self._changed:
             self._tasks_left = len(tasks)
             self._changed.notify_all()

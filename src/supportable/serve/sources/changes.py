@@ -1,7 +1,7 @@
 """Describes the differences between two states of a deployment (the facts about one cluster), and undoes a step of its history.
 
 A state is a `StoredEvidence`: the facts, the files they came from, and the fields that somebody marked as unknown. If a step corrects the
-cluster's name from "web" to "shop", `changes_between` gives one `Change` from "web" to "shop".
+cluster's name from "web" to "shop", `changes_between` gives one `FactChange` from "web" to "shop".
 
 `reverted` works like reverting a commit: values that later steps changed again are left alone.
 """
@@ -46,7 +46,7 @@ _SET_ASIDE_WORDS = {
 _MARKED_UNKNOWN = "marked as unknown"
 
 
-class Change(NamedTuple):
+class FactChange(NamedTuple):
     """One difference. `field` is empty unless it is a fact; `items` are the affected nodes or other items, empty for all."""
 
     what: str
@@ -61,13 +61,13 @@ class Change(NamedTuple):
         return self.after == _MARKED_UNKNOWN
 
 
-def changes_between(old: StoredEvidence, new: StoredEvidence) -> list[Change]:
+def changes_between(old: StoredEvidence, new: StoredEvidence) -> list[FactChange]:
     """Return the changes that matter to a user, ignoring sources and inferred facts."""
     before, after = old.reading.deployment, new.reading.deployment
-    changes = [Change("name", before.name, after.name)] if before.name != after.name else []
+    changes = [FactChange("name", before.name, after.name)] if before.name != after.name else []
     changes += _list_newly_set_aside(before, after)
     per_node = [field for field in NODE_FIELD_OF if _is_only_on_nodes(field, before) or _is_only_on_nodes(field, after)]
-    before, after = _show_on_nodes(per_node, before), _show_on_nodes(per_node, after)
+    before, after = _move_to_nodes(per_node, before), _move_to_nodes(per_node, after)
     changes += _compare_facts(before.facts, after.facts)
     for name in {**before.listings, **after.listings}:
         changes += _compare_listing(name, before.listing(name), after.listing(name))
@@ -75,48 +75,48 @@ def changes_between(old: StoredEvidence, new: StoredEvidence) -> list[Change]:
     changes += [change for change in _compare_doubts(before, after) if change.field not in changed_fields]
     changes += [change for change in _compare_unknown_marks(old, new) if change.field not in changed_fields]
     for old_program, new_program in compare_programs(before.programs, after.programs):
-        changes.append(Change("program", _describe_program(old_program) or NOT_KNOWN, _describe_program(new_program) or "removed"))
+        changes.append(FactChange("program", _describe_program(old_program) or NOT_KNOWN, _describe_program(new_program) or "removed"))
     changes += _compare_waivers(old, new)
     changes += _compare_typed_words(before, after)
     return changes
 
 
-def _compare_unknown_marks(old: StoredEvidence, new: StoredEvidence) -> Iterator[Change]:
+def _compare_unknown_marks(old: StoredEvidence, new: StoredEvidence) -> Iterator[FactChange]:
     for field in new.marked_unknown:
         if field not in old.marked_unknown:
-            yield Change(fact_label(field), "unanswered", _MARKED_UNKNOWN, field)
+            yield FactChange(fact_label(field), "unanswered", _MARKED_UNKNOWN, field)
     for field in old.marked_unknown:
         if field not in new.marked_unknown:
-            yield Change(fact_label(field), _MARKED_UNKNOWN, "unanswered", field)
+            yield FactChange(fact_label(field), _MARKED_UNKNOWN, "unanswered", field)
 
 
-def _compare_waivers(old: StoredEvidence, new: StoredEvidence) -> Iterator[Change]:
+def _compare_waivers(old: StoredEvidence, new: StoredEvidence) -> Iterator[FactChange]:
     """Compare the waivers, which are a vendor's written exceptions to a rule (`clause`). Another source alone is no change."""
     before = {waiver.clause: waiver for waiver in old.reading.waivers}
     after = {waiver.clause: waiver for waiver in new.reading.waivers}
     for clause, waiver in (before | after).items():
         old_waiver, new_waiver = (side[clause]._replace(source=waiver.source) if clause in side else None for side in (before, after))
         if old_waiver != new_waiver:
-            yield Change(f"waiver by {issuer_name(waiver.issuer)}", _describe_waiver(old_waiver), _describe_waiver(new_waiver))
+            yield FactChange(f"waiver by {issuer_name(waiver.issuer)}", _describe_waiver(old_waiver), _describe_waiver(new_waiver))
 
 
 def _describe_waiver(waiver: Waiver | None) -> str:
     return f"{waiver.reference}, until {waiver.ending.last_day}" if waiver else "none"
 
 
-def _compare_typed_words(old: Deployment, new: Deployment) -> Iterator[Change]:
+def _compare_typed_words(old: Deployment, new: Deployment) -> Iterator[FactChange]:
     """Compare the words that a user typed and that gave no fact."""
     if old.accepted != new.accepted:
-        yield Change("accepted unchecked", ", ".join(old.accepted) or "none", ", ".join(new.accepted) or "none")
+        yield FactChange("accepted unchecked", ", ".join(old.accepted) or "none", ", ".join(new.accepted) or "none")
     for remark in old.list_remarks():
         if remark not in new.unread_clauses:
-            yield Change(f"“{remark}”", "not checked", "removed")
+            yield FactChange(f"“{remark}”", "not checked", "removed")
 
     # This is searched as text, because a saved file has the whole part of the sentence around an unrecognised word.
     still_unrecognised = "\n".join(phrase.typed for phrase in new.parsed_phrases if not phrase.values)
     for phrase in old.parsed_phrases:
         if phrase.is_unread and phrase.typed not in still_unrecognised:
-            yield Change(f"“{phrase.typed}”", "not recognised", "removed")
+            yield FactChange(f"“{phrase.typed}”", "not recognised", "removed")
 
 
 def _describe_program(program: Program | None) -> str:
@@ -131,7 +131,7 @@ def _is_only_on_nodes(field: str, deployment: Deployment) -> bool:
     return field not in deployment.facts and nodes_differ_in(deployment, NODE_FIELD_OF[field])
 
 
-def _show_on_nodes(fields: list[str], deployment: Deployment) -> Deployment:
+def _move_to_nodes(fields: list[str], deployment: Deployment) -> Deployment:
     """Give the cluster's version to its nodes, so that the upgrade of one node is one change."""
     shared = {NODE_FIELD_OF[field]: deployment.facts[field] for field in fields if field in deployment.facts}
     if not shared:
@@ -140,25 +140,25 @@ def _show_on_nodes(fields: list[str], deployment: Deployment) -> Deployment:
     return on_nodes.with_own_facts({field: fact for field, fact in deployment.facts.items() if field not in fields})
 
 
-def _compare_doubts(old: Deployment, new: Deployment) -> Iterator[Change]:
+def _compare_doubts(old: Deployment, new: Deployment) -> Iterator[FactChange]:
     before, after = find_doubted(old), find_doubted(new)
     for field in sort_field_names(before.keys() ^ after.keys()):
         facts = {**new.facts, **(new.nodes[0].facts if new.nodes else {})}
         value = value_in_words(field, facts.get(field))
         sides = ("in doubt", value) if field in before else (value, "in doubt")
-        yield Change(fact_label(field), *sides, field)
+        yield FactChange(fact_label(field), *sides, field)
 
 
-def _list_newly_set_aside(old: Deployment, new: Deployment) -> Iterator[Change]:
+def _list_newly_set_aside(old: Deployment, new: Deployment) -> Iterator[FactChange]:
     """Yield a change for each report (one machine's evidence) that newer evidence has just replaced, in whole or in part."""
     old_records = {(record.source.file, record.date, record.use) for record in old.collected}
     for record in new.collected:
         is_new = (record.source.file, record.date, record.use) not in old_records
         if is_new and record.date and record.use in _SET_ASIDE_WORDS:
-            yield Change(f"report of {record.machine} from {day_in_words(record.date)}", NOT_KNOWN, _SET_ASIDE_WORDS[record.use])
+            yield FactChange(f"report of {record.machine} from {day_in_words(record.date)}", NOT_KNOWN, _SET_ASIDE_WORDS[record.use])
 
 
-def _compare_facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> Iterator[Change]:
+def _compare_facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> Iterator[FactChange]:
     for field in sort_field_names({*old, *new}):
         facts = old.get(field), new.get(field)
         before, after = (value_in_words(field, fact) for fact in facts)
@@ -166,15 +166,15 @@ def _compare_facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> Iterator
             continue
         is_only_inferred = all(fact is None or is_derived(fact) for fact in facts)
         if not is_only_inferred:
-            yield Change(fact_label(CLUSTER_FIELD_OF.get(field, field)), before, after, field)
+            yield FactChange(fact_label(CLUSTER_FIELD_OF.get(field, field)), before, after, field)
 
 
-def _compare_listing(name: str, old: Listing, new: Listing) -> Iterator[Change]:
+def _compare_listing(name: str, old: Listing, new: Listing) -> Iterator[FactChange]:
     before, after = listing_in_words(old), listing_in_words(new)
     if before != after:
-        yield Change(label(name), before, after, name)
+        yield FactChange(label(name), before, after, name)
     old_facts_by_item = {item.name: item.facts for item in old.items}
-    items_by_change: dict[Change, list[str]] = {}
+    items_by_change: dict[FactChange, list[str]] = {}
     for item in new.items:
         for change in _compare_facts(old_facts_by_item.get(item.name, {}), item.facts):
             items_by_change.setdefault(change, []).append(item.name)
@@ -191,14 +191,14 @@ def listing_in_words(listing: Listing) -> str:
     return f"{names}, possibly more" if names else NOT_KNOWN
 
 
-def is_same(old: StoredEvidence, new: StoredEvidence) -> bool:
+def is_same_state(old: StoredEvidence, new: StoredEvidence) -> bool:
     """Whether two states are identical, including their sources."""
     return _split_into_parts(old) == _split_into_parts(new) and not any(
         _list_newly_set_aside(old.reading.deployment, new.reading.deployment)
     )
 
 
-def reverted(now: StoredEvidence, *, before: StoredEvidence, after: StoredEvidence) -> StoredEvidence:
+def revert_step(now: StoredEvidence, *, before: StoredEvidence, after: StoredEvidence) -> StoredEvidence:
     """Return the current state without the step that led from `before` to `after`."""
     current, old, new = _split_into_parts(now), _split_into_parts(before), _split_into_parts(after)
     # No later step has changed anything.
@@ -264,7 +264,7 @@ def _join_parts(state: _StateParts, template: StoredEvidence) -> StoredEvidence:
     }
     rebuilt = deployment_of(state["name",], {field: state["fact", field] for field in members("fact")}, listings, members("unattributed"))
     reading = template.reading._replace(
-        deployment=derived_again(rebuilt)
+        deployment=derive_again(rebuilt)
         .with_programs(members("programs"))
         ._replace(
             parsed_phrases=members("words"),
@@ -283,6 +283,6 @@ def _join_parts(state: _StateParts, template: StoredEvidence) -> StoredEvidence:
     )
 
 
-def derived_again(deployment: Deployment) -> Deployment:
+def derive_again(deployment: Deployment) -> Deployment:
     """Return the deployment with its inferred facts recomputed."""
     return update_deployment(deployment, deployment_of(deployment.name, {}))

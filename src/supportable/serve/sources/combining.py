@@ -4,7 +4,7 @@ Two kinds of source are *live*: a row of an inventory export, and the report tha
 arrived, and `combined` starts anew whenever one changes. So a fact that a source no longer has goes away. The sources rank as
 follows:
 
-1. What people uploaded or stated wins. These are the stored facts that cite no live source (`own_part`).
+1. What people uploaded or stated wins. These are the stored facts that cite no live source (`without_live_facts`).
 2. A report wins over a row: if the export says RHEL 8 and the node reports RHEL 9, it is RHEL 9.
 3. A report that is overdue (its node has gone silent) no longer wins. It is merged with the rows as `check` merges files, so
    different values give "sources disagree".
@@ -32,7 +32,7 @@ from supportable.facts.restating import drop_outdated_details
 from supportable.facts.updating import outdated_by, remaining_phrases, stated_facts, stated_fields, update_deployment
 from supportable.serve.identifying.citations import is_live
 from supportable.serve.identifying.nodes import align_node_names, is_host_name
-from supportable.serve.sources.changes import derived_again
+from supportable.serve.sources.changes import derive_again
 from supportable.serve.sources.program_changes import identify_program
 from supportable.serve.sources.program_edits import with_chosen_main
 from supportable.serve.storage.knowledge import StoredEvidence, has_deployment_file, without_assumed
@@ -42,7 +42,7 @@ _FactFilter = Callable[[_Facts, str, str], _Facts]
 """Returns the facts to keep, given those of an item with its listing and key; both are empty for the deployment's own."""
 
 
-class Live(NamedTuple):
+class LiveSources(NamedTuple):
     """The live sources of a system."""
 
     rows: Sequence[StoredEvidence] = ()
@@ -50,29 +50,29 @@ class Live(NamedTuple):
     overdue_reports: Sequence[StoredEvidence] = ()
 
 
-def own_part(evidence: StoredEvidence) -> StoredEvidence:
+def without_live_facts(evidence: StoredEvidence) -> StoredEvidence:
     """Return only what people uploaded or stated, without the facts of live sources."""
     return without_sources(evidence, is_live)
 
 
-def combined(evidence: StoredEvidence, live: Live) -> StoredEvidence:
+def combine_sources(evidence: StoredEvidence, live: LiveSources) -> StoredEvidence:
     """Return what people added to `evidence`, on top of the live sources."""
-    by_people = own_part(evidence)
+    by_people = without_live_facts(evidence)
     if not any(live):
         own_facts = by_people.reading.deployment
         return with_deployment(
-            by_people, derived_again(own_facts)._replace(parsed_phrases=own_facts.parsed_phrases, collected=own_facts.collected)
+            by_people, derive_again(own_facts)._replace(parsed_phrases=own_facts.parsed_phrases, collected=own_facts.collected)
         )
-    live_facts = _without_cleared(with_edits(_merge_live_sources(live), evidence), evidence)
+    live_facts = _without_marked_unknown(with_program_edits(_merge_live_sources(live), evidence), evidence)
     if live_facts.reading.deployment.facts or len(live_facts.reading.deployment.nodes) > 1:
         # The live sources show more than one machine's own facts, so "no cluster" is assumed no longer.
         by_people = with_deployment(by_people, without_assumed(by_people.reading.deployment))
     # A node that people only counted takes the name that a source gives it.
     by_people = with_deployment(by_people, align_node_names(by_people.reading.deployment, live_facts.reading.deployment, fewer=True))
-    return on_top(by_people, live_facts)
+    return overlay_evidence(by_people, live_facts)
 
 
-def with_edits(live_facts: StoredEvidence, evidence: StoredEvidence) -> StoredEvidence:
+def with_program_edits(live_facts: StoredEvidence, evidence: StoredEvidence) -> StoredEvidence:
     """Return the facts of live sources with the main application that people chose, and without the programs that they overruled."""
     deployment = with_chosen_main(live_facts.reading.deployment, evidence)
     hidden = {identify_program(entry.program) for entry in evidence.overruled}
@@ -80,7 +80,7 @@ def with_edits(live_facts: StoredEvidence, evidence: StoredEvidence) -> StoredEv
     return with_deployment(live_facts, deployment.with_programs(remaining))
 
 
-def on_top(upper: StoredEvidence, lower: StoredEvidence) -> StoredEvidence:
+def overlay_evidence(upper: StoredEvidence, lower: StoredEvidence) -> StoredEvidence:
     """Return the facts of both, and those of `upper` where they differ."""
     top = upper.reading.deployment
     bottom = without_superseded_facts(lower, top).reading.deployment
@@ -104,7 +104,7 @@ def without_superseded_facts(evidence: StoredEvidence, newer: Deployment) -> Sto
         return {field: fact for field, fact in facts.items() if field not in outdated}
 
     restated_fields = stated_fields(newer)
-    remaining = with_chosen_facts(drop_outdated_details(old, newer), without_outdated)
+    remaining = filter_facts(drop_outdated_details(old, newer), without_outdated)
     listings = {name: Listing(listing.items) if newer.listing(name).sources else listing for name, listing in remaining.listings.items()}
     phrases = tuple(phrase for phrase in remaining_phrases(old, restated_fields) if restated_fields.isdisjoint(dict(phrase.values)))
     unattributed = tuple(observation for observation in old.unattributed if observation.field not in restated_fields)
@@ -113,7 +113,7 @@ def without_superseded_facts(evidence: StoredEvidence, newer: Deployment) -> Sto
     return with_deployment(evidence, remaining)._replace(marked_unknown=still_marked_unknown)
 
 
-def changed_part(old: Deployment, new: Deployment) -> Deployment:
+def keep_changed_facts(old: Deployment, new: Deployment) -> Deployment:
     """Return the facts of `new` whose values differ from `old`. A list stays complete only if its items have changed."""
     old_facts = _facts_by_item(old)
 
@@ -121,7 +121,7 @@ def changed_part(old: Deployment, new: Deployment) -> Deployment:
         before, now = (item_of("", side).values for side in (old_facts.get((listing, item), {}), facts))
         return {field: fact for field, fact in facts.items() if before.get(field) != now.get(field)}
 
-    part = with_chosen_facts(new, keep_changed)
+    part = filter_facts(new, keep_changed)
     listings = {
         name: Listing(listing.items) if _item_keys(name, listing) == _item_keys(name, old.listing(name)) else listing
         for name, listing in part.listings.items()
@@ -129,7 +129,7 @@ def changed_part(old: Deployment, new: Deployment) -> Deployment:
     return part._replace(listings=listings)
 
 
-def making_room(evidence: StoredEvidence, other: Deployment) -> StoredEvidence:
+def make_room_for_source(evidence: StoredEvidence, other: Deployment) -> StoredEvidence:
     """Prepare `evidence` to lie on top of a new source `other`, so that it hides a fact of that source only by having another value.
 
     A list that lacks an item of `other` is no longer complete, and a field that `other` states is no longer marked as unknown.
@@ -143,11 +143,11 @@ def making_room(evidence: StoredEvidence, other: Deployment) -> StoredEvidence:
     return with_deployment(evidence, deployment._replace(listings=listings))._replace(marked_unknown=unknown)
 
 
-def with_deleted_cleared(old: StoredEvidence, edited: StoredEvidence) -> StoredEvidence:
+def mark_deleted_as_unknown(old: StoredEvidence, edited: StoredEvidence) -> StoredEvidence:
     """Mark the live facts that an edit deleted as "not known", so that they stay away until their source gives them anew."""
     remaining = _facts_by_item(edited.reading.deployment)
     deleted_fields = []
-    for (listing, item, field), fact in every_fact(old.reading.deployment):
+    for (listing, item, field), fact in list_stated_facts(old.reading.deployment):
         was_deleted = (listing, item) in remaining and field not in remaining[listing, item]
         if was_deleted and any(map(is_live, fact.sources)):
             deleted_fields.append(field)
@@ -184,7 +184,7 @@ def _drop_facts(old: Deployment, is_gone: Callable[[Source], bool]) -> Deploymen
     def with_a_source_left(facts: _Facts, *_: str) -> _Facts:
         return {field: fact for field, fact in facts.items() if not are_gone(fact.sources)}
 
-    remaining = with_chosen_facts(old, with_a_source_left)
+    remaining = filter_facts(old, with_a_source_left)
     listings = {}
     for name, listing in remaining.listings.items():
         if listing.sources and not are_gone(listing.sources):
@@ -224,13 +224,13 @@ def _drop_files(reading: Reading, is_gone: Callable[[Source], bool]) -> Reading:
     return reading._replace(read=read, unread=unread, silent=silent, unrecognised=unrecognised, asides=asides)
 
 
-def every_fact(deployment: Deployment) -> Iterator[tuple[tuple[str, str, str], Fact]]:
+def list_stated_facts(deployment: Deployment) -> Iterator[tuple[tuple[str, str, str], Fact]]:
     """Yield each fact that a source gave, under (listing, key of the item, field). The first two are empty for the cluster's own facts."""
     for (listing, item), facts in _facts_by_item(deployment).items():
         yield from (((listing, item, field), fact) for field, fact in facts.items())
 
 
-def _merge_live_sources(live: Live) -> StoredEvidence:
+def _merge_live_sources(live: LiveSources) -> StoredEvidence:
     """Return the facts of all rows and reports as one source. Rows give way to current reports, but not to overdue ones."""
     reports = [*live.reports, *live.overdue_reports]
     nodes = {}
@@ -258,7 +258,7 @@ def _align_row_nodes(row: StoredEvidence, nodes: tuple[Item, ...]) -> StoredEvid
     return with_deployment(row, deployment)
 
 
-def _without_cleared(live_facts: StoredEvidence, evidence: StoredEvidence) -> StoredEvidence:
+def _without_marked_unknown(live_facts: StoredEvidence, evidence: StoredEvidence) -> StoredEvidence:
     """Return live facts without those that somebody has set to "not known"."""
     present = _facts_by_item(evidence.reading.deployment)
 
@@ -267,7 +267,7 @@ def _without_cleared(live_facts: StoredEvidence, evidence: StoredEvidence) -> St
         cleared = set(evidence.marked_unknown).difference(present.get((listing, item), {}))
         return {field: fact for field, fact in facts.items() if field not in cleared}
 
-    return with_deployment(live_facts, with_chosen_facts(live_facts.reading.deployment, without_marked_unknown))
+    return with_deployment(live_facts, filter_facts(live_facts.reading.deployment, without_marked_unknown))
 
 
 def _with_files_of(evidence: StoredEvidence, other: StoredEvidence) -> StoredEvidence:
@@ -311,7 +311,7 @@ def _facts_by_item(deployment: Deployment) -> dict[tuple[str, str], _Facts]:
     return by_item
 
 
-def with_chosen_facts(deployment: Deployment, choose: _FactFilter) -> Deployment:
+def filter_facts(deployment: Deployment, choose: _FactFilter) -> Deployment:
     """Return a deployment with some of the facts that sources gave, and without the derived ones."""
 
     def filter_item(listing: str, item: Item) -> Item:

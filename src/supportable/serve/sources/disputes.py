@@ -12,12 +12,12 @@ from typing import NamedTuple
 
 from supportable.facts.fact import USER_INPUT, Fact, Observation, Source, fact_for
 from supportable.report.fact_words import fact_label, value_in_words
-from supportable.serve.sources.changes import derived_again
-from supportable.serve.sources.combining import every_fact, with_chosen_facts, with_deployment
+from supportable.serve.sources.changes import derive_again
+from supportable.serve.sources.combining import filter_facts, list_stated_facts, with_deployment
 from supportable.serve.storage.knowledge import Dispute, StoredEvidence
 
 
-class Side(StrEnum):
+class DisputeSide(StrEnum):
     """The source whose value a user has chosen."""
 
     ENTERED = "entered"
@@ -43,7 +43,7 @@ def list_disputes(evidence: StoredEvidence) -> list[DisputeRow]:
     deployment = evidence.reading.deployment
     files = {file for file, _ in (*evidence.reading.read, *evidence.reading.unread)}
     rows = []
-    for (_, item, field), fact in every_fact(deployment):
+    for (_, item, field), fact in list_stated_facts(deployment):
         if dispute := _find_dispute(evidence, field, fact):
             entered, reported = dispute
             dates = [record.date for record in deployment.collected if record.holds(reported.source.file)]
@@ -53,19 +53,19 @@ def list_disputes(evidence: StoredEvidence) -> list[DisputeRow]:
     return rows
 
 
-def settle_disputes(evidence: StoredEvidence, side: Side) -> StoredEvidence:
+def settle_disputes(evidence: StoredEvidence, side: DisputeSide) -> StoredEvidence:
     """Return the facts with the values of one side, as the user's own statements."""
 
     def choose(facts: Mapping[str, Fact], *_: str) -> Mapping[str, Fact]:
         settled_facts = dict(facts)
         for field, fact in facts.items():
             if dispute := _find_dispute(evidence, field, fact):
-                claim = dispute.entered if side is Side.ENTERED else dispute.reported
+                claim = dispute.entered if side is DisputeSide.ENTERED else dispute.reported
                 settled_facts[field] = fact_for(claim.value, Source(USER_INPUT))
         return settled_facts
 
     before = evidence.reading.deployment
-    settled = derived_again(with_chosen_facts(before, choose))
+    settled = derive_again(filter_facts(before, choose))
     return with_deployment(evidence, settled._replace(parsed_phrases=before.parsed_phrases))
 
 

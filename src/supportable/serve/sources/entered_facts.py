@@ -18,8 +18,8 @@ from supportable.facts.updating import outdated_by
 from supportable.serve import clock
 from supportable.serve.identifying.citations import is_live
 from supportable.serve.identifying.nodes import align_node_names
-from supportable.serve.sources.combining import every_fact, with_chosen_facts, with_deployment, without_superseded_facts
-from supportable.serve.sources.program_edits import end_edits, with_chosen_main
+from supportable.serve.sources.combining import filter_facts, list_stated_facts, with_deployment, without_superseded_facts
+from supportable.serve.sources.program_edits import drop_outdated_edits, with_chosen_main
 from supportable.serve.storage.knowledge import Dispute, StoredEvidence, without_assumed
 
 _FactKey = tuple[str, str, str]
@@ -28,7 +28,7 @@ EntryTimes = Mapping[tuple[str, Fact], EntryTime]
 """When each fact was entered, by field and fact, because nodes can be renamed."""
 
 
-class Weighed(NamedTuple):
+class WeighedFacts(NamedTuple):
     """The new (`sent`) and the `stored` facts. Where a report met an entered fact, both have the fact that counts."""
 
     sent: Deployment
@@ -36,16 +36,16 @@ class Weighed(NamedTuple):
     disputes: tuple[Dispute, ...] = ()
 
 
-def enter_at(moment: str, *, is_dated: bool) -> EntryTime:
+def make_entry_time(moment: str, *, is_dated: bool) -> EntryTime:
     """Return when something was entered. `is_dated` says that it was true at that moment, as an answer is, but a file need not be."""
     return EntryTime(clock.day_of(moment), moment.removesuffix("Z"), is_dated)
 
 
-def list_entered(deployment: Deployment) -> set[tuple[str, Fact]]:
+def list_entered_facts(deployment: Deployment) -> set[tuple[str, Fact]]:
     """Return the fields and facts that people entered. Inferred facts and remarks are left out, because any evidence replaces them."""
     implied_sources = {words.source for words in deployment.parsed_phrases if words.implied}
     entered = set()
-    for (_, _, field), fact in every_fact(without_assumed(deployment)):
+    for (_, _, field), fact in list_stated_facts(without_assumed(deployment)):
         for source in fact.sources:
             is_inferred_or_remark = source in implied_sources or source.kind in (SourceKind.LABELLED_LINE, SourceKind.REMARK)
             if not (is_inferred_or_remark or is_live(source) or _find_reports(source, deployment)):
@@ -61,14 +61,14 @@ def _find_reports(source: Source, deployment: Deployment) -> list[NodeReport]:
     return records[-1:]  # The last upload of one name counts.
 
 
-def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
+def weigh_by_date(sent: Deployment, stored: Deployment, times: EntryTimes) -> WeighedFacts:
     """Give both sides the fact that counts, wherever one has it from a report and the other from a person."""
-    just_now = enter_at(clock.now(), is_dated=False)
-    entered_in_sent, entered_in_stored = list_entered(sent), list_entered(stored)
-    stored_facts = dict(every_fact(stored))
+    just_now = make_entry_time(clock.now(), is_dated=False)
+    entered_in_sent, entered_in_stored = list_entered_facts(sent), list_entered_facts(stored)
+    stored_facts = dict(list_stated_facts(stored))
     winners: dict[_FactKey, Fact] = {}
     disputes = []
-    for fact_key, sent_fact in every_fact(sent):
+    for fact_key, sent_fact in list_stated_facts(sent):
         _, _, field = fact_key
         stored_fact = stored_facts.get(fact_key)
         if stored_fact is None:
@@ -88,23 +88,23 @@ def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
         elif result is not None and result != sent_fact:
             winners[fact_key] = result
     if not winners:
-        return Weighed(sent, stored)
-    return Weighed(_apply_winners(winners, sent), _apply_winners(winners, stored), tuple(disputes))
+        return WeighedFacts(sent, stored)
+    return WeighedFacts(_apply_winners(winners, sent), _apply_winners(winners, stored), tuple(disputes))
 
 
 def give_way_to_report(evidence: StoredEvidence, reported: Deployment, times: EntryTimes) -> StoredEvidence:
     """Return what people added, without what a node's report replaces."""
     reported = with_chosen_main(reported, evidence)
-    evidence = end_edits(evidence, reported.programs)
-    weighed = weigh(reported, align_node_names(evidence.reading.deployment, reported, fewer=True), times)
-    # Where an entered fact won, `weigh` has copied it to the report's side. It must not replace itself.
-    entered_winners = list_entered(weighed.sent) - list_entered(reported)
+    evidence = drop_outdated_edits(evidence, reported.programs)
+    weighed = weigh_by_date(reported, align_node_names(evidence.reading.deployment, reported, fewer=True), times)
+    # Where an entered fact won, `weigh_by_date` has copied it to the report's side. It must not replace itself.
+    entered_winners = list_entered_facts(weighed.sent) - list_entered_facts(reported)
 
     def without_entered_winners(facts: Mapping[str, Fact], *_: str) -> Mapping[str, Fact]:
         return {field: fact for field, fact in facts.items() if (field, fact) not in entered_winners}
 
     evidence = evidence._replace(disputes=evidence.disputes + weighed.disputes)
-    return without_superseded_facts(with_deployment(evidence, weighed.stored), with_chosen_facts(weighed.sent, without_entered_winners))
+    return without_superseded_facts(with_deployment(evidence, weighed.stored), filter_facts(weighed.sent, without_entered_winners))
 
 
 def _choose_winner(field: str, entered: Fact, time: EntryTime, *, reported: Fact, within: Deployment) -> Fact | Dispute | None:
@@ -150,4 +150,4 @@ def _apply_winners(winners: Mapping[_FactKey, Fact], deployment: Deployment) -> 
         outdated = outdated_by(facts, chosen)
         return {field: fact for field, fact in facts.items() if field not in outdated} | chosen
 
-    return with_chosen_facts(deployment, choose)
+    return filter_facts(deployment, choose)

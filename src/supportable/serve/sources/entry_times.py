@@ -6,16 +6,16 @@ A fact that was entered in step 2, and is the same in every step since, has the 
 from __future__ import annotations
 
 from supportable.facts.fact import Fact
-from supportable.serve.sources.entered_facts import EntryTimes, enter_at, list_entered
-from supportable.serve.sources.readings import How, Readings
+from supportable.serve.sources.entered_facts import EntryTimes, list_entered_facts, make_entry_time
+from supportable.serve.sources.readings import DeploymentStore, SourceStep
 
 _DATED_STEPS = ("answered", "corrected", "edited")
 """In these steps, a person says what is true at that moment. An uploaded file may be much older."""
-_AUTOMATIC_STEPS = (How.REPORTED, How.IMPORTED, How.OVERDUE)
+_AUTOMATIC_STEPS = (SourceStep.REPORTED, SourceStep.IMPORTED, SourceStep.OVERDUE)
 _NEWEST_STEPS_FIRST = "SELECT number, at, how FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC"
 
 
-def date_entries(readings: Readings, *deployments: str) -> EntryTimes:
+def find_entry_times(readings: DeploymentStore, *deployments: str) -> EntryTimes:
     """Return when the present facts of some deployments were entered."""
     times = {}
     for deployment in deployments:
@@ -24,9 +24,9 @@ def date_entries(readings: Readings, *deployments: str) -> EntryTimes:
         for number, at, how in readings.database.rows(_NEWEST_STEPS_FIRST, deployment):
             if unchanged_since is not None and how in _AUTOMATIC_STEPS:
                 continue
-            facts = list_entered(readings.load(deployment, number).known.reading.deployment)
+            facts = list_entered_facts(readings.load(deployment, number).known.reading.deployment)
             unchanged_since = facts if unchanged_since is None else unchanged_since & facts
             if not unchanged_since:
                 break
-            times.update(dict.fromkeys(unchanged_since, enter_at(at, is_dated=how in _DATED_STEPS)))
+            times.update(dict.fromkeys(unchanged_since, make_entry_time(at, is_dated=how in _DATED_STEPS)))
     return times

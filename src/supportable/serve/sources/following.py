@@ -13,35 +13,35 @@ from typing import NamedTuple
 
 from supportable.errors import StoreError, SupportableError
 from supportable.serve.sources import joining, live_sources
-from supportable.serve.sources.readings import Readings
+from supportable.serve.sources.readings import DeploymentStore
 from supportable.serve.storage import joined, reports
 from supportable.serve.storage.database import Database
 
 _log = logging.getLogger("supportable.serve")
 
 
-class Task(NamedTuple):
+class FollowTask(NamedTuple):
     """`run` is one transaction. If it fails, `give_up` removes the reason for the task, so that it is not found again and again."""
 
-    run: Callable[[Readings], None]
+    run: Callable[[DeploymentStore], None]
     give_up: Callable[[], object]
 
 
-def tasks(database: Database, heard_before: str) -> list[Task]:
+def list_tasks(database: Database, heard_before: str) -> list[FollowTask]:
     """Return what is to do. Reports that arrived before `heard_before` are overdue."""
     due_tasks = []
     for deployment in joined.behind_their_rows(database):
         follow = partial(live_sources.follow_rows, deployment=deployment)
-        due_tasks.append(Task(follow, partial(_release_rows, database, deployment)))
+        due_tasks.append(FollowTask(follow, partial(_release_rows, database, deployment)))
     for row in joined.waiting(database):
-        due_tasks.append(Task(partial(joining.join_waiting, system=row), partial(joined.stop_waiting, database, row)))
+        due_tasks.append(FollowTask(partial(joining.join_waiting, system=row), partial(joined.stop_waiting, database, row)))
     for deployment in reports.wrongly_marked(database, heard_before):
         mark = partial(live_sources.mark_overdue, deployment=deployment, heard_before=heard_before)
-        due_tasks.append(Task(mark, partial(reports.mark_overdue, database, deployment, heard_before)))
+        due_tasks.append(FollowTask(mark, partial(reports.mark_overdue, database, deployment, heard_before)))
     return due_tasks
 
 
-def perform(task: Task, readings: Readings) -> None:
+def perform(task: FollowTask, readings: DeploymentStore) -> None:
     """Do a task and commit. Another server may have done it meanwhile, and then it changes nothing."""
     database = readings.database
     database.begin()

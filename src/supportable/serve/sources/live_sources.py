@@ -21,10 +21,10 @@ from supportable.serve.identifying.citations import Origin, is_live, origin_of, 
 from supportable.serve.identifying.identity import identity_of_row, node_names
 from supportable.serve.sources import combining
 from supportable.serve.sources.changes import changes_between
-from supportable.serve.sources.combining import Live
+from supportable.serve.sources.combining import LiveSources
 from supportable.serve.sources.program_changes import list_missing
-from supportable.serve.sources.program_edits import end_edits, with_chosen_main
-from supportable.serve.sources.readings import How, Readings, SavedDeployment
+from supportable.serve.sources.program_edits import drop_outdated_edits, with_chosen_main
+from supportable.serve.sources.readings import DeploymentStore, SavedDeployment, SourceStep
 from supportable.serve.storage import joined, names, reports, sources
 from supportable.serve.storage.answers import NO_OWNER, listed_owner
 from supportable.serve.storage.collection_dates import incomplete_reports, losses_to_store
@@ -44,35 +44,37 @@ def evidence_of_part(row: Joined) -> StoredEvidence:
     return evidence_of_row(row.facts, row_source(row.export, row.name, fleet=row.fleet))
 
 
-def has_row(part: Joined) -> bool:
+def is_row_in_use(part: Joined) -> bool:
     """Whether a joined system is a row whose facts are in use."""
     return bool(part.fleet) and not part.missing and part.facts != NOT_TAKEN_OVER
 
 
-def has_live(readings: Readings, deployment: str) -> bool:
+def has_live_sources(readings: DeploymentStore, deployment: str) -> bool:
     """Whether a deployment has a row or a node that reports."""
     key = (readings.database, deployment)
     return any(part.fleet for part in joined.parts_of(*key)) or bool(reports.of_deployment(*key))
 
 
-def live_of(readings: Readings, deployment: str) -> Live:
+def load_live_sources(readings: DeploymentStore, deployment: str) -> LiveSources:
     """Return the live sources of a deployment."""
-    rows = filter(has_row, joined.parts_of(readings.database, deployment))
+    rows = filter(is_row_in_use, joined.parts_of(readings.database, deployment))
     reported = [report for report in reports.of_deployment(readings.database, deployment).values() if report.known]
     row_facts = [evidence_of_part(row) for row in rows]
     current = [evidence_from_json(report.known) for report in reported if not report.overdue]
     overdue = [evidence_from_json(report.known) for report in reported if report.overdue]
-    return Live(rows=row_facts, reports=current, overdue_reports=overdue)
+    return LiveSources(rows=row_facts, reports=current, overdue_reports=overdue)
 
 
-def with_live(readings: Readings, stored: SavedDeployment, evidence: StoredEvidence) -> SavedDeployment:
+def with_live_sources(readings: DeploymentStore, stored: SavedDeployment, evidence: StoredEvidence) -> SavedDeployment:
     """Return a deployment with what people added to `evidence`, on top of its live sources as they are now."""
-    return stored._replace(known=combining.combined(evidence, live_of(readings, stored.id)))
+    return stored._replace(known=combining.combine_sources(evidence, load_live_sources(readings, stored.id)))
 
 
-def refresh(readings: Readings, stored: SavedDeployment, evidence: StoredEvidence, *, how: How, by: str = "") -> SavedDeployment:
+def refresh(
+    readings: DeploymentStore, stored: SavedDeployment, evidence: StoredEvidence, *, how: SourceStep, by: str = ""
+) -> SavedDeployment:
     """Write a reading after a live source has changed, unless every fact still has the same value from the same sources."""
-    new = with_live(readings, stored, evidence)
+    new = with_live_sources(readings, stored, evidence)
     # A deployment counts as lost until a later step follows, so a source that returns is recorded even with the same facts.
     had_lost_its_sources = bool(joined.lost_at(readings.database, stored.id))
     if had_lost_its_sources or _is_worth_a_reading(stored.known, new.known):
@@ -101,12 +103,12 @@ def _list_origins(evidence: StoredEvidence) -> set[tuple[object, Origin]]:
     origins: set[tuple[object, Origin]] = {((words.typed, words.warning), origin_of(words.source)) for words in deployment.parsed_phrases}
     origins |= {((program.full_name, program.presence, program.node), origin_of(program.source)) for program in deployment.programs}
     origins |= {(name, origin_of(source)) for name, listing in deployment.listings.items() for source in listing.sources}
-    for place, fact in combining.every_fact(deployment):
+    for place, fact in combining.list_stated_facts(deployment):
         origins.update((place, origin_of(source)) for source in fact.sources)
     return origins
 
 
-def current_row(readings: Readings, part: Joined) -> Joined | None:
+def load_current_row(readings: DeploymentStore, part: Joined) -> Joined | None:
     """Return a row as the latest export has it, or as missing from it; `None` if its fleet was deleted."""
     query = """
         SELECT u.name AS export, r.seen_at, s.name, s.owner, s.facts FROM fleet_files u
@@ -122,7 +124,7 @@ def current_row(readings: Readings, part: Joined) -> Joined | None:
     )
 
 
-def follow_rows(readings: Readings, deployment: str) -> None:
+def follow_rows(readings: DeploymentStore, deployment: str) -> None:
     """Take over what has changed in the rows of a deployment. A row of another owner, or of a deleted fleet, stops being its source."""
     database = readings.database
     rows = [part for part in joined.parts_of(database, deployment) if part.fleet]
@@ -134,7 +136,7 @@ def follow_rows(readings: Readings, deployment: str) -> None:
     changed, detached = [], []
     reassigned = False
     for part in rows:
-        latest = current_row(readings, part)
+        latest = load_current_row(readings, part)
         if latest is not None and latest.missing:
             renamed = _find_renamed_row(readings, part)
             if renamed:
@@ -152,32 +154,32 @@ def follow_rows(readings: Readings, deployment: str) -> None:
             changed.append(part)
     if not (changed or detached):
         return
-    if any(live_of(readings, deployment)):
+    if any(load_live_sources(readings, deployment)):
         fleets = [fleet_name(readings, part.fleet) for part in changed]
-        refresh(readings, stored, evidence, how=How.IMPORTED if changed else How.SPLIT, by=", ".join(dict.fromkeys(fleets)))
+        refresh(readings, stored, evidence, how=SourceStep.IMPORTED if changed else SourceStep.SPLIT, by=", ".join(dict.fromkeys(fleets)))
     else:
         _keep_or_delete_sourceless(readings, stored._replace(known=evidence), detached, reassigned=reassigned)
 
 
-def _keep_or_delete_sourceless(readings: Readings, stored: SavedDeployment, detached: list[Joined], *, reassigned: bool) -> None:
+def _keep_or_delete_sourceless(readings: DeploymentStore, stored: SavedDeployment, detached: list[Joined], *, reassigned: bool) -> None:
     """Delete a deployment that has lost its last live source if nobody used it. Otherwise keep it, with a copy of its `detached` rows.
 
     If a row was `reassigned` to another owner, only the names of the nodes are copied.
     """
-    evidence = combining.own_part(stored.known)
+    evidence = combining.without_live_facts(stored.known)
     if not (readings.person or _is_used_by_people(readings, stored.id) or has_facts(evidence.reading.deployment)):
         if not reassigned:
             readings.announce_deletion(stored.id, "no fleet has a row for it any more")
         readings.delete(stored.id)
         return
-    for part in filter(has_row, detached):
+    for part in filter(is_row_in_use, detached):
         copy = evidence_of_row(part.facts, row_source(part.export, part.name))
         if reassigned:
             # The row goes on changing elsewhere. Its names stay, so that it is found again when the owners agree.
             nodes = Listing(tuple(item_of(node.name, {}) for node in copy.reading.deployment.nodes))
             copy = StoredEvidence(Reading(deployment_of("", {}, {NODES: nodes}), (), ()))
-        evidence = combining.on_top(evidence, combining.with_edits(copy, evidence))
-    readings.write(with_live(readings, stored, evidence), how=How.LOST)
+        evidence = combining.overlay_evidence(evidence, combining.with_program_edits(copy, evidence))
+    readings.write(with_live_sources(readings, stored, evidence), how=SourceStep.LOST)
 
 
 def without_copied_rows(evidence: StoredEvidence) -> StoredEvidence:
@@ -191,7 +193,7 @@ def _nodes_of(row: Joined) -> set[str]:
     return set(identity_of_row(json.loads(row.facts)).nodes)
 
 
-def _find_renamed_row(readings: Readings, part: Joined) -> Joined | None:
+def _find_renamed_row(readings: DeploymentStore, part: Joined) -> Joined | None:
     """Return the row that a missing one was renamed to: the only one of its fleet that has just the same nodes."""
     database, nodes = readings.database, _nodes_of(part)
     same = [row for row in names.having(database, names.NODE, nodes, owner=part.owner) if row.fleet == part.fleet]
@@ -205,23 +207,23 @@ def _find_renamed_row(readings: Readings, part: Joined) -> Joined | None:
         AND arrival.system = ? AND arrival.kind = 'new'"""
     if joined.of_system(database, same[0].id) or database.row(arrived_as_it_left, part.system, same[0].id) is None:
         return None
-    return current_row(readings, part._replace(system=same[0].id, name=same[0].name))
+    return load_current_row(readings, part._replace(system=same[0].id, name=same[0].name))
 
 
-def _is_another_cluster(readings: Readings, before: Joined, after: Joined) -> bool:
+def _is_another_cluster(readings: DeploymentStore, before: Joined, after: Joined) -> bool:
     """Whether a row's key now stands for other machines, while the earlier ones go on reporting."""
     reporting = reports.of_deployment(readings.database, before.deployment)
     old, new = _nodes_of(before), _nodes_of(after)
     return bool(new) and new.isdisjoint([*old, *reporting]) and not old.isdisjoint(reporting)
 
 
-def remove_report(readings: Readings, stored: SavedDeployment, node: str) -> None:
+def remove_report(readings: DeploymentStore, stored: SavedDeployment, node: str) -> None:
     """Take the report of a node that has moved out of its old deployment."""
     reports.delete(readings.database, stored.id, [node])
-    if any(live_of(readings, stored.id)):
-        refresh(readings, stored, stored.known, how=How.LEFT, by=node)
+    if any(load_live_sources(readings, stored.id)):
+        refresh(readings, stored, stored.known, how=SourceStep.LEFT, by=node)
     else:
-        readings._replace(person="").write(with_live(readings, stored, stored.known), how=How.LOST)
+        readings._replace(person="").write(with_live_sources(readings, stored, stored.known), how=SourceStep.LOST)
 
 
 def _drop_replaced_facts(evidence: StoredEvidence, before: Joined, after: Joined) -> StoredEvidence:
@@ -237,29 +239,29 @@ def _drop_replaced_facts(evidence: StoredEvidence, before: Joined, after: Joined
         read = tuple((file, reader) for file, reader in without_copy.reading.read if reader != "export")
         return without_copy._replace(reading=without_copy.reading._replace(read=read))
     old, new = (with_chosen_main(evidence_of_part(row).reading.deployment, evidence) for row in (before, after))
-    evidence = end_edits(evidence, list_missing(new.programs, among=old.programs))
-    evidence = combining.without_superseded_facts(evidence, combining.changed_part(old, new))
+    evidence = drop_outdated_edits(evidence, list_missing(new.programs, among=old.programs))
+    evidence = combining.without_superseded_facts(evidence, combining.keep_changed_facts(old, new))
     return combining.without_nodes(evidence, set(node_names(old)).difference(node_names(new)))
 
 
-def _is_used_by_people(readings: Readings, deployment: str) -> bool:
+def _is_used_by_people(readings: DeploymentStore, deployment: str) -> bool:
     """Whether a person has written a step of a deployment's history, or a support case or a token refers to it."""
     query = """
         SELECT 1 FROM readings WHERE tenant = 'local' AND deployment = ? AND how != ? AND person != ''
         UNION ALL SELECT 1 FROM case_systems WHERE tenant = 'local' AND deployment = ?
         UNION ALL SELECT 1 FROM keys WHERE tenant = 'local' AND deployment = ?"""
-    return readings.database.row(query, deployment, How.IMPORTED.value, deployment, deployment) is not None
+    return readings.database.row(query, deployment, SourceStep.IMPORTED.value, deployment, deployment) is not None
 
 
-def fleet_name(readings: Readings, fleet: str) -> str:
+def fleet_name(readings: DeploymentStore, fleet: str) -> str:
     """Return the name of a fleet, or its id if it was just deleted."""
     row = readings.database.row("SELECT name FROM fleets WHERE tenant = 'local' AND id = ?", fleet)
     return str(row[0]) if row else fleet
 
 
-def mark_overdue(readings: Readings, deployment: str, heard_before: str) -> None:
+def mark_overdue(readings: DeploymentStore, deployment: str, heard_before: str) -> None:
     """Mark the reports that arrived before a moment. They no longer outrank an export."""
     reports.mark_overdue(readings.database, deployment, heard_before)
-    if any(map(has_row, joined.parts_of(readings.database, deployment))):
+    if any(map(is_row_in_use, joined.parts_of(readings.database, deployment))):
         stored = readings.load(deployment)
-        refresh(readings, stored, stored.known, how=How.OVERDUE)
+        refresh(readings, stored, stored.known, how=SourceStep.OVERDUE)

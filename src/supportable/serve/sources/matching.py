@@ -1,7 +1,7 @@
 """Finds the systems that are the same cluster. A system is a saved deployment, or a row of an inventory export (a *fleet*).
 
 A *certain* match is joined without asking: a row with the node app1, and a deployment with the nodes app1 and app2. A probable match
-is only an `Offer` to the user: both have a node app1, but in different domains. `likeness` tells the two apart. Systems that a user
+is only an `JoinOffer` to the user: both have a node app1, but in different domains. `compare_identities` tells the two apart. Systems that a user
 has split or declined to join are "kept apart", and match no more.
 """
 
@@ -10,27 +10,27 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.serve.identifying.identity import Identity, has_other_domains, likeness
-from supportable.serve.sources.readings import system_of
+from supportable.serve.identifying.identity import ClusterIdentity, compare_identities, has_other_domains
+from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import joined, names, reports
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.names import CLUSTER, NODE, Named
 
 
-class Offer(NamedTuple):
+class JoinOffer(NamedTuple):
     """Another system that is probably the same cluster."""
 
     system: Named
     why: str
 
 
-def listed_as(database: Database, system: Named) -> Named:
+def find_listed_system(database: Database, system: Named) -> Named:
     """Return the system that lists show for one: the deployment that it is joined into, or else itself."""
     part = joined.of_system(database, system.id)
     if part is None:
         return system
-    return names.with_id(database, system_of(part.deployment)) or system
+    return names.with_id(database, system_id_of(part.deployment)) or system
 
 
 def can_be_joined(one: Named, other: Named) -> bool:
@@ -53,7 +53,7 @@ def _list_certain_matches(database: Database, system: Named) -> list[Named]:
     kept_apart_ids = joined.kept_apart_from(database, system.id)
     same_by_id = {}
     for _, other in names.certain_pairs([system], _list_sharing_a_node(database, system)):
-        listed_system = listed_as(database, other)
+        listed_system = find_listed_system(database, other)
         is_ambiguous = bool(listed_system.fleet) and _shares_nodes_in_its_fleet(database, listed_system)
         if listed_system.owner == system.owner and not is_ambiguous and kept_apart_ids.isdisjoint((other.id, listed_system.id)):
             same_by_id[listed_system.id] = listed_system
@@ -76,12 +76,16 @@ def _choose_match(deployments: list[Named], certain_matches: list[Named]) -> Nam
     return next(iter(deployments or certain_matches), None)
 
 
-def system_of_report(database: Database, owner: str, node: str, identity: Identity) -> Named | None:
+def system_of_report(database: Database, owner: str, node: str, identity: ClusterIdentity) -> Named | None:
     """Return the system of an owner that a node's report belongs to: where it reported before, or else the one that it certainly is."""
     reporter = Named("", node, owner, "", "", identity._replace(nodes={node: "", **identity.nodes}))
     reporters_by_system: dict[str, list[str]] = {}
     for system in _list_sharing_a_node(database, reporter):
-        if system.deployment and likeness(reporter.identity, system.identity) and not has_other_domains(reporter.identity, system.identity):
+        if (
+            system.deployment
+            and compare_identities(reporter.identity, system.identity)
+            and not has_other_domains(reporter.identity, system.identity)
+        ):
             reporters_by_system[system.id] = list(reports.of_deployment(database, system.deployment))
             if node in reporters_by_system[system.id]:
                 return system
@@ -92,7 +96,7 @@ def system_of_report(database: Database, owner: str, node: str, identity: Identi
     return _choose_match(with_reports or deployments, certain_matches)
 
 
-def offers(database: Database, system: Named, is_visible: Callable[[str], bool]) -> Iterator[Offer]:
+def list_join_offers(database: Database, system: Named, is_visible: Callable[[str], bool]) -> Iterator[JoinOffer]:
     """Yield the listed systems that one probably is and can be joined with. `is_visible` tests an owner."""
     identity, apart = system.identity, joined.kept_apart_from(database, system.id)
     own_names = list(filter(None, (system.name, identity.cluster)))
@@ -112,19 +116,19 @@ def offers(database: Database, system: Named, is_visible: Callable[[str], bool])
         if not is_visible(other.owner) or not can_be_joined(system, other):
             continue
         same_name = not _casefold_all(own_names).isdisjoint(_casefold_all((other.name, other.identity.cluster)))
-        similarity = likeness(identity, other.identity, same_name=same_name)
+        similarity = compare_identities(identity, other.identity, same_name=same_name)
         if similarity and not joined.of_system(database, other.id):
-            yield Offer(other, similarity.why)
+            yield JoinOffer(other, similarity.why)
 
 
 def _casefold_all(texts: Iterable[str]) -> set[str]:
     return {text.casefold() for text in texts}
 
 
-def duplicates(database: Database, is_visible: Callable[[str], bool]) -> Iterator[tuple[Named, Offer]]:
+def list_duplicates(database: Database, is_visible: Callable[[str], bool]) -> Iterator[tuple[Named, JoinOffer]]:
     """Yield each pair of listed systems that is offered for joining, once."""
     seen_ids = set()
     for system in names.sharing_a_name(database):
         if is_visible(system.owner):
             seen_ids.add(system.id)
-            yield from ((system, offer) for offer in offers(database, system, is_visible) if offer.system.id not in seen_ids)
+            yield from ((system, offer) for offer in list_join_offers(database, system, is_visible) if offer.system.id not in seen_ids)

@@ -5,7 +5,7 @@ nothing, so web1 only claims a move. Once a report of db1 lists web1 too, it has
 
 A report that still fits the old cluster, such as one with a new cluster name or one more node, is no move.
 
-An `Identity` is the name of the cluster and the nodes that a source gives. A *deployment* is a saved cluster, and only those of the
+An `ClusterIdentity` is the name of the cluster and the nodes that a source gives. A *deployment* is a saved cluster, and only those of the
 node's owner are looked at.
 """
 
@@ -15,9 +15,9 @@ from collections.abc import Mapping
 from enum import Enum, auto
 from typing import NamedTuple
 
-from supportable.serve.identifying.identity import Identity, has_other_domains, identity_of, likeness, node_names
+from supportable.serve.identifying.identity import ClusterIdentity, compare_identities, has_other_domains, identity_of, node_names
 from supportable.serve.sources import combining
-from supportable.serve.sources.readings import Readings, SavedDeployment
+from supportable.serve.sources.readings import DeploymentStore, SavedDeployment
 from supportable.serve.storage import joined, names, refused_reports, reports, sources
 from supportable.serve.storage.answers import listed_owner
 from supportable.serve.storage.knowledge import evidence_from_json
@@ -38,7 +38,7 @@ class Placement(NamedTuple):
     target: str = ""
 
 
-class _Comparison(NamedTuple):
+class _ClusterComparison(NamedTuple):
     """A report beside the cluster that its node was in. No set has the node itself.
 
     The report names the nodes in `listed`. The old cluster has the `members`, and gets reports from the `reporters`. `same_name` and
@@ -52,12 +52,14 @@ class _Comparison(NamedTuple):
     other_name: bool
 
     @property
-    def kept(self) -> set[str]:
+    def kept_members(self) -> set[str]:
         """The members of the old cluster that the report still lists."""
         return self.listed & self.members
 
 
-def placement_of(readings: Readings, stored: SavedDeployment, node: str, sent: Identity, *, needs_member: bool) -> Placement:
+def decide_membership(
+    readings: DeploymentStore, stored: SavedDeployment, node: str, sent: ClusterIdentity, *, needs_member: bool
+) -> Placement:
     """Return where a node belongs. So far it has reported for the deployment `stored`; `sent` has the names in its new report.
 
     In the examples here and below, the node is web1, and `stored` is the cluster "web" of web1 and web2, which both report.
@@ -67,7 +69,7 @@ def placement_of(readings: Readings, stored: SavedDeployment, node: str, sent: I
     """
     peer_reports = _load_reported_identities(readings, stored.id)
     previous_report = peer_reports.pop(node, None)
-    if not names_cluster(node, sent):
+    if not mentions_cluster(node, sent):
         # The report shows only web1, and no cluster. A stopped cluster looks the same, so web1 has left only if the last report of
         # web2 does not list it either.
         is_left_out = bool(peer_reports) and not any(node in identity.nodes for identity in peer_reports.values())
@@ -88,7 +90,7 @@ def placement_of(readings: Readings, stored: SavedDeployment, node: str, sent: I
     waiting_claims = {} if target and needs_member else _load_claims(readings, owner)
     reported_in_target = _load_reported_identities(readings, target) if target else {}
     witnesses = [identity for other, identity in (reported_in_target | waiting_claims).items() if other in comparison.listed]
-    is_confirmed = any(node in identity.nodes and likeness(sent, identity) for identity in witnesses)
+    is_confirmed = any(node in identity.nodes and compare_identities(sent, identity) for identity in witnesses)
     if target:
         # If a machine with this name already reports to the target, it keeps its place.
         has_moved = is_confirmed and node not in reported_in_target
@@ -104,21 +106,25 @@ def placement_of(readings: Readings, stored: SavedDeployment, node: str, sent: I
     return Placement(Membership.MOVED if is_confirmed or is_alone else Membership.CLAIMS_MOVE)
 
 
-def names_cluster(node: str, sent: Identity) -> bool:
+def mentions_cluster(node: str, sent: ClusterIdentity) -> bool:
     """Whether a report says anything about the cluster that its node is in."""
     return bool(sent.cluster or sent.complete or sent.nodes.keys() - {node})
 
 
 def _compare(
-    old_cluster: Identity, previous: Identity | None, peer_reports: Mapping[str, Identity], node: str, sent: Identity
-) -> _Comparison:
+    old_cluster: ClusterIdentity,
+    previous: ClusterIdentity | None,
+    peer_reports: Mapping[str, ClusterIdentity],
+    node: str,
+    sent: ClusterIdentity,
+) -> _ClusterComparison:
     """Compare `sent` with the deployment as a whole, the node's `previous` report, and the reports of the other nodes."""
     identities = filter(None, (old_cluster, previous, *peer_reports.values()))
     # An inventory may call the cluster something else, so only a name from its own configuration counts.
-    with_configured_name = [identity for identity in identities if identity.configured]
+    with_configured_name = [identity for identity in identities if identity.has_configured_name]
     old_names = {identity.cluster.casefold() for identity in with_configured_name if identity.cluster}
     same_name = sent.cluster.casefold() in old_names
-    return _Comparison(
+    return _ClusterComparison(
         listed=sent.nodes.keys() - {node},
         members=old_cluster.nodes.keys() - {node},
         reporters=set(peer_reports),
@@ -127,10 +133,10 @@ def _compare(
     )
 
 
-def _has_left(comparison: _Comparison) -> bool:
+def _has_left(comparison: _ClusterComparison) -> bool:
     """Whether a report is about another cluster, and not about the same one with another name or some other nodes."""
     drops_reporter = bool(comparison.reporters - comparison.listed)
-    if comparison.kept:
+    if comparison.kept_members:
         # It shares a member, so it takes both signs. "db" with web1 and an old member web3, but without web2, has left.
         return comparison.other_name and drops_reporter
     if comparison.same_name:
@@ -143,7 +149,7 @@ def _has_left(comparison: _Comparison) -> bool:
     return bool(comparison.listed) or comparison.other_name or drops_reporter
 
 
-def _find_target(readings: Readings, deployment: str, owner: str, sent: Identity, comparison: _Comparison) -> str:
+def _find_target(readings: DeploymentStore, deployment: str, owner: str, sent: ClusterIdentity, comparison: _ClusterComparison) -> str:
     """Return the owner's other deployment that a report fits better than its own, or an empty string."""
     # A listed node that reports to the old deployment, such as web2, points to no other one.
     listed_non_reporters = comparison.listed - comparison.reporters
@@ -154,11 +160,11 @@ def _find_target(readings: Readings, deployment: str, owner: str, sent: Identity
         # A target is never a fleet's row, a single machine, or a deployment that is joined into another.
         if system.deployment in ("", deployment) or not is_cluster or joined.of_system(readings.database, system.id):
             continue
-        similarity, shared_count = likeness(sent, candidate), len(listed_non_reporters & candidate.nodes.keys())
+        similarity, shared_count = compare_identities(sent, candidate), len(listed_non_reporters & candidate.nodes.keys())
         if similarity is None or has_other_domains(sent, candidate):
             continue
         has_listed_reporter = not listed_non_reporters.isdisjoint(reports.of_deployment(readings.database, system.deployment))
-        fits_at_least_as_well = comparison.other_name or shared_count >= len(comparison.kept)
+        fits_at_least_as_well = comparison.other_name or shared_count >= len(comparison.kept_members)
         drops_member = bool(comparison.members - comparison.listed)
         # "web" with web1, web2 and db1 has only gained a node, even if db1 is in another deployment too.
         is_more_than_growth = not comparison.members or drops_member or comparison.other_name
@@ -170,25 +176,25 @@ def _find_target(readings: Readings, deployment: str, owner: str, sent: Identity
     return max(rank_by_deployment, key=rank_by_deployment.__getitem__, default="")
 
 
-def _is_member_by_other_source(readings: Readings, stored: SavedDeployment, node: str) -> bool:
+def _is_member_by_other_source(readings: DeploymentStore, stored: SavedDeployment, node: str) -> bool:
     """Whether a node is in a deployment because of an export, a join or an upload."""
     if node not in node_names(stored.known.reading.deployment):
         return False
-    by_people = combining.own_part(stored.known).reading.deployment
+    by_people = combining.without_live_facts(stored.known).reading.deployment
     return node in node_names(by_people) or bool(joined.parts_of(readings.database, stored.id))
 
 
-def _load_reported_identities(readings: Readings, deployment: str) -> dict[str, Identity]:
+def _load_reported_identities(readings: DeploymentStore, deployment: str) -> dict[str, ClusterIdentity]:
     """Return, by node, the cluster that its last report to a deployment describes."""
     stored = reports.of_deployment(readings.database, deployment)
     return {node: identity_of(evidence_from_json(report.known).reading.deployment) for node, report in stored.items() if report.known}
 
 
-def _load_claims(readings: Readings, owner: str) -> dict[str, Identity]:
+def _load_claims(readings: DeploymentStore, owner: str) -> dict[str, ClusterIdentity]:
     """Return, by node, the cluster that it claims to be in, for those of an owner's nodes that wait for a move themselves."""
     waiting = [refused for refused in refused_reports.current(readings.database) if refused.report]
     return {refused.node: refused.identity for refused in waiting if _find_owner(readings, refused.token.scope.deployment) == owner}
 
 
-def _find_owner(readings: Readings, deployment: str) -> str:
+def _find_owner(readings: DeploymentStore, deployment: str) -> str:
     return listed_owner(sources.deployment(readings.database, deployment).owner)

@@ -26,8 +26,8 @@ from supportable.facts.item_names import item_key
 from supportable.facts.updating import outdated_by, stated_facts
 from supportable.serve import clock
 from supportable.serve.identifying.citations import is_live
-from supportable.serve.sources.combining import every_fact, with_deployment, without_sources
-from supportable.serve.sources.program_changes import identify_subject
+from supportable.serve.sources.combining import list_stated_facts, with_deployment, without_sources
+from supportable.serve.sources.program_changes import identify_installation
 from supportable.serve.storage import reports
 from supportable.serve.storage.collection_dates import date_report
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, with_collected, with_programs
@@ -41,7 +41,7 @@ def set_older_aside(sent: StoredEvidence, stored: StoredEvidence) -> StoredEvide
     if not overtaken:
         return sent
     remaining = _drop_outdated(without_outdated_programs(sent, stored), stored.reading.deployment, overtaken)
-    still_cited = [source for _, fact in every_fact(remaining.reading.deployment) for source in fact.sources]
+    still_cited = [source for _, fact in list_stated_facts(remaining.reading.deployment) for source in fact.sources]
     contradicted_sources = list(_find_contradicted(sent.reading.deployment, stored.reading.deployment))
 
     updated_records = {}
@@ -77,15 +77,15 @@ def without_outdated_programs(evidence: StoredEvidence, other: StoredEvidence) -
     outdated = set()
     for report in replaced:
         newer = [program for program in other.reading.deployment.programs if _cites([program.source], report.newer)]
-        restated = set(map(identify_subject, newer))
+        restated = set(map(identify_installation, newer))
         for program in programs:
-            is_shown_anew = identify_subject(program) in restated or program.source.file in report.covered_files
+            is_shown_anew = identify_installation(program) in restated or program.source.file in report.covered_files
             if report.holds(program.source) and is_shown_anew:
                 outdated.add(program)
     return with_programs(evidence, (program for program in programs if program not in outdated))
 
 
-def current_part(report: reports.Report, stored: StoredEvidence) -> Deployment:
+def current_facts_of_report(report: reports.Report, stored: StoredEvidence) -> Deployment:
     """Return the facts of a node's report, without those that a newer upload shows."""
     sent = with_collected(evidence_from_json(report.known), [date_report(report.node, report.collected_at)])
     uploads = [record for record in stored.reading.deployment.collected if not is_live(record.source)]
@@ -167,7 +167,7 @@ def _drop_outdated(sent: StoredEvidence, stored: Deployment, overtaken: Sequence
     # If a list comes only from older reports, and a newer one gave the stored list, the items that the stored list lacks are dropped.
     # So last month's list does not bring back a node that has left. What remains is no longer a complete list.
     for name, listing in remaining.listings.items():
-        older_reports = _find_overtaken_behind(listing.sources, overtaken)
+        older_reports = _find_overtaken_among(listing.sources, overtaken)
         if any(_cites(stored.listing(name).sources, report.newer) for report in older_reports):
             stored_members = {item_key(name, item.name) for item in stored.listing(name).items}
             confirmed_items = tuple(item for item in listing.items if item_key(name, item.name) in stored_members)
@@ -188,7 +188,7 @@ def _find_outdated(sent: Mapping[str, Fact], stored: Mapping[str, Fact], overtak
         restated_fields_by_report[report] = outdated_by(sent, newer_facts)
     outdated = set()
     for field, fact in sent.items():
-        for report in _find_overtaken_behind(fact.sources, overtaken):
+        for report in _find_overtaken_among(fact.sources, overtaken):
             # Either a newer report states the field (or changes one that it depends on), or it has the same kinds of file as those that
             # the fact came from, and would have shown it.
             files = {source.file for source in fact.sources if report.holds(source)}
@@ -197,7 +197,7 @@ def _find_outdated(sent: Mapping[str, Fact], stored: Mapping[str, Fact], overtak
     return outdated
 
 
-def _find_overtaken_behind(sources: Sequence[Source], overtaken: Sequence[_ReportComparison]) -> list[_ReportComparison]:
+def _find_overtaken_among(sources: Sequence[Source], overtaken: Sequence[_ReportComparison]) -> list[_ReportComparison]:
     """Return the overtaken reports in which the sources of a fact or list may be outdated.
 
     Return none if one of the sources is in no overtaken report, because that evidence still supports the fact.

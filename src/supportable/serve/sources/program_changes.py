@@ -33,7 +33,7 @@ def identify_product(program: Program) -> str:
     return match.product.id if match else _FROM_THE_VERSION_ON.sub("", program.name).casefold()
 
 
-def identify_subject(program: Program) -> tuple[str, str, str]:
+def identify_installation(program: Program) -> tuple[str, str, str]:
     """Return a key that a program shares with the record that replaces it, when its source names a newer release."""
     return identify_product(program), program.presence, item_key(NODES, program.node)
 

@@ -17,7 +17,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Source
 from supportable.facts.programs import Program
 from supportable.serve.identifying.citations import is_exported, is_live
-from supportable.serve.sources.program_changes import compare_programs, identify_program, identify_subject, list_missing
+from supportable.serve.sources.program_changes import compare_programs, identify_installation, identify_program, list_missing
 from supportable.serve.storage.knowledge import Overruled, StoredEvidence, with_programs
 
 
@@ -58,11 +58,13 @@ def with_chosen_main(live: Deployment, evidence: StoredEvidence) -> Deployment:
     return without_main(live)
 
 
-def end_edits(evidence: StoredEvidence, restated_programs: Iterable[Program]) -> StoredEvidence:
+def drop_outdated_edits(evidence: StoredEvidence, restated_programs: Iterable[Program]) -> StoredEvidence:
     """Return the state without the edits that are outdated, now that a live source has given these programs."""
     # A report does not speak for an export.
-    subjects = {(identify_subject(program), is_exported(program.source)) for program in restated_programs}
-    outdated = [entry for entry in evidence.overruled if (identify_subject(entry.program), is_exported(entry.program.source)) in subjects]
+    subjects = {(identify_installation(program), is_exported(program.source)) for program in restated_programs}
+    outdated = [
+        entry for entry in evidence.overruled if (identify_installation(entry.program), is_exported(entry.program.source)) in subjects
+    ]
     replacements = {entry.replacement for entry in outdated}
     programs = [program for program in evidence.reading.deployment.programs if program not in replacements]
     return with_programs(evidence, programs)._replace(overruled=tuple(entry for entry in evidence.overruled if entry not in outdated))

@@ -38,7 +38,7 @@ DEPLOYMENTS_MAX = 20_000
 NAME_MAX = 120
 
 
-class How(StrEnum):
+class SourceStep(StrEnum):
     """The steps of a history that come from live sources, or change which sources a deployment has."""
 
     REPORTED = "reported"
@@ -61,12 +61,12 @@ class SavedDeployment(NamedTuple):
     known: StoredEvidence
 
 
-def system_of(deployment: str) -> str:
+def system_id_of(deployment: str) -> str:
     """Return the id of a deployment among the systems."""
     return system_id(Source(deployment=deployment), "")
 
 
-class Readings(NamedTuple):
+class DeploymentStore(NamedTuple):
     """The saved deployments. `store_answer` updates the lists; `person` is who writes, and empty for the server itself."""
 
     database: Database
@@ -96,12 +96,12 @@ class Readings(NamedTuple):
         records = with_set_aside(records, set_aside_to_store(facts))
         return with_collected(evidence, with_machines(records, machines_to_store(facts)))
 
-    def standing_for(self, deployment: str) -> str:
+    def follow_join(self, deployment: str) -> str:
         """Return the deployment that one is joined into, or else itself."""
-        part = joined.of_system(self.database, system_of(deployment))
+        part = joined.of_system(self.database, system_id_of(deployment))
         return part.deployment if part else deployment
 
-    def total(self) -> int:
+    def count_deployments(self) -> int:
         return int(self.database.rows("SELECT count(*) FROM deployments WHERE tenant = 'local'")[0][0])
 
     def is_name_taken(self, name: str, *, except_by: str = "") -> bool:
@@ -109,7 +109,7 @@ class Readings(NamedTuple):
         query = "SELECT 1 FROM deployments WHERE tenant = 'local' AND name = ? AND id != ?"
         return self.database.row(query, name, except_by) is not None
 
-    def free_name(self, name: str) -> str:
+    def find_free_name(self, name: str) -> str:
         """Return a name that no deployment has: "web", or else "web 2", "web 3" and so on."""
         candidate, numbers = name[:NAME_MAX], count(2)
         while self.is_name_taken(candidate):
@@ -119,7 +119,7 @@ class Readings(NamedTuple):
     def create(self, name: str, owner: str, evidence: StoredEvidence, *, origin: str = "") -> SavedDeployment:
         """Add a deployment, whose first reading the caller writes. `origin` is the id of the row that it is made from."""
         self.database.begin()
-        if self.total() >= DEPLOYMENTS_MAX:
+        if self.count_deployments() >= DEPLOYMENTS_MAX:
             hint = "delete some, or upload the inventory as a fleet"
             raise Refusal(409, f"the console stores up to {DEPLOYMENTS_MAX:,} deployments", hint)
         new = SavedDeployment(self.database.free_id("deployments", name=name), name, 0, "", evidence)
@@ -155,7 +155,7 @@ class Readings(NamedTuple):
 
     def delete(self, deployment: str) -> None:
         """Delete a deployment with its readings, its node tokens and the deployments that are joined into it. Its rows are listed again."""
-        database, system = self.database, system_of(deployment)
+        database, system = self.database, system_id_of(deployment)
         for part in joined.parts_of(database, deployment):
             joined.remove(database, part.system)
             if not part.fleet:

@@ -22,7 +22,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from hashlib import sha256
 from typing import NamedTuple
 
-from supportable.serve.identifying.identity import Identity, identity_from_json, identity_to_json
+from supportable.serve.identifying.identity import ClusterIdentity, identity_from_json, identity_to_json
 from supportable.serve.notify import events, settling
 from supportable.serve.notify.reminders import record_reminders
 from supportable.serve.storage import acceptances, joined
@@ -52,7 +52,7 @@ class JudgedSystem(NamedTuple):
     owner: str
     answer: int
     facts: str = ""
-    identity: Identity = Identity()
+    identity: ClusterIdentity = ClusterIdentity()
 
 
 class StoreOptions(NamedTuple):

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from supportable.serve.identifying.identity import Identity, identity_from_json, likeness
+from supportable.serve.identifying.identity import ClusterIdentity, compare_identities, identity_from_json
 from supportable.serve.storage.database import Database
 
 NODE, CLUSTER = "node", "cluster"
@@ -33,7 +33,7 @@ class Named(NamedTuple):
     owner: str
     fleet: str
     deployment: str
-    identity: Identity
+    identity: ClusterIdentity
 
 
 def _load_systems(rows: Iterable[Iterable[str]]) -> Iterator[Named]:
@@ -41,7 +41,7 @@ def _load_systems(rows: Iterable[Iterable[str]]) -> Iterator[Named]:
         yield Named(system, name, owner, fleet, deployment, identity_from_json(names))
 
 
-def _list_entries(identity: Identity) -> set[tuple[str, str]]:
+def _list_entries(identity: ClusterIdentity) -> set[tuple[str, str]]:
     """Return the name and kind of each entry in the index."""
     entries = {(node[:NAME_MAX], NODE) for node in identity.nodes}
     if identity.cluster:
@@ -49,7 +49,7 @@ def _list_entries(identity: Identity) -> set[tuple[str, str]]:
     return entries
 
 
-def index_names(database: Database, systems: Mapping[str, Identity], *, replaced: Iterable[str]) -> None:
+def index_names(database: Database, systems: Mapping[str, ClusterIdentity], *, replaced: Iterable[str]) -> None:
     """Write the names of systems. `replaced` are those that may have entries already."""
     database.write_each("DELETE FROM system_names WHERE tenant = 'local' AND system = ?", ((system,) for system in replaced))
     entries = ((*entry, system) for system, identity in systems.items() for entry in sorted(_list_entries(identity)))
@@ -128,7 +128,7 @@ def certain_pairs(systems: Iterable[Named], others: Iterable[Named]) -> Iterator
                     candidates[other.id] = other
         candidates.pop(system.id, None)
         for other in candidates.values():
-            if (similarity := likeness(system.identity, other.identity)) and similarity.certain:
+            if (similarity := compare_identities(system.identity, other.identity)) and similarity.certain:
                 yield system, other
 
 

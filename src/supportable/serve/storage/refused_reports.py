@@ -11,7 +11,7 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from supportable.serve import clock
-from supportable.serve.identifying.identity import Identity
+from supportable.serve.identifying.identity import ClusterIdentity
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.reports import Report
@@ -30,7 +30,7 @@ class Refused(NamedTuple):
     node: str
     at: str
     reason: str
-    identity: Identity = Identity()
+    identity: ClusterIdentity = ClusterIdentity()
     report: Report | None = None
 
 
@@ -42,7 +42,7 @@ def current(database: Database) -> list[Refused]:
         at, _, text = value.partition(" ")
         token_id, node, reason, identity, report = json.loads(text)
         if token := keys.token_with_id(database, token_id):
-            refusals.append(Refused(token, node, at, reason, Identity(*identity), Report(*report) if report else None))
+            refusals.append(Refused(token, node, at, reason, ClusterIdentity(*identity), Report(*report) if report else None))
     return refusals
 
 

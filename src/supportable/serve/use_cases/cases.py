@@ -246,7 +246,7 @@ def _read_new_facts(call: Call, case: CaseFile) -> Reading:
     if sent is None:
         return intake.for_case(deployments.reading_without_words(call, deployments.load(call, call["deployment"]).known))
     reading = intake.for_case(intake.with_sent_words(sent.known, sent.words).reading)
-    return reading._replace(deployment=nodes.named(reading.deployment, case.deployment, machine=call["machine"]))
+    return reading._replace(deployment=nodes.name_unnamed_machine(reading.deployment, case.deployment, machine=call["machine"]))
 
 
 def _build_trial(call: Call, store: CaseStore, *, case: CaseFile, reading: Reading, when: str) -> tuple[list[Command], dict[str, bytes]]:

@@ -16,7 +16,7 @@ from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, SERVICE, WORKLO
 from supportable.facts.fields import FIELDS
 from supportable.facts.restating import OWNER_FIELDS, list_details
 from supportable.facts.updating import remaining_phrases, update_deployment
-from supportable.serve.sources.changes import derived_again
+from supportable.serve.sources.changes import derive_again
 from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.use_cases.merging import apply_answers
 
@@ -40,7 +40,7 @@ def corrected(evidence: StoredEvidence, field: str, answers: Answers, *, item: s
     chosen = [item] if item in names else names
     is_for_unspecified_nodes = listing == "nodes" and not (item and names)
     if not stated_values:
-        new = derived_again(_without_fact(old, field, chosen))
+        new = derive_again(_without_fact(old, field, chosen))
         evidence = evidence._replace(marked_unknown=tuple(dict.fromkeys((*evidence.marked_unknown, *answers))))
     elif listing is None or is_for_unspecified_nodes:
         evidence = apply_answers(evidence, stated_values)

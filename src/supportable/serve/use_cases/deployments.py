@@ -26,15 +26,15 @@ from supportable.pages.status import plain_status
 from supportable.plan.stages.unread_words import list_unread_words
 from supportable.serve import clock
 from supportable.serve.access import audit, tokens, visibility
-from supportable.serve.identifying.identity import name_for
+from supportable.serve.identifying.identity import propose_deployment_name
 from supportable.serve.refusals import Refusal, changed_meanwhile
 from supportable.serve.renewing.deployment_answers import endings_of
 from supportable.serve.sources import combining, joining, live_sources
-from supportable.serve.sources.changes import changes_between, is_same
-from supportable.serve.sources.disputes import Side, settle_disputes
-from supportable.serve.sources.entry_times import date_entries
+from supportable.serve.sources.changes import changes_between, is_same_state
+from supportable.serve.sources.disputes import DisputeSide, settle_disputes
+from supportable.serve.sources.entry_times import find_entry_times
 from supportable.serve.sources.program_edits import set_programs
-from supportable.serve.sources.readings import NAME_MAX, Readings
+from supportable.serve.sources.readings import NAME_MAX, DeploymentStore
 from supportable.serve.sources.readings import SavedDeployment as SavedDeployment
 from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import joined, reports, sources
@@ -61,7 +61,7 @@ PROGRAMS = Input(
     "programs", "Programs", "list", default=None, maximum=PROGRAMS_MAX, help="The whole list, as in `facts`. Any that it lacks is removed."
 )
 ADDING = (MACHINE, FEWER, REPLACE)
-HOLDS = Input("holds", "Source that holds", required=True, choices={side.value: side.value for side in Side})
+HOLDS = Input("holds", "Source that holds", required=True, choices={side.value: side.value for side in DisputeSide})
 
 
 class DeploymentStatus(NamedTuple):
@@ -78,7 +78,7 @@ class DeploymentStatus(NamedTuple):
     group: Group
 
 
-def readings_of(call: Call) -> Readings:
+def readings_of(call: Call) -> DeploymentStore:
     """Return the deployments, to write in the sender's name, without any check of rights."""
     return call.console.renewal.readings(call.database)._replace(person=call.who.person)
 
@@ -89,7 +89,7 @@ def load(call: Call, deployment: str = "", *, number: int | None = None) -> Save
         # An id from a form or a body; one in the address was checked with the route.
         visibility.check_visible(call.database, call.who, "deployment", deployment)
     readings = readings_of(call)
-    return readings.load(readings.standing_for(deployment or call.part("deployment")), number)
+    return readings.load(readings.follow_join(deployment or call.part("deployment")), number)
 
 
 def load_for_change(call: Call) -> SavedDeployment:
@@ -164,8 +164,8 @@ def add_new(call: Call, evidence: StoredEvidence, *, name: str, owner: str) -> S
     name = name or evidence.reading.deployment.name[:NAME_MAX]
     if name == tasks.UNNAMED:
         description = "" if evidence.reading.read else call.given.get("words")
-        proposed = str(description or name_for(evidence.reading.deployment))
-        name = readings.free_name(make_name_unique(call, proposed, owner)[: NAME_MAX - 5])
+        proposed = str(description or propose_deployment_name(evidence.reading.deployment))
+        name = readings.find_free_name(make_name_unique(call, proposed, owner)[: NAME_MAX - 5])
     return readings.create(make_name_unique(call, name, owner), owner, evidence)
 
 
@@ -227,7 +227,7 @@ def _apply_sent(call: Call, stored: SavedDeployment, sent: intake.Sent) -> Store
         reports.discard_facts(call.database, stored.id)
         evidence = sent.known
     else:
-        times = date_entries(readings_of(call), stored.id)
+        times = find_entry_times(readings_of(call), stored.id)
         evidence = merging.add_evidence(stored.known, sent.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
     evidence = intake.with_sent_words(evidence, sent.words)
     has_files = sent.known.reading.read or sent.known.reading.unread
@@ -251,22 +251,22 @@ def _with_output_read(call: Call, stored: SavedDeployment) -> Call:
 def settle(call: Call) -> SavedDeployment:
     """Give each fact on which a report and an undated source disagree the value of the chosen side."""
     stored = load_for_change(call)
-    return save_changed(call, stored, stored._replace(known=settle_disputes(stored.known, Side(call["holds"]))), how="corrected")
+    return save_changed(call, stored, stored._replace(known=settle_disputes(stored.known, DisputeSide(call["holds"]))), how="corrected")
 
 
 def with_live(call: Call, stored: SavedDeployment) -> SavedDeployment:
     """Return a changed deployment on top of its live sources, which are its nodes' reports and its rows in inventory exports."""
     readings = readings_of(call)
-    return live_sources.with_live(readings, stored, stored.known) if live_sources.has_live(readings, stored.id) else stored
+    return live_sources.with_live_sources(readings, stored, stored.known) if live_sources.has_live_sources(readings, stored.id) else stored
 
 
 def save_changed(call: Call, old: SavedDeployment, new: SavedDeployment, *, how: str) -> SavedDeployment:
     """Write a reading unless nothing changed. For uploads, a new source for an existing fact also counts as a change."""
-    if how == "edited" and live_sources.has_live(readings_of(call), old.id):
-        new = new._replace(known=combining.with_deleted_cleared(old.known, new.known))
+    if how == "edited" and live_sources.has_live_sources(readings_of(call), old.id):
+        new = new._replace(known=combining.mark_deleted_as_unknown(old.known, new.known))
     new = with_live(call, new)
     evidence = renamed(new.known, new.name)
-    same = is_same(old.known, evidence) if how in ("uploaded", "sent") else not changes_between(old.known, evidence)
+    same = is_same_state(old.known, evidence) if how in ("uploaded", "sent") else not changes_between(old.known, evidence)
     return old if same else save(call, new, how=how)
 
 
@@ -275,7 +275,7 @@ def save(call: Call, stored: SavedDeployment, *, how: str) -> SavedDeployment:
     readings = readings_of(call)
     saved = readings.write(stored, how=how)
     call.audit(audit.CHANGE, step_in_words(saved, how))
-    return joining.with_waiting_rows(readings, saved)
+    return joining.join_waiting_rows(readings, saved)
 
 
 def step_in_words(stored: SavedDeployment, how: str) -> str:
@@ -315,7 +315,7 @@ def delete(call: Call, deployment: str = "") -> None:
     load(call, deployment)
     # Delete this very deployment, and not the one that it is joined into: a program that removes its own upload must not delete more.
     stored = readings_of(call).load(deployment or call.part("deployment"))
-    has_rows = any(map(live_sources.has_row, joined.parts_of(call.database, stored.id)))
+    has_rows = any(map(live_sources.is_row_in_use, joined.parts_of(call.database, stored.id)))
     if not (deployment or has_rows):
         # Otherwise it stays listed: it was merged into another deployment, or its rows return.
         readings_of(call).announce_deletion(stored.id, f"{call.who.person} deleted it")

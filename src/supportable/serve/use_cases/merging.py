@@ -30,10 +30,10 @@ from supportable.facts.reported_versions import place_versions
 from supportable.facts.single_server import drop_second_node
 from supportable.facts.updating import remaining_phrases, stated_fields, update_deployment
 from supportable.serve.identifying.citations import report_folder
-from supportable.serve.identifying.nodes import align_node_names, is_placeholder, named
-from supportable.serve.sources.entered_facts import EntryTimes, list_entered, weigh
+from supportable.serve.identifying.nodes import align_node_names, is_placeholder, name_unnamed_machine
+from supportable.serve.sources.entered_facts import EntryTimes, list_entered_facts, weigh_by_date
 from supportable.serve.sources.older_reports import set_older_aside, without_outdated_programs
-from supportable.serve.sources.program_changes import identify_subject
+from supportable.serve.sources.program_changes import identify_installation
 from supportable.serve.sources.program_edits import set_programs
 from supportable.serve.storage.knowledge import Dispute, StoredEvidence, has_deployment_file, without_assumed
 from supportable.serve.use_cases.upgrade_requests import list_requests
@@ -99,18 +99,18 @@ def _keep_main_application(reading: Reading, old: Deployment) -> Reading:
 def _merge_facts(
     old: Deployment, reading: Reading, times: EntryTimes, *, machine: str, fewer: bool
 ) -> tuple[Deployment, tuple[Dispute, ...]]:
-    new = named(reading.deployment, old, machine=machine)
+    new = name_unnamed_machine(reading.deployment, old, machine=machine)
     earlier = align_node_names(old, new, fewer=fewer)
     if new.facts or len(new.nodes) > 1:
         # The evidence shows more than one machine's own facts, so "no cluster" is assumed no longer.
         earlier = without_assumed(earlier)
     sent_again = {file for file, _ in (*reading.read, *reading.unread)}
     earlier = earlier._replace(unclear_inputs=tuple(record for record in earlier.unclear_inputs if record.source.file not in sent_again))
-    if WORKLOAD_RELEASE in dict(list_entered(new)) and WORKLOAD_RELEASE not in dict(list_entered(earlier)):
+    if WORKLOAD_RELEASE in dict(list_entered_facts(new)) and WORKLOAD_RELEASE not in dict(list_entered_facts(earlier)):
         # The new release is from output outside any report, and the old one is not. Both are put on their nodes,
         # so that the output can contradict only the report of its own node.
         earlier, new = place_versions(earlier, new)
-    weighed = weigh(new, earlier, times)
+    weighed = weigh_by_date(new, earlier, times)
     merged = with_reading(weighed.stored, reading._replace(deployment=weighed.sent))
 
     # Unrecognised words still apply, unless the new evidence states what they were written for.
@@ -127,12 +127,12 @@ def _merge_facts(
 def _list_remaining_programs(old: Deployment, merged: Deployment, new: Deployment, sent_again: Collection[str]) -> Iterator[Program]:
     """Yield the old programs whose file and node are still there."""
     removed_nodes = {item_key(NODES, node.name) for node in old.nodes} - {item_key(NODES, node.name) for node in merged.nodes}
-    restated = set(map(identify_subject, new.programs))
+    restated = set(map(identify_installation, new.programs))
     for program in old.programs:
         is_replaced = program.source.file in sent_again
         if program.source.file == PASTED_TEXT:
             # Every pasted text has this name, whatever it is about.
-            is_replaced &= identify_subject(program) in restated
+            is_replaced &= identify_installation(program) in restated
         if not is_replaced and item_key(NODES, program.node) not in removed_nodes:
             yield program
 

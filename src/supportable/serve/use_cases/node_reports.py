@@ -20,15 +20,15 @@ from typing import NamedTuple
 from supportable.facts.item_names import host_key
 from supportable.serve import clock
 from supportable.serve.access import audit, tokens, visibility
-from supportable.serve.identifying.identity import identity_of, name_for, node_names
+from supportable.serve.identifying.identity import identity_of, node_names, propose_deployment_name
 from supportable.serve.refusals import Refusal
 from supportable.serve.sources import combining, joining, live_sources, matching
 from supportable.serve.sources.changes import changes_between
 from supportable.serve.sources.entered_facts import give_way_to_report
-from supportable.serve.sources.entry_times import date_entries
-from supportable.serve.sources.membership import Membership, Placement, names_cluster, placement_of
-from supportable.serve.sources.older_reports import current_part, without_outdated_programs
-from supportable.serve.sources.readings import NAME_MAX, How, SavedDeployment
+from supportable.serve.sources.entry_times import find_entry_times
+from supportable.serve.sources.membership import Membership, Placement, decide_membership, mentions_cluster
+from supportable.serve.sources.older_reports import current_facts_of_report, without_outdated_programs
+from supportable.serve.sources.readings import NAME_MAX, SavedDeployment, SourceStep
 from supportable.serve.storage import joined, keys, refused_reports, reports
 from supportable.serve.storage.answers import listed_owner
 from supportable.serve.storage.knowledge import ITEMS_MAX, StoredEvidence, evidence_from_json
@@ -75,7 +75,7 @@ def receive(call: Call) -> Receipt:
     report = Report(node, clock.now(), min(collected_at, clock.now()), upload.digest, text)
     if last is not None and (last.digest == report.digest or report.collected_at < last.collected_at):
         return Receipt(before.id, node, "unchanged" if last.digest == report.digest else "outdated")
-    if not any(record.use.is_current for record in current_part(report, before.known).collected):
+    if not any(record.use.is_current for record in current_facts_of_report(report, before.known).collected):
         return Receipt(before.id, node, "outdated")
     if token.scope.new_deployment and not token.scope.deployment:
         keys.bind_tokens(call.database, token.scope, before.id)
@@ -115,14 +115,14 @@ def _decide_placement(call: Call, token: keys.Key, stored: SavedDeployment, repo
     if not (stored.number and (scope.deployment or scope.new_deployment)):
         return Placement(Membership.STAYS)
     old, new = identity_of(stored.known.reading.deployment), identity_of(sent.reading.deployment)
-    placement = placement_of(deployments.readings_of(call), stored, node, new, needs_member=token.belongs_to_system)
+    placement = decide_membership(deployments.readings_of(call), stored, node, new, needs_member=token.belongs_to_system)
     if scope.node:
         if placement.membership is Membership.CLAIMS_MOVE:
             raise UnconfirmedMove(report, new)
         return placement
     # While the list of nodes is partial, an unknown node may be one that has not reported yet.
     is_stranger = bool(old.nodes) and old.complete and old.nodes.keys().isdisjoint([node, *new.nodes])
-    has_left = node in old.nodes and names_cluster(node, new) and placement.membership is not Membership.STAYS
+    has_left = node in old.nodes and mentions_cluster(node, new) and placement.membership is not Membership.STAYS
     if is_stranger or has_left:
         hint = "use the token of this node's own deployment; if the cluster was rebuilt, upload the bundle there and replace all facts"
         raise WrongNode(node, "this bundle is from another cluster: its nodes are not those of the deployment", hint)
@@ -152,9 +152,9 @@ def _place(call: Call, token: keys.Key, stored: SavedDeployment, report: Report,
 
 def _is_only_a_machine(call: Call, stored: SavedDeployment, node: str) -> bool:
     """Whether a deployment is nothing but the report of a machine that was in no cluster."""
-    if names_cluster(node, identity_of(stored.known.reading.deployment)):
+    if mentions_cluster(node, identity_of(stored.known.reading.deployment)):
         return False
-    by_people = combining.own_part(stored.known).reading
+    by_people = combining.without_live_facts(stored.known).reading
     has_parts = bool(joined.parts_of(call.database, stored.id))
     return not (has_parts or by_people.waivers or intake.has_facts(by_people.deployment))
 
@@ -162,7 +162,7 @@ def _is_only_a_machine(call: Call, stored: SavedDeployment, node: str) -> bool:
 def _name_after_cluster(call: Call, stored: SavedDeployment, sent: StoredEvidence) -> SavedDeployment:
     """Give a machine's deployment the name of the cluster that it has formed, unless somebody chose its name."""
     before, cluster = stored.known.reading.deployment, identity_of(sent.reading.deployment).cluster[:NAME_MAX]
-    is_generated = not identity_of(before).cluster and stored.name == name_for(before)
+    is_generated = not identity_of(before).cluster and stored.name == propose_deployment_name(before)
     if cluster and is_generated and not deployments.readings_of(call).is_name_taken(cluster):
         return stored._replace(name=cluster)
     return stored
@@ -189,7 +189,7 @@ def _accept(call: Call, refused: Refused, stored: SavedDeployment, *, is_confirm
     """Store a report that waited for a move, if a person (`is_confirmed`) or another node confirms it. Return whether it did."""
     assert refused.report is not None
     readings = deployments.readings_of(call)
-    placement = placement_of(readings, stored, refused.node, refused.identity, needs_member=refused.token.belongs_to_system)
+    placement = decide_membership(readings, stored, refused.node, refused.identity, needs_member=refused.token.belongs_to_system)
     if placement.membership is Membership.CLAIMS_MOVE and not is_confirmed:
         return False
     _place(call, refused.token, stored, refused.report, placement)
@@ -199,7 +199,7 @@ def _accept(call: Call, refused: Refused, stored: SavedDeployment, *, is_confirm
 def _add_report(call: Call, stored: SavedDeployment, report: Report, sent: StoredEvidence) -> SavedDeployment:
     """Store a report, and combine the sources again. It replaces what people had added about the facts that it states."""
     key, readings = (call.database, stored.id), deployments.readings_of(call)
-    earlier, reported = reports.of_deployment(*key), current_part(report, stored.known)
+    earlier, reported = reports.of_deployment(*key), current_facts_of_report(report, stored.known)
     gone = _find_departed(earlier, report.node, sent)
     if len(earlier.keys() - gone - {report.node}) >= ITEMS_MAX:
         raise Refusal(413, f"more than {ITEMS_MAX} nodes report to this deployment", "give each cluster a token of its own")
@@ -210,16 +210,16 @@ def _add_report(call: Call, stored: SavedDeployment, report: Report, sent: Store
         # Earlier versions copied a report's facts, which cite files in a folder with the node's name.
         known = combining.without_sources(known, lambda source: source.file.startswith(f"{report.node}/"))
     known = without_outdated_programs(known, combining.with_deployment(sent, reported))
-    known = give_way_to_report(known, reported, date_entries(readings, stored.id))
+    known = give_way_to_report(known, reported, find_entry_times(readings, stored.id))
     if reported.node_list.complete:
         known = combining.only_nodes_of(known, reported)
     if stored.number:
-        saved = live_sources.refresh(readings, _name_after_cluster(call, stored, sent), known, how=How.REPORTED, by=report.node)
+        saved = live_sources.refresh(readings, _name_after_cluster(call, stored, sent), known, how=SourceStep.REPORTED, by=report.node)
     else:
-        saved = readings.write(live_sources.with_live(readings, stored, known), how=How.REPORTED, by=report.node)
+        saved = readings.write(live_sources.with_live_sources(readings, stored, known), how=SourceStep.REPORTED, by=report.node)
     if saved.number > stored.number:
-        call.audit(audit.CHANGE, deployments.step_in_words(saved, How.REPORTED))
-    return joining.with_waiting_rows(readings, saved)
+        call.audit(audit.CHANGE, deployments.step_in_words(saved, SourceStep.REPORTED))
+    return joining.join_waiting_rows(readings, saved)
 
 
 def _find_departed(earlier: Mapping[str, Report], node: str, sent: StoredEvidence) -> set[str]:

@@ -10,10 +10,10 @@ from supportable.evidence.collectors.token_files import TOKEN_FILE
 from supportable.pages.html import sentence
 from supportable.serve import clock
 from supportable.serve.access import tokens
-from supportable.serve.identifying.identity import Identity
+from supportable.serve.identifying.identity import ClusterIdentity
 from supportable.serve.notify import events
 from supportable.serve.refusals import Refusal
-from supportable.serve.sources.readings import system_of
+from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import keys, refused_reports, reports, sources
 from supportable.serve.storage.answers import listed_owner
 from supportable.serve.storage.refused_reports import Refused
@@ -42,7 +42,7 @@ class WrongNode(Refusal):
 class UnconfirmedMove(Refusal):
     """A report that waits until its node is known to have moved."""
 
-    def __init__(self, report: Report, identity: Identity) -> None:
+    def __init__(self, report: Report, identity: ClusterIdentity) -> None:
         others = ", ".join(sorted(identity.nodes.keys() - {report.node})[:_NODES_NAMED])
         cluster = f"the cluster {identity.cluster}" if identity.cluster else "another cluster"
         place = f"in {cluster}, with {others}" if others else "on its own"
@@ -99,7 +99,7 @@ def of_deployment(call: Call, deployment: str) -> list[Refused]:
     """Return the refused reports of a deployment's nodes. The caller checks that the sender may see it."""
     readings = deployments.readings_of(call)
     refusals = refused_reports.current(call.database)
-    own_refusals = [refused for refused in refusals if readings.standing_for(refused.token.scope.deployment) == deployment]
+    own_refusals = [refused for refused in refusals if readings.follow_join(refused.token.scope.deployment) == deployment]
     if all(refused.node for refused in own_refusals):
         return own_refusals
     # A node's next report deletes its refusal. That of an unknown node is past once all nodes have reported.
@@ -108,7 +108,7 @@ def of_deployment(call: Call, deployment: str) -> list[Refused]:
 
 
 def _event(call: Call, refused: Refused, hint: str | None) -> events.Event:
-    deployment = deployments.readings_of(call).standing_for(refused.token.scope.deployment)
+    deployment = deployments.readings_of(call).follow_join(refused.token.scope.deployment)
     stored = sources.deployment(call.database, deployment)
     advice = [f"{sentence(hint)}."] if hint else []
     sender = f"the node {refused.node}" if refused.node else "a node"
@@ -120,5 +120,5 @@ def _event(call: Call, refused: Refused, hint: str | None) -> events.Event:
         lines=(f"Reason: {refused.reason}.", *advice),
         path=events.system_path("", deployment),
         details={"node": refused.node},
-        system=system_of(deployment),
+        system=system_id_of(deployment),
     )

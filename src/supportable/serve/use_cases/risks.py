@@ -16,7 +16,7 @@ from supportable.serve.access import audit, visibility
 from supportable.serve.notify import events
 from supportable.serve.notify.returned_risks import list_returned_risks
 from supportable.serve.refusals import Refusal, not_found, with_problems
-from supportable.serve.sources.readings import system_of
+from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import acceptances, joined, selection
 from supportable.serve.storage.acceptances import Acceptance
 from supportable.serve.storage.selection import System
@@ -63,7 +63,7 @@ def find_system(call: Call, system: str) -> System:
     """Return a system by an id from a form or a body. For one that is joined into a deployment, return the deployment's."""
     visibility.check_visible(call.database, call.who, "system", system)
     if part := joined.of_system(call.database, system):
-        system = system_of(part.deployment)
+        system = system_id_of(part.deployment)
     rows = list(selection.systems(call.database, systems.selected(call, {})._replace(ids=(system,)), limit=1))
     if not rows:
         raise not_found("system")

@@ -12,12 +12,12 @@ from itertools import islice
 from typing import NamedTuple
 
 from supportable.serve.access import tokens
-from supportable.serve.identifying.identity import identity_of, likeness
+from supportable.serve.identifying.identity import compare_identities, identity_of
 from supportable.serve.refusals import Refusal
 from supportable.serve.sources import joining, live_sources
-from supportable.serve.sources.changes import Change, changes_between, is_same, reverted
-from supportable.serve.sources.entry_times import date_entries
-from supportable.serve.sources.readings import How
+from supportable.serve.sources.changes import FactChange, changes_between, is_same_state, revert_step
+from supportable.serve.sources.entry_times import find_entry_times
+from supportable.serve.sources.readings import SourceStep
 from supportable.serve.storage.database import Row
 from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.use_cases import deployments, merging
@@ -29,7 +29,7 @@ from supportable.serve.web.inputs import Input
 STEP = Input("step", "Step", "number", required=True, help="The number of the reading to undo.")
 OTHER = Input("other", "Deployment", required=True, help="The id of a newly uploaded deployment, which is deleted after the merge.")
 _ANSWERS_SHOWN, _CANDIDATES = 12, 20
-_NOT_UNDONE = (How.IMPORTED, How.OVERDUE, How.JOINED, How.SPLIT, How.LEFT, How.LOST)
+_NOT_UNDONE = (SourceStep.IMPORTED, SourceStep.OVERDUE, SourceStep.JOINED, SourceStep.SPLIT, SourceStep.LEFT, SourceStep.LOST)
 """These steps follow from exports, reports and joins. If one were undone, the sources would bring its changes back at once."""
 
 
@@ -37,7 +37,7 @@ class Step(NamedTuple):
     """A history row with its changes. The first step has none."""
 
     row: Row
-    changes: Sequence[Change]
+    changes: Sequence[FactChange]
     can_be_undone: bool = True
 
 
@@ -55,7 +55,7 @@ def with_changes(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> li
     steps = []
     for row in rows:
         after, before = known(row["number"]), known(max(1, row["number"] - 1))
-        has_effect = not is_same(reverted(stored.known, before=before, after=after), stored.known)
+        has_effect = not is_same_state(revert_step(stored.known, before=before, after=after), stored.known)
         steps.append(Step(row, changes_between(before, after), has_effect and row["how"] not in _NOT_UNDONE))
     return steps
 
@@ -69,7 +69,7 @@ def active_answers(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> 
 
 def _without_step(call: Call, stored: SavedDeployment, number: int) -> StoredEvidence:
     before, after = (deployments.load(call, stored.id, number=step).known for step in (number - 1, number))
-    return reverted(stored.known, before=before, after=after)
+    return revert_step(stored.known, before=before, after=after)
 
 
 def undo(call: Call) -> SavedDeployment:
@@ -81,11 +81,11 @@ def undo(call: Call) -> SavedDeployment:
     if how in _NOT_UNDONE:
         raise Refusal(409, f"step {number} came from the sources of this deployment", "correct a fact, or split or join under Sources")
     known = _without_step(call, stored, number)
-    if is_same(known, stored.known):
+    if is_same_state(known, stored.known):
         raise Refusal(409, f"nothing of step {number} is left to undo", "it was already undone, or later steps have replaced it")
     undone = stored._replace(name=known.reading.deployment.name, known=known)
     # A node's last report is still stored, so what it changed returns with the next step.
-    return deployments.save(call, undone if how == How.REPORTED else deployments.with_live(call, undone), how="undone")
+    return deployments.save(call, undone if how == SourceStep.REPORTED else deployments.with_live(call, undone), how="undone")
 
 
 def add_waiver(call: Call) -> SavedDeployment:
@@ -113,7 +113,7 @@ def matches(call: Call, stored: SavedDeployment) -> list[Match]:
     for row in rows:
         if row["id"] in visible:
             other = deployments.load(call, row["id"])
-            similarity = likeness(identity, identity_of(other.known.reading.deployment))
+            similarity = compare_identities(identity, identity_of(other.known.reading.deployment))
             if similarity:
                 similar.append(Match(other.id, other.name, similarity.why))
     return similar[:3]
@@ -128,7 +128,7 @@ def merge(call: Call) -> SavedDeployment:
     if new.number > 1:
         raise Refusal(409, f"“{new.name}” has its own history, which would be lost", f"join it with “{stored.name}” under Sources")
     readings = deployments.readings_of(call)
-    times = date_entries(readings, stored.id, new.id)
+    times = find_entry_times(readings, stored.id, new.id)
     known = merging.add_evidence(stored.known, new.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
     if (owner := deployments.owner_of(call, new.id)) and not deployments.owner_of(call, stored.id):
         deployments.set_owner(call, stored.id, owner)

@@ -24,9 +24,9 @@ from supportable.serve.identifying.citations import Origin, is_live, origin_of, 
 from supportable.serve.identifying.identity import node_names
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.sources import combining, joining, live_sources, matching
-from supportable.serve.sources.matching import Offer
+from supportable.serve.sources.matching import JoinOffer
 from supportable.serve.sources.program_changes import identify_program
-from supportable.serve.sources.readings import How, SavedDeployment, system_of
+from supportable.serve.sources.readings import SavedDeployment, SourceStep, system_id_of
 from supportable.serve.storage import joined, names, reports
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.names import Named
@@ -46,7 +46,15 @@ OTHER = Input("other", "Other system", required=True, help="The id of a system."
 APART = OTHER._replace(help=f"The `id` of a source, a match or a refused report; `{REPORTS}` stands for the reports of all nodes.")
 OFFERS_MAX, DUPLICATES_MAX = 5, 50
 _STEPS_SEARCHED = 30
-_ADDING_NOTHING = (How.IMPORTED, How.OVERDUE, How.REPORTED, How.SPLIT, How.LEFT, How.LOST, "undone")
+_ADDING_NOTHING = (
+    SourceStep.IMPORTED,
+    SourceStep.OVERDUE,
+    SourceStep.REPORTED,
+    SourceStep.SPLIT,
+    SourceStep.LEFT,
+    SourceStep.LOST,
+    "undone",
+)
 """People add no facts in these steps. A fact that one of them brings back is credited to the earlier step that added it."""
 _RowKey = tuple[str, tuple[str, ...]]
 """The field and the items of a row in the table of facts."""
@@ -75,14 +83,14 @@ def named(call: Call, system: str) -> Named:
     requested = names.with_id(call.database, system)
     if requested is None:
         raise not_found("system")
-    listed = matching.listed_as(call.database, requested)
+    listed = matching.find_listed_system(call.database, requested)
     return listed if visibility.sees_owner(call.who, listed.owner) else requested
 
 
 def sources_of_row(call: Call, row: Named | System) -> list[SystemSource]:
     """Return the one source of a row."""
     readings = deployments.readings_of(call)
-    part = live_sources.current_row(readings, joined.Joined(row.id, "", row.fleet, row.name, row.owner))
+    part = live_sources.load_current_row(readings, joined.Joined(row.id, "", row.fleet, row.name, row.owner))
     return [] if part is None else [_describe_row(call, part)]
 
 
@@ -95,8 +103,8 @@ def _describe_row(call: Call, part: joined.Joined) -> SystemSource:
 def sources_of(call: Call, stored: SavedDeployment) -> list[SystemSource]:
     """Return the sources of a deployment, from the top: people, the nodes, exports. A member that has never reported is among them."""
     database = call.database
-    by_people = [step for step in deployments.history(call, stored.id) if step["how"] not in tuple(How)]
-    has_own = any(combining.every_fact(combining.own_part(stored.known).reading.deployment))
+    by_people = [step for step in deployments.history(call, stored.id) if step["how"] not in tuple(SourceStep)]
+    has_own = any(combining.list_stated_facts(combining.without_live_facts(stored.known).reading.deployment))
     sources = [SystemSource(PEOPLE, "", step["person"], step["at"]) for step in by_people[:1] if has_own]
     reported = reports.of_deployment(database, stored.id)
     for node in sorted({*reported, *node_names(stored.known.reading.deployment)} if reported else ()):
@@ -114,7 +122,7 @@ def sources_of(call: Call, stored: SavedDeployment) -> list[SystemSource]:
 def sources_of_facts(call: Call, stored: SavedDeployment, groups: Mapping[str, Sequence[FactRow]]) -> dict[_RowKey, list[SystemSource]]:
     """Return the sources of each row of facts by its field and items; for what people added, who did so and when."""
     live = {source.origin: source for source in sources_of(call, stored) if source.kind in (EXPORT, REPORT)}
-    facts, added = dict(combining.every_fact(stored.known.reading.deployment)), _find_who_added(call, stored, _list_facts)
+    facts, added = dict(combining.list_stated_facts(stored.known.reading.deployment)), _find_who_added(call, stored, _list_facts)
     sources_by_row = {}
     for row in chain.from_iterable(groups.values()):
         citations = _list_citations(stored, row, facts)
@@ -161,7 +169,7 @@ def _list_places(stored: SavedDeployment, row: FactRow) -> list[_FactKey]:
 
 def _list_facts(deployment: Deployment) -> Mapping[_FactKey, object]:
     lists = {(name, "", ""): listing.sources for name, listing in deployment.listings.items()}
-    return {**dict(combining.every_fact(deployment)), **lists}
+    return {**dict(combining.list_stated_facts(deployment)), **lists}
 
 
 def _list_entered_programs(deployment: Deployment) -> Mapping[_FactKey, object]:
@@ -189,12 +197,12 @@ def _find_who_added(
     return sources
 
 
-def offers_for(call: Call, system: str) -> list[Offer]:
+def offers_for(call: Call, system: str) -> list[JoinOffer]:
     """Return the other systems that one probably is."""
     requested = names.with_id(call.database, system)
     if requested is None or joined.of_system(call.database, system):
         return []
-    return list(islice(matching.offers(call.database, requested, partial(visibility.sees_owner, call.who)), OFFERS_MAX))
+    return list(islice(matching.list_join_offers(call.database, requested, partial(visibility.sees_owner, call.who)), OFFERS_MAX))
 
 
 def kept_apart(call: Call, system: str) -> list[Named]:
@@ -208,9 +216,9 @@ def kept_apart(call: Call, system: str) -> list[Named]:
     return listed
 
 
-def duplicates(call: Call) -> Iterator[tuple[Named, Offer]]:
+def duplicates(call: Call) -> Iterator[tuple[Named, JoinOffer]]:
     """Yield the pairs of systems that are probably one cluster."""
-    return matching.duplicates(call.database, partial(visibility.sees_owner, call.who))
+    return matching.list_duplicates(call.database, partial(visibility.sees_owner, call.who))
 
 
 def join(call: Call) -> SavedDeployment:
@@ -258,7 +266,7 @@ def split(call: Call) -> Named:
         if not waiting:
             raise Refusal(409, "no report of this node waits for a move", "it may have been confirmed already; see the system's sources")
         node_reports.confirm_move(call, waiting[0])
-    elif part is not None and system_of(part.deployment) == system.id:
+    elif part is not None and system_id_of(part.deployment) == system.id:
         joining.split(readings, part)
         call.audit(audit.CHANGE, f"Split “{part.name}” from “{system.name}”")
     elif (other := named(call, call["other"])).id != system.id:

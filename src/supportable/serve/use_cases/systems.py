@@ -23,7 +23,7 @@ from supportable.serve.identifying.citations import row_source
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.renewing.renewal import Pending
 from supportable.serve.sources import joining, live_sources
-from supportable.serve.sources.readings import How, system_of
+from supportable.serve.sources.readings import SourceStep, system_id_of
 from supportable.serve.standing import cutoffs
 from supportable.serve.storage import held, joined, names, selection
 from supportable.serve.storage.answers import NO_OWNER
@@ -176,7 +176,7 @@ def path_of(system: System) -> str:
 def load(call: Call) -> System:
     """Return the requested system; for a deployment that is joined into another, that one."""
     part = joined.of_system(call.database, call.part("system"))
-    system = system_of(part.deployment) if part and not part.fleet else call.part("system")
+    system = system_id_of(part.deployment) if part and not part.fleet else call.part("system")
     rows = list(selection.systems(call.database, selected(call, {})._replace(ids=(system,), every_row=True), limit=1))
     if not rows:
         raise not_found("system")
@@ -216,6 +216,6 @@ def save_as_deployment(call: Call, system: System) -> str:
         raise Refusal(409, "this system is already part of a deployment of another owner", "ask an administrator")
     if (row := names.with_id(call.database, system.id)) is None:
         raise not_found("system")
-    stored = joining.save_row(deployments.readings_of(call), row, how=How.SAVED)
-    call.audit(audit.CHANGE, deployments.step_in_words(stored, How.SAVED))
+    stored = joining.save_row(deployments.readings_of(call), row, how=SourceStep.SAVED)
+    call.audit(audit.CHANGE, deployments.step_in_words(stored, SourceStep.SAVED))
     return stored.id

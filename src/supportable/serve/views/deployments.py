@@ -23,7 +23,7 @@ from supportable.case.stores.store import CaseRow
 from supportable.serve import clock
 from supportable.serve.refusals import not_found
 from supportable.serve.sources.disputes import list_disputes
-from supportable.serve.sources.readings import system_of
+from supportable.serve.sources.readings import system_id_of
 from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import joined
 from supportable.serve.storage.database import Row
@@ -150,7 +150,7 @@ def _deployment_page(call: Call, deployment: str = "") -> Response:
     answers = list(steps.active_answers(call, stored, history))
     # Two kinds of probable duplicates: deployments to merge with (`matches`), and other systems to join (`offers`).
     matches = steps.matches(call, stored)
-    system = system_of(stored.id)
+    system = system_id_of(stored.id)
     accepted_risks = risks.of_answer(call, system, advice.answer)
     mergeable = {other.id for other in matches}
     offers = [offer for offer in system_sources.offers_for(call, system) if offer.system.deployment not in mergeable]

@@ -18,7 +18,7 @@ from supportable.files.parse_errors import describe_parse_error
 from supportable.instances import keep_worst_instance
 from supportable.policy.question import PolicyQuery
 from supportable.serve.identifying.citations import report_folder
-from supportable.serve.identifying.nodes import named
+from supportable.serve.identifying.nodes import name_unnamed_machine
 from supportable.serve.refusals import Refusal
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_to_json
 from supportable.serve.work.tasks import UNNAMED, UNPACKED_MAX
@@ -46,7 +46,7 @@ def read_bundle(path: Path, question: PolicyQuery) -> tuple[str, str, str]:
     if full_name != node:
         node, reading = full_name, _read_as(full_name, data)
     reading = keep_worst_instance(reading, question)
-    deployment = named(reading.deployment, reading.deployment, machine=node)
+    deployment = name_unnamed_machine(reading.deployment, reading.deployment, machine=node)
     return node, collected_at, evidence_to_json(StoredEvidence(reading._replace(deployment=deployment, waivers=())))
 
 
