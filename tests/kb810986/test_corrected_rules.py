@@ -1,6 +1,6 @@
 """A case that an earlier version exported is judged by today's rules for the same article, and its log stays as it is.
 
-The commit in each file's name opened the case for `SYSTEM` and recorded the `ENTRIES`. Both accused Microsoft. Do not edit the files.
+The commit in each file's name opened the case for `SYSTEM` and recorded the `ENTRY_FORMS`. Both accused Microsoft. Do not edit the files.
 """
 
 import json

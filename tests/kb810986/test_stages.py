@@ -63,7 +63,7 @@ ROWS = [[cell.strip() for cell in line.split("|")] for line in TABLE.strip().spl
 
 @pytest.fixture(scope="module")
 def after(tmp_path_factory):
-    """Return the case after some of the `ENTRIES`."""
+    """Return the case after some of the `ENTRY_FORMS`."""
     with time_machine.travel(NOW):
         system = "Exchange SE on Windows Server 2022 with Veritas Cluster Server"
         desk = Desk(tmp_path_factory.mktemp("case"), system, "Exchange SE DAG on Windows Server 2022")

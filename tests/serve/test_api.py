@@ -16,7 +16,7 @@ from openapi_spec_validator import validate
 
 from running_console import DAY, FENCING_OFF, FIXED, INVENTORY, MAIL, Console
 from supportable import Advisor, read_files
-from supportable.serve.use_cases.entries import ENTRIES
+from supportable.serve.use_cases.entries import ENTRY_FORMS
 from team_server import bundle
 
 pytestmark = pytest.mark.system("long sessions with a console")
@@ -261,9 +261,11 @@ def test_every_kind_of_entry_can_be_recorded_and_verified(console, command):
     for kind, values in entries.items():
         number = console.enter(case, kind=kind, **values).raise_for_status().json()["number"]
         page = console.pages.get(f"/cases/{case}", params={"kind": kind, "recorded": number}).raise_for_status().text
-        assert f"<h2>{escape(ENTRIES[kind].title)}</h2>" in page and ("<p>Before: " in page) == (kind in ("evidence", "fact", "component"))
+        assert f"<h2>{escape(ENTRY_FORMS[kind].title)}</h2>" in page and ("<p>Before: " in page) == (
+            kind in ("evidence", "fact", "component")
+        )
 
-    assert set(entries) == set(ENTRIES)
+    assert set(entries) == set(ENTRY_FORMS)
     assert command("case", "verify", case, "--store", console.store).returncode == 0
     assert not any(b"Quetzal" in path.read_bytes() for path in console.folder.glob("*.sqlite"))
 

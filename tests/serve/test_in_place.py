@@ -18,7 +18,7 @@ from supportable.serve.identifying.identity import compare_identities, identity_
 from supportable.serve.sources.changes import changes_between, is_same_state, revert_step
 from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json
-from supportable.serve.use_cases.corrections import corrected
+from supportable.serve.use_cases.corrections import correct_fact
 from supportable.serve.use_cases.fact_rows import fact_groups, forms_for
 from supportable.serve.use_cases.questions import question_about
 
@@ -41,13 +41,13 @@ def test_every_field_can_be_set_shown_cleared_and_undone():
     items = {name: [{"name": "a"}, {"name": "b"}] for name in ("nodes", "contracts", "changes", "components")}
     items["third_party"] = [{"name": name, "kind": "antivirus"} for name in "ab"]
     before, faults = known_of(items), []
-    other = corrected(before, "cluster.name", {"cluster.name": "later"}, item="")
+    other = correct_fact(before, "cluster.name", {"cluster.name": "later"}, item="")
     for field in (name for name in FIELDS if name != "cluster.name"):
         question = question_about(field, before.reading.deployment)
         choice = next((choice for choice in question.choices if choice.facts.get(field, "none") != "none"), None)
         answers = question.read(choice.text) if choice else {field: TYPED[question.kind]}
-        after = evidence_from_json(evidence_to_json(corrected(before, field, answers, item="b" if FIELDS[field].listing else "")))
-        later = corrected(after, "cluster.name", {"cluster.name": "later"}, item="")
+        after = evidence_from_json(evidence_to_json(correct_fact(before, field, answers, item="b" if FIELDS[field].listing else "")))
+        later = correct_fact(after, "cluster.name", {"cluster.name": "later"}, item="")
         rows = [row for group in fact_groups(after.reading.deployment, is_saved=True).values() for row in group if row.field == field]
         checks = {
             "listed": (("b",) if FIELDS[field].listing else ()) in [row.items for row in rows if row.form],

@@ -41,7 +41,7 @@ from supportable.mcp.arguments import reading_of
 from supportable.plan.model.option_values import parse_field_values
 from supportable.serve.sources.combining import overlay_evidence
 from supportable.serve.storage.knowledge import StoredEvidence
-from supportable.serve.use_cases.corrections import corrected
+from supportable.serve.use_cases.corrections import correct_fact
 from supportable.serve.use_cases.merging import apply_answers
 from supportable.words_and_files import with_words
 
@@ -142,11 +142,11 @@ def by_console_answer(system, new):
 
 
 def by_correction(system, new):
-    return corrected(saved(system), new.field, {new.field: new.name}, item="*").reading.deployment
+    return correct_fact(saved(system), new.field, {new.field: new.name}, item="*").reading.deployment
 
 
 def by_clearing_first(system, new):
-    cleared = corrected(saved(system), new.layer, {new.layer: None}, item="*")
+    cleared = correct_fact(saved(system), new.layer, {new.layer: None}, item="*")
     return apply_answers(cleared, new.identifiers).reading.deployment
 
 

@@ -45,12 +45,12 @@ from supportable.serve.use_cases.questions import (
     FREE_TEXT_ANSWER,
     OUTPUT,
     RULE,
-    TICKED,
+    TICK_BOXES,
     VALUE,
     answers_of,
     read_pasted_output,
     typed_answer,
-    with_later,
+    with_later_answers,
 )
 from supportable.serve.views.planned_change import PLANNED
 from supportable.serve.views.templates import environment
@@ -71,7 +71,7 @@ _SCREEN_INPUTS = (Input("view", "View", choices=labelled(list(View)), default=Vi
 """The inputs that say what was on the screen; they are all that remains of a form with a mistake."""
 _INPUTS = (
     *_SCREEN_INPUTS,
-    *TICKED,
+    *TICK_BOXES,
     FREE_TEXT_ANSWER,
     FIELD,
     VALUE,
@@ -143,7 +143,7 @@ class Session:
         else:
             typed = typed_answer(given, advice)
         if typed:
-            advice = subject.advice(self._advisor, with_later(advice.answers, typed), given["rule"])
+            advice = subject.advice(self._advisor, with_later_answers(advice.answers, typed), given["rule"])
         return Step(self._advisor, subject, advice, given)
 
     def _show(self, request: Step, inputs: Mapping[str, str], refused: SupportableError | None, values: dict[str, Any]) -> dict[str, str]:

@@ -9,7 +9,7 @@ from moving_nodes import site_in
 from running_console import DAY
 from supportable.facts.fact import ABSENT
 from supportable.serve.use_cases.chosen_facts import join_chosen, read_chosen
-from supportable.serve.use_cases.listed_products import LISTS, list_choices, list_inputs
+from supportable.serve.use_cases.listed_products import PRODUCT_LISTS, list_choices, list_inputs
 
 SQL = {"application": "SQL Server 2022", "os": "Windows Server 2022", "platform": "vSphere 8.0", "nodes": "2"}
 OS_RELEASE = 'NAME="Red Hat Enterprise Linux"\nID="rhel"\nVERSION_ID="9.6"\n'
@@ -37,7 +37,7 @@ def test_current_releases_come_first():
 
 
 @pytest.mark.sampled(one_in=4)
-@pytest.mark.parametrize("listed", LISTS, ids=lambda listed: listed.name)
+@pytest.mark.parametrize("listed", PRODUCT_LISTS, ids=lambda listed: listed.name)
 def test_every_choice_becomes_its_facts(listed):
     wrong = []
     for name, choice in list_choices(listed, DAY).items():

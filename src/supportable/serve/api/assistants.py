@@ -50,17 +50,17 @@ def find_systems(call: Call, limit: int = 0, **filters: str) -> Reply:
     # The filter matches the beginning of a name; with `*`, any part of it.
     name_pattern = f"*{filters['name']}" if filters.get("name") else None
     inputs = check_inputs({**filters, "name": name_pattern}, systems.FILTER, strict=False)
-    chosen = systems.selected(call, inputs)
+    chosen = systems.make_selection(call, inputs)
     statuses = selection.statuses(call.database, chosen)
     briefs = [_summarise(call, system) for system in selection.systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
-    note = "Answers are being updated; these may be out of date." if systems.pending(call, wait=False) else ""
+    note = "Answers are being updated; these may be out of date." if systems.list_pending(call, wait=False) else ""
     reply = {"count": sum(statuses.values()), "statuses": statuses, "note": note, "systems": briefs}
     return truncated_to_fit(reply, room=None if limit else REPLY_BYTES_MAX, how="pass limit")
 
 
 def get_system(call: Call, system: str, full: bool = False) -> Reply:
     """Return today's answer for a system, which is given by its id or its name."""
-    by_id = systems.selected(call, {})._replace(ids=(system,), every_row=True)
+    by_id = systems.make_selection(call, {})._replace(ids=(system,), every_row=True)
     rows = list(selection.systems(call.database, by_id, limit=1))
     row = rows[0] if rows else _system_named(call, system)
     advice = deployments.advice_for(call, systems.load_evidence(call, row))
@@ -70,7 +70,7 @@ def get_system(call: Call, system: str, full: bool = False) -> Reply:
 
 def _system_named(call: Call, name: str) -> System:
     ids = tuple(system.id for system in names.with_name(call.database, name))
-    visible = list(selection.systems(call.database, systems.selected(call, {})._replace(ids=ids), limit=2)) if ids else []
+    visible = list(selection.systems(call.database, systems.make_selection(call, {})._replace(ids=ids), limit=2)) if ids else []
     if len(visible) != 1:
         raise Refusal(404, "several systems have this name" if visible else "system not found", "pass an id from find_systems")
     return visible[0]

@@ -54,7 +54,7 @@ def _reply_to_write(call: Call, case: CaseFile) -> Response:
 
 def list_cases(call: Call) -> Response:
     """List cases with their owners and next steps."""
-    matching = cases.listed(call, owner=call["owner"], is_open=call["open"], late=call["late"], ticket=call["ticket"])
+    matching = cases.list_visible(call, owner=call["owner"], is_open=call["open"], late=call["late"], ticket=call["ticket"])
     rows = {row.case: {"id": row.case, **row.summary} for row in matching}
     return page(call, rows, items=lambda ids: map(rows.get, ids))
 
@@ -69,7 +69,7 @@ def get_case(call: Call) -> Response:
     case = cases.load(call)
     events = [event_of(event) for event in case.log]
     objections = [objection_of(objection) for objection in case.conduct(clock.today())]
-    downloads = [dict(row) for row in cases.download_log(call)]
+    downloads = [dict(row) for row in cases.list_downloads(call)]
     body = {"case": case_of(case), "events": events, "objections": objections, "handed_out": downloads}
     return reply(body, headers=_etag_header(case))
 
@@ -147,11 +147,11 @@ def import_case(call: Call) -> Response:
 _CASE_PATH, _BYTES = AT + "/cases/{case}", "application/octet-stream"
 ROUTES = (
     Route(f"GET {AT}/cases", list_cases, (*_FILTERS, *PAGING), response="CaseRow[]"),
-    Route(f"POST {AT}/cases", open_case, cases.OPENING, response="Recorded", status=201),
+    Route(f"POST {AT}/cases", open_case, cases.OPENING_INPUTS, response="Recorded", status=201),
     Route(
         f"POST {AT}/case-imports",
         import_case,
-        (cases.EXPORTED,),
+        (cases.EXPORTED_CASE,),
         body_max=cases.EXPORTED_MAX,
         response="Imported",
         status=201,
@@ -162,7 +162,7 @@ ROUTES = (
     Route(
         f"GET {_CASE_PATH}/letter",
         get_letter,
-        letters.TAKES,
+        letters.INPUTS,
         response="Letters",
         files=tuple(form.media for form in letter_forms.FORMS.values()),
     ),
@@ -170,12 +170,12 @@ ROUTES = (
         f"POST {_CASE_PATH}/events",
         add_event,
         (entries.KIND, entries.COMPONENT, *entries.COMMON_INPUTS),
-        kinds=entries.KINDS,
+        kinds=entries.INPUTS_BY_KIND,
         body_max=EVIDENCE_MAX,
         response="Recorded",
         status=201,
     ),
-    Route(f"POST {_CASE_PATH}/packets", cases.packet, cases.PACKET, needs="read", response=MEDIA["zip"]),
+    Route(f"POST {_CASE_PATH}/packets", cases.download_packet, cases.PACKET_INPUTS, needs="read", response=MEDIA["zip"]),
     Route(f"GET {_CASE_PATH}/export", cases.export, response=_BYTES),
-    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.attached, response=_BYTES),
+    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.download_attachment, response=_BYTES),
 )

@@ -27,7 +27,16 @@ from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import selection
 from supportable.serve.storage.knowledge import check_size
 from supportable.serve.use_cases import deployments, intake, steps, support_calendar, system_sources, systems, waivers
-from supportable.serve.use_cases.deployments import ADDING, FEWER, MACHINE, NAME, OWNER, PROGRAMS, DeploymentStatus, SavedDeployment
+from supportable.serve.use_cases.deployments import (
+    ADDING_INPUTS,
+    FEWER_NODES,
+    MACHINE,
+    NAME,
+    OWNER,
+    PROGRAMS,
+    DeploymentStatus,
+    SavedDeployment,
+)
 from supportable.serve.use_cases.fact_rows import fact_groups
 from supportable.serve.use_cases.intake import EVIDENCE_MAX, FACTS, FILES, PASTED
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS
@@ -60,7 +69,7 @@ def judge(call: Call) -> Response:
         return reply(_advice_json(call, advice))
     if call["rule"]:
         raise Refusal(422, "`rule` requires `words`", "send the question as `words`, and facts as `answers`")
-    with intake.within_facts():
+    with intake.pointing_into_facts():
         deployment = deployment_from(call["facts"])
     check_size(len(listing.items) for listing in deployment.listings.values())
     return reply(_advice_json(call, advisor.check(deployment, answers=answers, as_of=as_of)))
@@ -109,17 +118,17 @@ def _deployment_json(call: Call, stored: SavedDeployment) -> dict[str, Any]:
 
 def list_deployments(call: Call) -> Response:
     """List the deployments with their status, its start date, and their end-of-support dates."""
-    listed: Iterable[str] = deployments.names(call)
+    listed: Iterable[str] = deployments.visible_names(call)
     if call["status"]:
-        systems.pending(call)  # Called only to wait briefly for answers that are being renewed.
-        listed = [system.deployment for system in selection.systems(call.database, systems.selected_deployments(call))]
+        systems.list_pending(call)  # Called only to wait briefly for answers that are being renewed.
+        listed = [system.deployment for system in selection.systems(call.database, systems.select_deployments(call))]
     return page(call, listed, items=lambda ids: map(_status_json, deployments.current_statuses(call, ids)))
 
 
 def create_deployment(call: Call) -> Response:
     """Create a deployment from files and pasted text, from facts, or from a description."""
     stored = deployments.create(call)
-    looks_like = [{"id": other.id, "name": other.name, "why": other.why} for other in steps.matches(call, stored)]
+    looks_like = [{"id": other.id, "name": other.name, "why": other.why} for other in steps.find_duplicates(call, stored)]
     alike = {"looks_like": looks_like, "matches": matches_json(call, system_id_of(stored.id))}
     return reply({**_deployment_json(call, stored), **alike}, 201, headers=location("deployments", stored.id))
 
@@ -264,14 +273,14 @@ ROUTES = (
     Route(
         f"POST {_DEPLOYMENT_PATH}/readings",
         add_reading,
-        (*_FACT_INPUTS, FIELD, VALUE, ITEM, PROGRAMS, *ADDING),
+        (*_FACT_INPUTS, FIELD, VALUE, ITEM, PROGRAMS, *ADDING_INPUTS),
         body_max=EVIDENCE_MAX,
         response="Deployment",
         status=201,
     ),
     Route(f"POST {_DEPLOYMENT_PATH}/undo", undo_reading, (steps.STEP,), response="Deployment", status=201),
     Route(f"POST {_DEPLOYMENT_PATH}/waivers", add_waiver, (waivers.CLAUSE, *waivers.FORM), response="Deployment", status=201),
-    Route(f"POST {_DEPLOYMENT_PATH}/merge", merge_deployment, (steps.OTHER, MACHINE, FEWER), response="Deployment", status=201),
+    Route(f"POST {_DEPLOYMENT_PATH}/merge", merge_deployment, (steps.OTHER, MACHINE, FEWER_NODES), response="Deployment", status=201),
     Route(f"GET {_DEPLOYMENT_PATH}/facts", list_facts, (_EARLIER,), response="FactList"),
     Route(f"GET {_DEPLOYMENT_PATH}/plan", get_plan, PLAN_OPTIONS, response="Plan", may_wait=True),
     Route(f"GET {_DEPLOYMENT_PATH}/timeline", get_timeline, response="Timeline", may_wait=True),

@@ -12,7 +12,7 @@ from starlette.responses import Response
 
 from supportable.serve.api.replies import AT, PAGING, location, page, reply, when_ready
 from supportable.serve.use_cases import fleets
-from supportable.serve.use_cases.fleets import CLUSTERS, EXPORT, EXPORT_MAX, HELD, MAPPING, NAME, SHEET, UNTIL, Fleet
+from supportable.serve.use_cases.fleets import CLUSTERS, EXPORT, EXPORT_MAX, HELD_DECISION, MAPPING, NAME, SHEET, UNTIL, Fleet
 from supportable.serve.web.calls import MEDIA, Call, Route
 
 
@@ -27,7 +27,7 @@ def _fleet_json(call: Call, fleet: Fleet) -> dict[str, Any]:
 
 def list_fleets(call: Call) -> Response:
     """List the fleets."""
-    rows = {row["id"]: dict(row) for row in fleets.listed(call)}
+    rows = {row["id"]: dict(row) for row in fleets.list_all(call)}
     return page(call, rows, items=lambda ids: map(rows.get, ids))
 
 
@@ -86,7 +86,7 @@ ROUTES = (
         all_owners=True,
     ),
     Route(f"GET {_FLEET_PATH}", get_fleet, response="Fleet"),
-    Route(f"PATCH {_FLEET_PATH}", update_fleet, (EXPORT, CLUSTERS, MAPPING, HELD), body_max=EXPORT_MAX, response="Fleet"),
+    Route(f"PATCH {_FLEET_PATH}", update_fleet, (EXPORT, CLUSTERS, MAPPING, HELD_DECISION), body_max=EXPORT_MAX, response="Fleet"),
     Route(f"DELETE {_FLEET_PATH}", delete_fleet, status=204),
     Route(f"GET {_FLEET_PATH}/check", check_fleet, response="FleetReport", may_wait=True),
     Route(f"GET {_FLEET_PATH}/answers.csv", fleet_answers, response=MEDIA["csv"], may_wait=True),

@@ -111,7 +111,7 @@ def _count_accepted(call: Call) -> Counter[tuple[str, str]]:
 
 
 def _collect(call: Call) -> Iterator[Metric]:
-    owners = selection.by_owner(call.database, systems.selected(call, {}))
+    owners = selection.by_owner(call.database, systems.make_selection(call, {}))
     counts = ((owner.text, status, owner.statuses.get(status, 0)) for owner in owners for status in STATUSES)
     yield _gauge("systems", "Systems by owner and status.", ("owner", "status"), counts)
     accepted = _count_accepted(call)
@@ -120,10 +120,10 @@ def _collect(call: Call) -> Iterator[Metric]:
     yield _gauge("next_end_of_support_days", "Days until the next end of support among an owner's systems.", ("owner",), _next_ends(call))
     yield from _age_gauges(call)
     if call.who.owners is None:
-        exports = ((fleet["id"], _seconds_since(fleet["at"])) for fleet in fleets.listed(call))
+        exports = ((fleet["id"], _seconds_since(fleet["at"])) for fleet in fleets.list_all(call))
         yield _gauge("fleet_export_age_seconds", "Time since a fleet's export was imported.", ("fleet",), exports)
         held_exports = held.by_fleet(call.database)
-        flags = ((fleet["id"], int(fleet["id"] in held_exports)) for fleet in fleets.listed(call))
+        flags = ((fleet["id"], int(fleet["id"] in held_exports)) for fleet in fleets.list_all(call))
         yield _gauge("fleet_export_held", "1 if a fleet's latest export was not imported.", ("fleet",), flags)
         yield _gauge("notifications", "Messages in the outbox, by state.", ("state",), outbox.counts(call.database).items())
 

@@ -11,11 +11,11 @@ from starlette.responses import Response
 
 from supportable.serve.api.replies import AT, PAGING, page, reply
 from supportable.serve.use_cases import risks
-from supportable.serve.use_cases.risks import DECISION, OWNER, PROBLEM, SYSTEM_ID, Risk
+from supportable.serve.use_cases.risks import DECISION_INPUTS, OWNER, PROBLEM, SYSTEM_ID, AcceptedRisk
 from supportable.serve.web.calls import Call, Route
 
 
-def _risk_json(risk: Risk) -> dict[str, Any]:
+def _risk_json(risk: AcceptedRisk) -> dict[str, Any]:
     keys = ("id", "problem", "status", "system", "owner", "person", "reason", "ticket", "until", "at")
     stored = {key: value or None for key, value in zip(keys, risk.acceptance, strict=True)}
     return {**stored, "name": risk.name or None, "systems": risk.systems, "ended": risk.has_ended}
@@ -23,7 +23,7 @@ def _risk_json(risk: Risk) -> dict[str, Any]:
 
 def list_risks(call: Call) -> Response:
     """List the accepted risks, including those whose date has passed."""
-    risks_by_id = {risk.acceptance.id: risk for risk in risks.listed(call)}
+    risks_by_id = {risk.acceptance.id: risk for risk in risks.list_visible(call)}
     return page(call, risks_by_id, items=lambda ids: [_risk_json(risks_by_id[risk]) for risk in ids])
 
 
@@ -40,6 +40,6 @@ def withdraw_risk(call: Call) -> Response:
 
 ROUTES = (
     Route(f"GET {AT}/risks", list_risks, PAGING, response="Risk[]"),
-    Route(f"POST {AT}/risks", accept_risk, (PROBLEM, SYSTEM_ID, OWNER, *DECISION), response="Risk", status=201),
+    Route(f"POST {AT}/risks", accept_risk, (PROBLEM, SYSTEM_ID, OWNER, *DECISION_INPUTS), response="Risk", status=201),
     Route(f"DELETE {AT}/risks/{{risk}}", withdraw_risk, status=204),
 )

@@ -15,7 +15,7 @@ from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import joined
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.use_cases import deployments, report_refusals, system_sources
-from supportable.serve.use_cases.system_sources import APART, MOVE, OTHER, SystemSource
+from supportable.serve.use_cases.system_sources import MOVE_PREFIX, OTHER, SPLIT_OTHER, SystemSource
 from supportable.serve.web.calls import Call, Route
 
 
@@ -40,13 +40,13 @@ def matches_json(call: Call, system: str) -> list[dict[str, Any]]:
 
 def _reply_with_sources(call: Call, requested: str) -> Response:
     """Return the sources of a system, the reports of its nodes that were refused, and its probable duplicates."""
-    system = system_sources.named(call, requested)
+    system = system_sources.find_visible_system(call, requested)
     if system.deployment:
         sources = system_sources.sources_of(call, deployments.load(call, system.deployment))
     else:
         sources = system_sources.sources_of_row(call, system)
     refusals = [
-        {"id": MOVE + refused.node if refused.report else None, "node": refused.node, "at": refused.at, "reason": refused.reason}
+        {"id": MOVE_PREFIX + refused.node if refused.report else None, "node": refused.node, "at": refused.at, "reason": refused.reason}
         for refused in report_refusals.of_deployment(call, system.deployment)
     ]
     lost_at = joined.lost_at(call.database, system.deployment)
@@ -73,5 +73,5 @@ _SYSTEM_PATH = AT + "/systems/{system}"
 ROUTES = (
     Route(f"GET {_SYSTEM_PATH}/sources", list_sources, response="SourceList"),
     Route(f"POST {_SYSTEM_PATH}/join", join_systems, (OTHER,), response="SourceList"),
-    Route(f"POST {_SYSTEM_PATH}/split", split_system, (APART,), response="SourceList"),
+    Route(f"POST {_SYSTEM_PATH}/split", split_system, (SPLIT_OTHER,), response="SourceList"),
 )

@@ -71,7 +71,7 @@ def _system_json(system: System, accepted_days: Mapping[str, str]) -> dict[str, 
 def _pending(call: Call) -> list[dict[str, Any]]:
     """Wait briefly for answers that are being renewed, and return the work that is left."""
     pending = []
-    for work in systems.pending(call, call["fleet"]):
+    for work in systems.list_pending(call, call["fleet"]):
         errors = [problem.message for problem in work.problems]
         pending.append({"fleet": work.fleet or None, "progress": work.progress, "errors": errors})
     return pending
@@ -87,7 +87,7 @@ def _tallies_json(tallies: Iterable[Tally]) -> list[dict[str, Any]]:
 
 def list_systems(call: Call) -> Response:
     """List saved deployments and fleet rows with their answers: worst status first, then by the next end of support."""
-    chosen, pending = systems.selected(call), _pending(call)
+    chosen, pending = systems.make_selection(call), _pending(call)
     rows, cursor = systems.page_of(call, selection.with_name_resolved(call.database, chosen), call["limit"])
     accepted = accepted_until(call.database, [system.id for system in rows])
     return page_reply(call, (_system_json(system, accepted) for system in rows), cursor, pending=pending)
@@ -95,7 +95,7 @@ def list_systems(call: Call) -> Response:
 
 def count_systems(call: Call) -> Response:
     """Count the systems by status, problem, question, product, end of support and owner. Each text can be used as a filter."""
-    chosen, pending = systems.selected(call), _pending(call)
+    chosen, pending = systems.make_selection(call), _pending(call)
     statuses = selection.statuses(call.database, chosen)
     kinds = {"problems": RISK, "questions": QUESTION, "products": PRODUCT, "endings": END}
     tallies = {name: _tallies_json(selection.by_term(call.database, chosen, kind)) for name, kind in kinds.items()}
@@ -105,9 +105,9 @@ def count_systems(call: Call) -> Response:
 
 def systems_csv(call: Call) -> Response:
     """Get the systems as CSV. The status is 202 while some are still being checked."""
-    chosen = systems.selected(call)
+    chosen = systems.make_selection(call)
     # Work with problems has failed, so there is no point in waiting for it.
-    is_checking = any(not work.problems for work in systems.pending(call, call["fleet"]))
+    is_checking = any(not work.problems for work in systems.list_pending(call, call["fleet"]))
     if is_checking:
         return when_ready(None)
     return system_files.csv_file(call, chosen, "systems")
@@ -119,7 +119,7 @@ def get_system(call: Call) -> Response:
     known = systems.load_evidence(call, system)
     details = {"answer": deployments.advice_for(call, known).plain(), "facts": export_facts(known.reading.deployment)}
     accepted = accepted_until(call.database, [system.id])
-    return reply({**_system_json(system, accepted), **details, "kept_as": systems.saved_as(call, system) or None})
+    return reply({**_system_json(system, accepted), **details, "kept_as": systems.find_deployment_id(call, system) or None})
 
 
 def plan_system(call: Call) -> Response:
@@ -139,7 +139,7 @@ def keep_system(call: Call) -> Response:
 def list_changes(call: Call) -> Response:
     """List the answers that changed, newest first, with the cause: new facts, a new mapping, newer policies, or the date."""
     pending, limit = _pending(call), call["limit"]
-    chosen = systems.selected(call)
+    chosen = systems.make_selection(call)
     last_id = "".join(systems.from_cursor(call["after"], 1))
     rows = changes.changes(call.database, chosen, after=last_id, limit=limit + 1)
     items = []

@@ -48,7 +48,7 @@ from supportable.serve.web.calls import MB, Call, download
 from supportable.serve.web.inputs import Input, labelled
 from supportable.serve.work import tasks
 
-OPENING = (
+OPENING_INPUTS = (
     Input("deployment", "Deployment", required=True),
     Input("issue", "Issue summary", required=True, help="In one sentence.", is_redacted=True),
     entries.RELATED._replace(required=False, default="unknown"),
@@ -61,17 +61,17 @@ OPENING = (
     AS_OF,
     Input("document", "Apply only this document", help="Its id, such as `KB810986`."),
 )
-PACKET = (
+PACKET_INPUTS = (
     Input("to", "Recipient", choices=labelled(packets.RECIPIENTS), help="Leave it empty for the maker of the component."),
     Input("keep_names", "Keep the names of machines, clusters and domains", "flag"),
     Input("omit_typed_text", "Leave out the typed text, such as the issue and notes", "flag"),
     entries.COMPONENT,
 )
-EXPORTED = Input("file", "An exported case", "file", required=True)
+EXPORTED_CASE = Input("file", "An exported case", "file", required=True)
 EXPORTED_MAX = 64 * MB
 
 
-def listed(call: Call, *, owner: str = "", is_open: bool = False, late: bool = False, ticket: str = "") -> list[CaseRow]:
+def list_visible(call: Call, *, owner: str = "", is_open: bool = False, late: bool = False, ticket: str = "") -> list[CaseRow]:
     """Return the visible cases that match the filters."""
     is_visible, today = visibility.visible_cases(call.database, call.who), clock.today()
     with call.cases() as store:
@@ -97,13 +97,13 @@ def linked_deployments(call: Call) -> dict[str, str]:
     return {row["case_id"]: row["deployment"] for row in rows}
 
 
-def people(call: Call) -> list[str]:
+def list_assignees(call: Call) -> list[str]:
     """Return the possible owners of the requested case; on a team server, only people who may change it."""
     if call.console.settings.url:
         able = (person.who(call.console.settings).acting("write") for person in everybody(call.database))
         return [who.person for who in able if visibility.sees_case(call.database, who, call.part("case"))]
     signed_in = [row[0] for row in call.database.rows("SELECT DISTINCT person FROM keys WHERE tenant = 'local'")]
-    names = (*(str(row.summary.get("owner") or "") for row in listed(call)), *signed_in, call.who.person)
+    names = (*(str(row.summary.get("owner") or "") for row in list_visible(call)), *signed_in, call.who.person)
     return sorted({name.casefold(): name for name in names if name}.values(), key=str.casefold)
 
 
@@ -134,7 +134,7 @@ def receipt_of(case: CaseFile) -> str:
     return f"{case.log[-1].number}:{case.log[-1].digest}"
 
 
-def consequences(call: Call, case: CaseFile) -> list[str]:
+def describe_last_entry(call: Call, case: CaseFile) -> list[str]:
     """Return the effects of the last entry: trial results, or what new evidence changed for each party."""
     if case.log[-1].kind == "tried":
         tried = case.log[-1].body["environment"]["name"]
@@ -161,7 +161,7 @@ def open_case(call: Call) -> CaseFile:
         paths=intake.for_case(deployments.reading_without_words(call, known)),
         question=call.console.question(call["as_of"])._replace(documents=documents),
         issuer=issuer,
-        suspects=components.suspects(call.given),
+        suspects=components.read_suspects(call.given),
         owner=call["owner"] or call.who.person,
         **{name: call[name] for name in ("issue", "related", "priority", "ticket")},
     )
@@ -237,7 +237,7 @@ def warn_of_attachments(call: Call, case: CaseFile) -> list[str]:
 def _read_new_facts(call: Call, case: CaseFile) -> Reading:
     """Return the facts that an entry brings: a component, one value, or the files, text or deployment of new evidence or of a trial."""
     if call["kind"] == "component":
-        return components.added(case, components.new_component(call.given))
+        return components.evidence_for_adding(case, components.new_component(call.given))
     if call["kind"] == "fact":
         return read_field_values(case.deployment, [f"{call['field']}={call['value']}"])
     sent = intake.read_sent_evidence(call)
@@ -270,7 +270,7 @@ def import_case(call: Call) -> str:
     return case
 
 
-def packet(call: Call) -> Response:
+def download_packet(call: Call) -> Response:
     """Create a hand-over packet for another party: a zip file without secrets or names. The download is logged."""
     case = load(call)
     to = call["to"] or case.component.party
@@ -297,13 +297,13 @@ def _logged_download(call: Call, data: bytes, *, what: str, name: str) -> Respon
     return download(data, name)
 
 
-def download_log(call: Call) -> Sequence[Row]:
+def list_downloads(call: Call) -> Sequence[Row]:
     """Return the download log of the requested case, newest first."""
     query = "SELECT at, person, what, digest FROM handed_out WHERE tenant = 'local' AND case_id = ? ORDER BY ordinal DESC"
     return call.database.rows(query, call.part("case"))
 
 
-def attached(call: Call) -> Response:
+def download_attachment(call: Call) -> Response:
     """Download an attachment by its digest."""
     name = next((name for name, digest in files_of(load(call)).items() if digest == call.part("digest")), None)
     if name is None:

@@ -28,36 +28,36 @@ from supportable.policy.tables.choices import Choice
 from supportable.policy.tables.products import impossible_combinations
 from supportable.serve.refusals import Refusal, with_problems
 from supportable.serve.storage.knowledge import StoredEvidence, without_assumed
-from supportable.serve.use_cases.intake import Sent, with_sent_words
-from supportable.serve.use_cases.listed_products import CLUSTER_SOFTWARE, LISTS, NODE_COUNT, list_choices
+from supportable.serve.use_cases.intake import SentEvidence, with_sent_words
+from supportable.serve.use_cases.listed_products import CLUSTER_SOFTWARE, NODE_COUNT, PRODUCT_LISTS, list_choices
 from supportable.serve.use_cases.merging import apply_answers
 from supportable.serve.web.inputs import Input
 from supportable.serve.work import tasks
 
 
-class Chosen(NamedTuple):
+class ListChoice(NamedTuple):
     """The choice in one list, or the number of nodes."""
 
     listed: Input
     choice: Choice
 
 
-def read_chosen(given: Mapping[str, Any], today: str) -> list[Chosen]:
+def read_chosen(given: Mapping[str, Any], today: str) -> list[ListChoice]:
     """Return the choices of a form; refuse those that no system can have together."""
     chosen = []
-    for listed in LISTS:
+    for listed in PRODUCT_LISTS:
         if name := given.get(listed.name):
             choice = list_choices(listed, today).get(name)
             if choice is None:
                 raise _make_refusal(listed, f"`{name}` is not in the list", "choose again, or describe it in the text")
-            chosen.append(Chosen(listed, choice))
+            chosen.append(ListChoice(listed, choice))
     if count := given.get(NODE_COUNT.name):
-        chosen.append(Chosen(NODE_COUNT, Choice(counted(count, "node"), {NODES: count})))
+        chosen.append(ListChoice(NODE_COUNT, Choice(counted(count, "node"), {NODES: count})))
     _refuse_impossible(chosen)
     return chosen
 
 
-def _refuse_impossible(chosen: Sequence[Chosen]) -> None:
+def _refuse_impossible(chosen: Sequence[ListChoice]) -> None:
     facts = _join_facts(chosen)
     if facts.get(SERVICE) == "none" and facts.get(NODES, 1) != 1:
         raise _make_refusal(CLUSTER_SOFTWARE, f"a single server cannot have {facts[NODES]} nodes", "change one of the two")
@@ -73,11 +73,11 @@ def _refuse_impossible(chosen: Sequence[Chosen]) -> None:
             raise _make_refusal(culprits[-1].listed, f"no system has both {names}", "change one of the two")
 
 
-def _join_facts(chosen: Sequence[Chosen]) -> dict[str, Value]:
+def _join_facts(chosen: Sequence[ListChoice]) -> dict[str, Value]:
     return {field: value for selection in chosen for field, value in selection.choice.facts.items()}
 
 
-def join_chosen(chosen: Sequence[Chosen], sent: Sent | None) -> StoredEvidence:
+def join_chosen(chosen: Sequence[ListChoice], sent: SentEvidence | None) -> StoredEvidence:
     """Return the facts of the lists, the files and the text; refuse files or a text that contradict a choice."""
     evidence = sent.known if sent else StoredEvidence(Reading(deployment_of(tasks.UNNAMED, {}), read=(), unread=()))
     _refuse_contradiction(chosen, without_assumed(evidence.reading.deployment), "the files show")
@@ -117,7 +117,7 @@ def _is_shown(deployment: Deployment, field: str) -> bool:
     return all(field in view for view in deployment.node_views())
 
 
-def _refuse_contradiction(chosen: Sequence[Chosen], deployment: Deployment, source_says: str) -> None:
+def _refuse_contradiction(chosen: Sequence[ListChoice], deployment: Deployment, source_says: str) -> None:
     releases_beside = [read_program(program).get(WORKLOAD_RELEASE) for program in deployment.list_running_programs()]
     for listed, choice in chosen:
         if WORKLOAD_RELEASE in choice.facts and choice.facts[WORKLOAD_RELEASE] in releases_beside:

@@ -31,14 +31,14 @@ def new_component(given: Mapping[str, Any]) -> Component:
     return component
 
 
-def suspects(given: Mapping[str, Any]) -> tuple[Component | str, ...]:
+def read_suspects(given: Mapping[str, Any]) -> tuple[Component | str, ...]:
     """Return the suspected components of a new case: one selected by name, and one described in the form."""
     is_described = given["product"] or given["component_kind"] or given["maker"]
     described = [new_component(given)] if is_described else []
     return (*filter(None, [given["component"]]), *described)
 
 
-def added(case: CaseFile, component: Component) -> Reading:
+def evidence_for_adding(case: CaseFile, component: Component) -> Reading:
     """Return the evidence that adds a component to a case; reject a component made by the case's own vendor."""
     reading = listing(case.deployment, [component])
     # Called only for its check, which raises.

@@ -23,7 +23,7 @@ from supportable.serve.use_cases.merging import apply_answers
 EVERY_ITEM = "*"
 
 
-def corrected(evidence: StoredEvidence, field: str, answers: Answers, *, item: str) -> StoredEvidence:
+def correct_fact(evidence: StoredEvidence, field: str, answers: Answers, *, item: str) -> StoredEvidence:
     """Return the state after `field` was set to `answers`. If all answers are null, the fact is cleared.
 
     `item` selects a node or another item of the field's list. Without it, a node fact is set on the nodes that have no value, or on all

@@ -44,7 +44,7 @@ from supportable.serve.storage.knowledge import PROGRAMS_MAX, StoredEvidence, re
 from supportable.serve.storage.summaries import with_end_of_answer
 from supportable.serve.use_cases import intake, merging
 from supportable.serve.use_cases.chosen_facts import join_chosen, read_chosen
-from supportable.serve.use_cases.corrections import corrected
+from supportable.serve.use_cases.corrections import correct_fact
 from supportable.serve.use_cases.plan_options import read_plan_options, read_targets
 from supportable.serve.use_cases.questions import answers_of, typed_answer
 from supportable.serve.use_cases.upgrade_requests import find_request
@@ -56,12 +56,12 @@ NAME = Input("name", "Name of the deployment", maximum=NAME_MAX)
 OWNER = Input("owner", "Owner", maximum=200, help="A customer or a team. Lists can be filtered by owner.")
 REPLACE = Input("replace", "Replace all existing facts", "flag")
 MACHINE = Input("machine", "Name of the machine", maximum=120, help="Only needed if the output does not identify its machine.")
-FEWER = Input("fewer_nodes", "Remove nodes that are not in the new list", "flag")
+FEWER_NODES = Input("fewer_nodes", "Remove nodes that are not in the new list", "flag")
 PROGRAMS = Input(
     "programs", "Programs", "list", default=None, maximum=PROGRAMS_MAX, help="The whole list, as in `facts`. Any that it lacks is removed."
 )
-ADDING = (MACHINE, FEWER, REPLACE)
-HOLDS = Input("holds", "Source that holds", required=True, choices={side.value: side.value for side in DisputeSide})
+ADDING_INPUTS = (MACHINE, FEWER_NODES, REPLACE)
+WINNING_SIDE = Input("holds", "Source that holds", required=True, choices={side.value: side.value for side in DisputeSide})
 
 
 class DeploymentStatus(NamedTuple):
@@ -78,7 +78,7 @@ class DeploymentStatus(NamedTuple):
     group: Group
 
 
-def readings_of(call: Call) -> DeploymentStore:
+def store_for(call: Call) -> DeploymentStore:
     """Return the deployments, to write in the sender's name, without any check of rights."""
     return call.console.renewal.readings(call.database)._replace(person=call.who.person)
 
@@ -88,7 +88,7 @@ def load(call: Call, deployment: str = "", *, number: int | None = None) -> Save
     if deployment:
         # An id from a form or a body; one in the address was checked with the route.
         visibility.check_visible(call.database, call.who, "deployment", deployment)
-    readings = readings_of(call)
+    readings = store_for(call)
     return readings.load(readings.follow_join(deployment or call.part("deployment")), number)
 
 
@@ -101,7 +101,7 @@ def load_for_change(call: Call) -> SavedDeployment:
     return stored
 
 
-def names(call: Call) -> dict[str, str]:
+def visible_names(call: Call) -> dict[str, str]:
     """Return the name of each listed deployment that the sender may see, by id and in the order of the ids."""
     query = """SELECT id, name, owner FROM deployments
         WHERE tenant = 'local' AND id NOT IN (SELECT name FROM joined_systems WHERE tenant = 'local' AND fleet = '') ORDER BY id"""
@@ -123,7 +123,7 @@ def history(call: Call, deployment: str) -> Sequence[Row]:
 
 def advice_for(call: Call, evidence: StoredEvidence, *, as_of: str = "") -> Advice:
     """Return the answer for a set of facts."""
-    return readings_of(call).advice_for(evidence, as_of=as_of)
+    return store_for(call).advice_for(evidence, as_of=as_of)
 
 
 def todays_advice(call: Call, evidence: StoredEvidence, source: sources.Source) -> Advice:
@@ -159,7 +159,7 @@ def create(call: Call) -> SavedDeployment:
 
 def add_new(call: Call, evidence: StoredEvidence, *, name: str, owner: str) -> SavedDeployment:
     """Add a deployment without a reading. Without a name, it gets one from its facts."""
-    owner, readings = _check_owner(call, owner), readings_of(call)
+    owner, readings = _check_owner(call, owner), store_for(call)
     call.database.begin()
     name = name or evidence.reading.deployment.name[:NAME_MAX]
     if name == tasks.UNNAMED:
@@ -215,19 +215,19 @@ def update(call: Call) -> SavedDeployment:
     if field:
         if how == "answered" and is_known(field, stored.known.reading.deployment):
             how = "corrected"
-        evidence = corrected(evidence, field, typed, item=call["item"])
+        evidence = correct_fact(evidence, field, typed, item=call["item"])
     if programs is not None:
         evidence = set_programs(evidence, read_programs(programs))
     return save_changed(call, stored, stored._replace(name=name or stored.name, known=evidence), how=how)
 
 
-def _apply_sent(call: Call, stored: SavedDeployment, sent: intake.Sent) -> StoredEvidence:
+def _apply_sent(call: Call, stored: SavedDeployment, sent: intake.SentEvidence) -> StoredEvidence:
     """Return the stored facts with the files and words of a request. With `replace`, those replace them and the nodes' reports."""
     if call["replace"]:
         reports.discard_facts(call.database, stored.id)
         evidence = sent.known
     else:
-        times = find_entry_times(readings_of(call), stored.id)
+        times = find_entry_times(store_for(call), stored.id)
         evidence = merging.add_evidence(stored.known, sent.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
     evidence = intake.with_sent_words(evidence, sent.words)
     has_files = sent.known.reading.read or sent.known.reading.unread
@@ -254,17 +254,17 @@ def settle(call: Call) -> SavedDeployment:
     return save_changed(call, stored, stored._replace(known=settle_disputes(stored.known, DisputeSide(call["holds"]))), how="corrected")
 
 
-def with_live(call: Call, stored: SavedDeployment) -> SavedDeployment:
+def with_live_sources(call: Call, stored: SavedDeployment) -> SavedDeployment:
     """Return a changed deployment on top of its live sources, which are its nodes' reports and its rows in inventory exports."""
-    readings = readings_of(call)
+    readings = store_for(call)
     return live_sources.with_live_sources(readings, stored, stored.known) if live_sources.has_live_sources(readings, stored.id) else stored
 
 
 def save_changed(call: Call, old: SavedDeployment, new: SavedDeployment, *, how: str) -> SavedDeployment:
     """Write a reading unless nothing changed. For uploads, a new source for an existing fact also counts as a change."""
-    if how == "edited" and live_sources.has_live_sources(readings_of(call), old.id):
+    if how == "edited" and live_sources.has_live_sources(store_for(call), old.id):
         new = new._replace(known=combining.mark_deleted_as_unknown(old.known, new.known))
-    new = with_live(call, new)
+    new = with_live_sources(call, new)
     evidence = renamed(new.known, new.name)
     same = is_same_state(old.known, evidence) if how in ("uploaded", "sent") else not changes_between(old.known, evidence)
     return old if same else save(call, new, how=how)
@@ -272,7 +272,7 @@ def save_changed(call: Call, old: SavedDeployment, new: SavedDeployment, *, how:
 
 def save(call: Call, stored: SavedDeployment, *, how: str) -> SavedDeployment:
     """Write the reading after the last one, in the name of the sender, and join the rows that it certainly matches."""
-    readings = readings_of(call)
+    readings = store_for(call)
     saved = readings.write(stored, how=how)
     call.audit(audit.CHANGE, step_in_words(saved, how))
     return joining.join_waiting_rows(readings, saved)
@@ -291,7 +291,7 @@ def owner_of(call: Call, deployment: str) -> str:
 
 def set_owner(call: Call, deployment: str, owner: str) -> None:
     """Set or clear the owner of a deployment and of those joined into it. Its nodes go on reporting; rows of another owner leave it."""
-    database, readings = call.database, readings_of(call)
+    database, readings = call.database, store_for(call)
     database.begin()
     stored, owner = load(call, deployment), _check_owner(call, owner)
     call.audit(audit.CHANGE, f"Deployment “{stored.name}”: owner {owner_of(call, stored.id) or 'none'} changed to {owner or 'none'}")
@@ -314,12 +314,12 @@ def delete(call: Call, deployment: str = "") -> None:
     # This raises if it does not exist, or if the sender may not see a given `deployment`. The route has checked the one in its path.
     load(call, deployment)
     # Delete this very deployment, and not the one that it is joined into: a program that removes its own upload must not delete more.
-    stored = readings_of(call).load(deployment or call.part("deployment"))
+    stored = store_for(call).load(deployment or call.part("deployment"))
     has_rows = any(map(live_sources.is_row_in_use, joined.parts_of(call.database, stored.id)))
     if not (deployment or has_rows):
         # Otherwise it stays listed: it was merged into another deployment, or its rows return.
-        readings_of(call).announce_deletion(stored.id, f"{call.who.person} deleted it")
-    readings_of(call).delete(stored.id)
+        store_for(call).announce_deletion(stored.id, f"{call.who.person} deleted it")
+    store_for(call).delete(stored.id)
     call.audit(audit.DELETION, f"Deleted the deployment “{stored.name}” with its history")
 
 

@@ -14,15 +14,15 @@ from supportable.serve.access import audit
 from supportable.serve.refusals import Refusal
 from supportable.serve.storage import keys
 from supportable.serve.use_cases import node_reports
-from supportable.serve.use_cases.node_reports import BUNDLE, Receipt
-from supportable.serve.use_cases.report_refusals import NEW_TOKEN
+from supportable.serve.use_cases.node_reports import BUNDLE, ReportReceipt
+from supportable.serve.use_cases.report_refusals import NEW_TOKEN_HINT
 from supportable.serve.web.calls import Call
 
 RESERVED_FOR = timedelta(days=3)
 """For how long after a node's last report no other machine can take its name."""
 
 
-def enrol(call: Call) -> tuple[Receipt, str]:
+def enrol(call: Call) -> tuple[ReportReceipt, str]:
     """Add a node's first bundle, and return the receipt and the node's token."""
     receipt = node_reports.receive(call)
     scope = keys.Scope(deployment=receipt.deployment, node=receipt.node, bundle=call[BUNDLE.name].digest)
@@ -46,11 +46,11 @@ def enrol(call: Call) -> tuple[Receipt, str]:
 def explain_refusal(_call: Call, refusal: Refusal) -> Refusal:
     """Return the refusal of an enrolment in the words for a node, whose collector sends the token by itself."""
     if refusal.status == 401:
-        return Refusal(401, refusal.message, f"enrol this node with a new token: {NEW_TOKEN}")
+        return Refusal(401, refusal.message, f"enrol this node with a new token: {NEW_TOKEN_HINT}")
     return refusal
 
 
-def report(call: Call) -> Receipt:
+def report(call: Call) -> ReportReceipt:
     """Add a node's bundle, and renew its token if it got that by enrolling."""
     receipt = node_reports.receive(call)
     token = keys.token_with_id(call.database, call.who.token)

@@ -1,6 +1,6 @@
 """The kinds of entry in the log of a support case, with their inputs. The forms and the API share them.
 
-`ENTRIES` declares each kind, and `command_of` turns the inputs of a request into the command that the log stores. For example, the
+`ENTRY_FORMS` declares each kind, and `command_of` turns the inputs of a request into the command that the log stores. For example, the
 kind "reopen" has one input, the reason, and becomes a `Reopen`. A *party* is one of those involved, such as the customer or the
 support provider.
 """
@@ -24,7 +24,7 @@ from supportable.trials.trial import OUTCOMES
 PROVIDER = "support-provider"
 
 
-class Entry(NamedTuple):
+class EntryForm(NamedTuple):
     """The title and inputs of one kind of entry. Pages replace `{component}` with the name of the component."""
 
     title: str
@@ -41,7 +41,7 @@ def _text(label: str, *, required: bool = True, name: str = "text") -> Input:
 
 RELATED = _one_of("related", f"Does the issue involve {OWN_PRODUCT}?", {"yes": "yes", "no": "no", "unknown": "not known"})
 PRIORITY = _one_of("priority", "Priority", labelled(PRIORITIES))
-_MORE, _WHY = _text("Details", required=False), _text("Reason")
+_DETAILS, _WHY = _text("Details", required=False), _text("Reason")
 _PARTY, _ACT = _one_of("party", "Party", labelled(PARTIES)), Input("act", "Action", required=True)
 _CAUSES = {
     "suspected": "{component} may be the cause",
@@ -57,42 +57,44 @@ NEW_COMPONENT = (
 )
 _ROLES = {"reference": "a fully supported lab", "subject": "the customer's own system", "other": "another system"}
 
-ENTRIES = {
-    "effort": Entry(
+ENTRY_FORMS = {
+    "effort": EntryForm(
         "Troubleshooting step",
         (
             Input("effort", "What was tried", required=True),
             _one_of("outcome", "Did it help?", {"not-resolved": "no", "resolved": "yes, it is resolved", "pending": "not known yet"}),
-            _MORE,
+            _DETAILS,
         ),
     ),
-    "attribution": Entry(
+    "attribution": EntryForm(
         "Suspected cause", (_one_of("attribution", "Cause", _CAUSES), _text("Supporting evidence", name="basis", required=False))
     ),
-    "reproduction": Entry(
+    "reproduction": EntryForm(
         "Test without the component",
-        (_one_of("outcome", "Without {component}, the issue", {"appeared": "still appeared", "not-appeared": "did not appear"}), _MORE),
+        (_one_of("outcome", "Without {component}, the issue", {"appeared": "still appeared", "not-appeared": "did not appear"}), _DETAILS),
     ),
-    "grounds": Entry(
+    "grounds": EntryForm(
         "Grounds for a demand",
-        (Input("grounds", "What support said", required=True, help=f"`{NO_GROUND}`, or some of: {' '.join(GROUNDS)}."), _MORE),
+        (Input("grounds", "What support said", required=True, help=f"`{NO_GROUND}`, or some of: {' '.join(GROUNDS)}."), _DETAILS),
     ),
-    "known-issue": Entry("Known issue", (_one_of("known", "Is it a known issue?", labelled(("yes", "no"))), _MORE)),
-    "component": Entry("Add a third-party component", NEW_COMPONENT),
-    "related": Entry("Relation to the provider's product", (RELATED, _MORE)),
-    "act": Entry("Action by a party", (_PARTY, _ACT, _MORE)),
-    "ask": Entry("New request", (_PARTY._replace(label="Requested from"), _text("What is requested"), Input("until", "Due date", "day"))),
-    "arrived": Entry("Request fulfilled", (Input("event", "Request", "number", default=0), _MORE)),
-    "deadline": Entry("Agree on a deadline", (_PARTY, _ACT, Input("until", "Due date", "day", required=True))),
-    "evidence": Entry("New evidence", (FILES, PASTED, MACHINE, Input("deployment", "Or use the facts of a saved deployment"))),
-    "fact": Entry(
+    "known-issue": EntryForm("Known issue", (_one_of("known", "Is it a known issue?", labelled(("yes", "no"))), _DETAILS)),
+    "component": EntryForm("Add a third-party component", NEW_COMPONENT),
+    "related": EntryForm("Relation to the provider's product", (RELATED, _DETAILS)),
+    "act": EntryForm("Action by a party", (_PARTY, _ACT, _DETAILS)),
+    "ask": EntryForm(
+        "New request", (_PARTY._replace(label="Requested from"), _text("What is requested"), Input("until", "Due date", "day"))
+    ),
+    "arrived": EntryForm("Request fulfilled", (Input("event", "Request", "number", default=0), _DETAILS)),
+    "deadline": EntryForm("Agree on a deadline", (_PARTY, _ACT, Input("until", "Due date", "day", required=True))),
+    "evidence": EntryForm("New evidence", (FILES, PASTED, MACHINE, Input("deployment", "Or use the facts of a saved deployment"))),
+    "fact": EntryForm(
         "Fact about the deployment",
         (
             Input("field", "Fact", required=True),
             Input("value", "Value", required=True, help="For example: yes, none, VMware.", is_redacted=True),
         ),
     ),
-    "trial": Entry(
+    "trial": EntryForm(
         "Reproduction attempt",
         (
             Input("deployment", "Environment", required=True, help="Save the lab as a deployment first."),
@@ -101,10 +103,10 @@ ENTRIES = {
             Input("count", "Number of attempts", "number", default=1),
             Input("every_time", "The customer sees it every time: two attempts without the issue are conclusive", "flag"),
             Input("vouched_by", "Who confirms that the lab is supported", help="Only needed if its facts do not show that."),
-            _MORE,
+            _DETAILS,
         ),
     ),
-    "reply": Entry(
+    "reply": EntryForm(
         "Reply from the other vendor",
         (
             _one_of("party", "Vendor", labelled(VENDORS)),
@@ -112,27 +114,29 @@ ENTRIES = {
             Input("number", "Their case number"),
             Input("engineer", "Their engineer"),
             Input("until", "Next date", "day"),
-            _MORE,
+            _DETAILS,
         ),
     ),
-    "vendor": Entry("Another vendor is involved", (_text("Which vendor, and how"),)),
-    "change": Entry("A major component was changed", (_text("What was changed"),)),
-    "note": Entry("Note", (_text("Note"),)),
-    "issue": Entry("Describe the issue", (_text("What does not work"),)),
-    "owner": Entry("Assign to a colleague", (Input("owner", "Assigned to", required=True),)),
-    "priority": Entry("Set the priority", (PRIORITY,)),
-    "ticket": Entry("Set the ticket number", (Input("ticket", "Ticket number", required=True),)),
-    "correct": Entry("Retract an entry", (Input("event", "Entry", "number", required=True), _WHY)),
-    "close": Entry("Close the case", (_one_of("end", "Outcome", labelled(ENDS)), _MORE)),
-    "reopen": Entry("Reopen the case", (_WHY,)),
-    "forget": Entry(
+    "vendor": EntryForm("Another vendor is involved", (_text("Which vendor, and how"),)),
+    "change": EntryForm("A major component was changed", (_text("What was changed"),)),
+    "note": EntryForm("Note", (_text("Note"),)),
+    "issue": EntryForm("Describe the issue", (_text("What does not work"),)),
+    "owner": EntryForm("Assign to a colleague", (Input("owner", "Assigned to", required=True),)),
+    "priority": EntryForm("Set the priority", (PRIORITY,)),
+    "ticket": EntryForm("Set the ticket number", (Input("ticket", "Ticket number", required=True),)),
+    "correct": EntryForm("Retract an entry", (Input("event", "Entry", "number", required=True), _WHY)),
+    "close": EntryForm("Close the case", (_one_of("end", "Outcome", labelled(ENDS)), _DETAILS)),
+    "reopen": EntryForm("Reopen the case", (_WHY,)),
+    "forget": EntryForm(
         "Remove names and free text",
         (_text("Reason or retention rule"), Input("sure", "Remove them from all entries; this cannot be undone", "flag", required=True)),
     ),
 }
-KINDS = {kind: tuple(field._replace(label=field.label.format(component="it")) for field in entry.inputs) for kind, entry in ENTRIES.items()}
+INPUTS_BY_KIND = {
+    kind: tuple(field._replace(label=field.label.format(component="it")) for field in entry.inputs) for kind, entry in ENTRY_FORMS.items()
+}
 """The inputs of each kind, with "it" in place of the component's name."""
-KIND = _one_of("kind", "Kind of entry", {kind: entry.title for kind, entry in ENTRIES.items()})
+KIND = _one_of("kind", "Kind of entry", {kind: entry.title for kind, entry in ENTRY_FORMS.items()})
 COMMON_INPUTS = (
     Input("at", "When it happened", "moment", help="Such as `2026-01-31T14:30:00Z`, `14:30` or `yesterday`. Leave it empty for now."),
     Input("by", "Reported by", choices=labelled(PARTIES)),
@@ -153,7 +157,7 @@ def party_of(given: Mapping[str, Any]) -> str:
 def command_of(given: Mapping[str, Any], when: str) -> Command:
     """Return the command for an entry that depends only on its own inputs."""
     kind, by = given["kind"], party_of(given)
-    inputs = {field.name: given[field.name] for field in KINDS[kind]}
+    inputs = {field.name: given[field.name] for field in INPUTS_BY_KIND[kind]}
     match kind:
         case "act":
             return Perform(when=when, **inputs)

@@ -1,6 +1,6 @@
 """Decides whether a newer inventory export may replace the one that a fleet has. An export job that fails often writes a file all the same.
 
-An export is `Suspect` if it cannot be read, has no systems or far fewer (79 after 100), or has lost most values of a column.
+An export is `SuspectExport` if it cannot be read, has no systems or far fewer (79 after 100), or has lost most values of a column.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ FEW_VALUES = 2
 _PROBLEMS_SHOWN = 3
 
 
-class Suspect(Refusal):
+class SuspectExport(Refusal):
     """An export that is not imported unless somebody confirms it."""
 
     def __init__(self, reason: Reason, problems: Iterable[ErrorDetail]) -> None:
@@ -71,31 +71,33 @@ def suspect_if_refused(reason: Reason) -> Iterator[None]:
     except Refusal as refusal:
         if refusal.status >= 500:
             raise
-        raise Suspect(reason, refusal.problems) from None
+        raise SuspectExport(reason, refusal.problems) from None
 
 
 def check_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path], *, current: StoredFleet) -> None:
-    """Read the new files of a fleet, and raise `Suspect` if they hold far less than the `current` ones. `uploads` are files by digest."""
+    """Read the new files of a fleet, and raise `SuspectExport` if they hold far less than the `current` ones. `uploads` are files by digest."""
     with suspect_if_refused(Reason.UNREADABLE):
         size = _measure_export(call, fleet, uploads)
     count = size.systems
     query = "SELECT coalesce(sum(systems), 0) FROM answers WHERE tenant = 'local' AND source = ?"
     before = int(call.database.rows(query, fleet.source.id)[0][0])
     if not count:
-        raise Suspect(Reason.EMPTY, [ErrorDetail(f"the export has no systems, and the fleet has {number(before)}")])
+        raise SuspectExport(Reason.EMPTY, [ErrorDetail(f"the export has no systems, and the fleet has {number(before)}")])
     if is_much_smaller(before, count):
-        raise Suspect(Reason.SMALLER, [ErrorDetail(f"the export has only {many(count, 'system')}, and the fleet has {number(before)}")])
+        raise SuspectExport(
+            Reason.SMALLER, [ErrorDetail(f"the export has only {many(count, 'system')}, and the fleet has {number(before)}")]
+        )
     try:
         with suspect_if_refused(Reason.UNREADABLE):
             earlier = _measure_export(call, current, {})
-    except Suspect:
+    except SuspectExport:
         return  # the new export repairs a fleet that could not be read
     problems = [
         ErrorDetail(f"the column `{column}` has {many(size.values[column], 'usable value')}, and had {number(earlier.values[column])}")
         for column in emptied_columns(earlier, size)
     ]
     if problems:
-        raise Suspect(Reason.EMPTIED_COLUMN, problems)
+        raise SuspectExport(Reason.EMPTIED_COLUMN, problems)
 
 
 def _measure_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path]) -> ExportSize:

@@ -29,7 +29,7 @@ READ, STATED, INFERRED = "read", "stated", "inferred"
 """Where a fact comes from: a file, a person, or other facts."""
 
 
-class Form(NamedTuple):
+class FactForm(NamedTuple):
     """The form for one field. `now` is the initial value; `items` are the items that it can be set on, the default first."""
 
     question: NextQuestion
@@ -48,11 +48,11 @@ class FactRow(NamedTuple):
     origin: str
     note: str
     sources: tuple[Source, ...]
-    form: Form | None
+    form: FactForm | None
     is_in_doubt: bool = False
 
 
-def forms_for(deployment: Deployment, fields: Sequence[str]) -> list[Form]:
+def forms_for(deployment: Deployment, fields: Sequence[str]) -> list[FactForm]:
     """Return a form for each field that can be set. Except for nodes, a field of a list needs at least one item."""
     forms = []
     for field in dict.fromkeys(fields):
@@ -60,11 +60,11 @@ def forms_for(deployment: Deployment, fields: Sequence[str]) -> list[Form]:
             continue
         listing = FIELDS[field].listing if field in FIELDS else None
         if listing is None or listing == "nodes" or deployment.listing(listing).items:
-            forms.append(Form(question_about(field, deployment)))
+            forms.append(FactForm(question_about(field, deployment)))
     return forms
 
 
-def question_forms(questions: Sequence[OpenQuestion], deployment: Deployment, marked_unknown: Sequence[str]) -> list[Form]:
+def question_forms(questions: Sequence[OpenQuestion], deployment: Deployment, marked_unknown: Sequence[str]) -> list[FactForm]:
     """Return a form for each question, for the first of its fields that is still unknown."""
     forms = []
     for question in questions:
@@ -77,7 +77,7 @@ def question_forms(questions: Sequence[OpenQuestion], deployment: Deployment, ma
         # The question's own text is used only if this one form can answer all of it.
         answers_all = len(question.fields) == 1 or has_options(first.field)
         text = question.text if answers_all else first.text
-        forms.append(Form(first._replace(text=text, how=question.how)))
+        forms.append(FactForm(first._replace(text=text, how=question.how)))
     return forms
 
 
@@ -96,7 +96,7 @@ def fact_groups(deployment: Deployment, *, is_saved: bool) -> dict[str, list[Fac
         group = "uses" if field.startswith("uses.") else label(field.partition(".")[0])
         groups.setdefault(group, []).extend(_build_rows(deployment, field, {"": deployment.facts[field]}, is_saved=is_saved))
     for name, listing in deployment.listings.items():
-        form = Form(question_about(name, deployment), str(len(listing.items))) if name == "nodes" else None
+        form = FactForm(question_about(name, deployment), str(len(listing.items))) if name == "nodes" else None
         rows = [
             FactRow(
                 name, label(name), listing_in_words(listing), (), _classify_origin(listing.sources), "", _list_files(listing.sources), form
@@ -126,7 +126,7 @@ def _build_rows(deployment: Deployment, field: str, facts: Mapping[str, Fact], *
         has_choice_of_item = is_saved and len(all_items) > 1
         items = _list_item_choices(names, all_items, for_all=for_all) if has_choice_of_item else {}
         can_be_unknown = is_saved and not derived and not is_unattributed
-        form = Form(question, _find_initial_value(question, first), items, can_be_unknown)
+        form = FactForm(question, _find_initial_value(question, first), items, can_be_unknown)
         has_form = is_saved or listing in (None, "nodes")
         origin = INFERRED if derived or is_implied else _classify_origin(sources)
         yield FactRow(

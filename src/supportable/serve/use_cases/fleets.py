@@ -30,7 +30,7 @@ from supportable.serve.storage.fleet_secrets import hide_in_mapping, hide_in_pro
 from supportable.serve.storage.held import HeldExport, Reason
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import Source, StoredFleet
-from supportable.serve.use_cases.export_checks import Suspect, check_export, suspect_if_refused
+from supportable.serve.use_cases.export_checks import SuspectExport, check_export, suspect_if_refused
 from supportable.serve.use_cases.plan_options import read_until
 from supportable.serve.web.calls import MB, Call
 from supportable.serve.web.inputs import Input, Upload
@@ -57,7 +57,7 @@ CLUSTERS = Input(
 SHEET = Input("sheet", "Sheet", maximum=120, help="For a workbook, or the list of a JSON file. Default: the sheet with the most releases.")
 MAPPING = Input("mapping", "Mapping (YAML)", "text", maximum=200_000)
 CONFIRM, DISCARD = "confirm", "discard"
-HELD = Input(
+HELD_DECISION = Input(
     "held",
     "Held export",
     choices={CONFIRM: CONFIRM, DISCARD: DISCARD},
@@ -77,7 +77,7 @@ class Fleet(NamedTuple):
     files: Mapping[str, tuple[str, str]]
 
 
-def listed(call: Call) -> Sequence[Row]:
+def list_all(call: Call) -> Sequence[Row]:
     """Return all fleets, ordered by id."""
     return call.database.rows("SELECT id, name, at, person FROM fleets WHERE tenant = 'local' ORDER BY id")
 
@@ -179,13 +179,13 @@ def _inspect_or_hold(call: Call, fleet: Fleet, mapping: str) -> dict[str, Any]:
             candidate = candidate._replace(files=_files_after(call, fleet))
             paths = {upload.digest: upload.path for upload in _uploads(call).values()}
             check_export(call, _describe_for_worker(call, candidate), paths, current=_describe_for_worker(call, fleet))
-    except Suspect as suspect:
+    except SuspectExport as suspect:
         _hold(call, fleet, suspect, mapping=hide_in_mapping(mapping), inspection=inspection)
         raise
     return inspection
 
 
-def _hold(call: Call, fleet: Fleet, suspect: Suspect, *, mapping: str, inspection: Mapping[str, Any]) -> None:
+def _hold(call: Call, fleet: Fleet, suspect: SuspectExport, *, mapping: str, inspection: Mapping[str, Any]) -> None:
     """Store a suspect export for a later decision, and add to `suspect` what to do next. This commits, because the request then fails."""
     uploads, person = _uploads(call), call.who.person
     name = " and ".join(upload.path.name for upload in uploads.values())

@@ -53,7 +53,7 @@ _FIELD_HINT = "in a deployment file, put each value under its field name, such a
 _FILES_HINT = "send the files that `supportable collect` writes on each node, or a deployment file such as `cluster: {service: Pacemaker}`"
 
 
-class Sent(NamedTuple):
+class SentEvidence(NamedTuple):
     """What a request provides.
 
     `how` is the step's name in the history: "uploaded" for files or pasted text, "sent" for JSON, and "asked" for a description.
@@ -65,7 +65,7 @@ class Sent(NamedTuple):
     words: str = ""
 
 
-def read_sent_evidence(call: Call, *, is_addition: bool = False) -> Sent | None:
+def read_sent_evidence(call: Call, *, is_addition: bool = False) -> SentEvidence | None:
     """Return what a request provides, or `None`. An addition to a known system may consist of words alone."""
     given = call.given
     files: list[tuple[str, Path | bytes]] = [(upload.name, upload.path) for upload in given.get("files", ())]
@@ -74,22 +74,22 @@ def read_sent_evidence(call: Call, *, is_addition: bool = False) -> Sent | None:
     box = _split_pasted_text(call)
     if not (box.output or files or is_addition):
         if described := _read_pasted_description(call, box.words):
-            return Sent("asked", _without_files(described))
+            return SentEvidence("asked", _without_files(described))
         # The text describes no system. It is read as a file, so that the readers say why it gives no facts.
         box = BoxText(given.get("pasted", ""), "")
     if box.output:
         files.append((typed_lines.PASTED, box.output.encode()))
     words = f"{given.get('words', '')} {box.words}".strip()
     if files:
-        return Sent("uploaded", read_files(call, files), words)
+        return SentEvidence("uploaded", read_files(call, files), words)
     if box.words:
-        return Sent("uploaded", _without_files(deployment_of(tasks.UNNAMED, {})), words)
+        return SentEvidence("uploaded", _without_files(deployment_of(tasks.UNNAMED, {})), words)
     if given.get("facts"):
-        with within_facts():
+        with pointing_into_facts():
             stored = call.console.readers.start(partial(tasks.read_values, given["facts"]), reuse=True).result()
-        return Sent("sent", evidence_from_json(stored), words)
+        return SentEvidence("sent", evidence_from_json(stored), words)
     if given.get("words"):
-        return Sent("asked", _without_files(_describe(call, given["words"])))
+        return SentEvidence("asked", _without_files(_describe(call, given["words"])))
     return None
 
 
@@ -144,13 +144,13 @@ def check_understood(before: StoredEvidence, after: StoredEvidence) -> None:
         raise with_problems(422, [ErrorDetail("no facts were found, so nothing was saved", None, _FILES_HINT), *why])
 
 
-def asked_beside(call: Call, evidence: StoredEvidence) -> WithWords:
+def read_pasted_question(call: Call, evidence: StoredEvidence) -> WithWords:
     """Return what the pasted text of a request asks about a system."""
     return with_words(evidence.reading, _split_pasted_text(call).words, today=clock.today())
 
 
 @contextmanager
-def within_facts() -> Iterator[None]:
+def pointing_into_facts() -> Iterator[None]:
     """Prefix the JSON pointers of errors with `/facts`, so that they point into the request."""
     try:
         yield

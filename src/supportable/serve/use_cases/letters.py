@@ -21,7 +21,7 @@ PEOPLE = (
     Input("to", "To", help="A name, an email address, or both: `Name <address>`."),
     Input("from", "From", help="The sender, in the same format."),
 )
-TAKES = (
+INPUTS = (
     Input("kind", "Letter", choices=labelled(KINDS), help="Leave it empty for the latest letter that is due."),
     COMPONENT,
     *PEOPLE,

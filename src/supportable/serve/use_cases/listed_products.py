@@ -25,7 +25,7 @@ OPERATING_SYSTEM = Input("os", "Operating system")
 PLATFORM = Input("platform", "Platform")
 CLUSTER_SOFTWARE = Input("cluster", "Cluster software", help="Leave it out if it is the usual one.")
 NODE_COUNT = Input("nodes", "Number of nodes", "number", default=None, maximum=ITEMS_MAX, help="1 for a single server.")
-LISTS = (APPLICATION, OPERATING_SYSTEM, PLATFORM, CLUSTER_SOFTWARE)
+PRODUCT_LISTS = (APPLICATION, OPERATING_SYSTEM, PLATFORM, CLUSTER_SOFTWARE)
 
 
 class _Option(NamedTuple):
@@ -36,7 +36,7 @@ class _Option(NamedTuple):
 def list_inputs(today: str) -> list[Input]:
     """Return the lists with their choices, and the number of nodes."""
     inputs = []
-    for listed in LISTS:
+    for listed in PRODUCT_LISTS:
         options = sorted(_OPTIONS[listed.name](today), key=lambda option: not option.is_current)
         names = {option.choice.text: option.choice.text for option in options}
         current = len({option.choice.text for option in options if option.is_current})

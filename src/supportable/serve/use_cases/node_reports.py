@@ -44,7 +44,7 @@ BUNDLE = Input("bundle", "Bundle", "file", required=True)
 BUNDLE_MAX = 64 * MB
 
 
-class Receipt(NamedTuple):
+class ReportReceipt(NamedTuple):
     """`result` is `changed`, `unchanged`, or `outdated` for a bundle that is older than the node's last report or upload."""
 
     deployment: str
@@ -52,7 +52,7 @@ class Receipt(NamedTuple):
     result: str
 
 
-def receive(call: Call) -> Receipt:
+def receive(call: Call) -> ReportReceipt:
     """Add the bundle of a request to the deployment of its token, or to its system among those of the token's owner."""
     upload = call[BUNDLE.name]
     node, collected_at, text = call.console.readers.start(partial(read_bundle, upload.path, call.console.question()), reuse=True).result()
@@ -74,16 +74,16 @@ def receive(call: Call) -> Receipt:
     # A clock that runs ahead must not make all later reports look outdated.
     report = Report(node, clock.now(), min(collected_at, clock.now()), upload.digest, text)
     if last is not None and (last.digest == report.digest or report.collected_at < last.collected_at):
-        return Receipt(before.id, node, "unchanged" if last.digest == report.digest else "outdated")
+        return ReportReceipt(before.id, node, "unchanged" if last.digest == report.digest else "outdated")
     if not any(record.use.is_current for record in current_facts_of_report(report, before.known).collected):
-        return Receipt(before.id, node, "outdated")
+        return ReportReceipt(before.id, node, "outdated")
     if token.scope.new_deployment and not token.scope.deployment:
         keys.bind_tokens(call.database, token.scope, before.id)
     placement = _decide_placement(call, token, before, report, sent)
-    stored = _place(call, token, before, report, placement)
+    stored = _store_or_move(call, token, before, report, placement)
     _accept_confirmed_moves(call, deployments.owner_of(call, stored.id))
     is_changed = not before.number or changes_between(before.known, stored.known)
-    return Receipt(stored.id, node, "changed" if is_changed else "unchanged")
+    return ReportReceipt(stored.id, node, "changed" if is_changed else "unchanged")
 
 
 def _deployment_for(call: Call, scope: keys.Scope, node: str, sent: StoredEvidence) -> SavedDeployment:
@@ -99,7 +99,7 @@ def _deployment_for(call: Call, scope: keys.Scope, node: str, sent: StoredEviden
         return deployments.add_new(call, sent, name="", owner=scope.owner)
     if system.deployment:
         return deployments.load(call, system.deployment)
-    return joining.save_row(deployments.readings_of(call)._replace(person=""), system)
+    return joining.save_row(deployments.store_for(call)._replace(person=""), system)
 
 
 def _find_created_deployment(call: Call, scope: keys.Scope) -> str:
@@ -115,7 +115,7 @@ def _decide_placement(call: Call, token: keys.Key, stored: SavedDeployment, repo
     if not (stored.number and (scope.deployment or scope.new_deployment)):
         return Placement(Membership.STAYS)
     old, new = identity_of(stored.known.reading.deployment), identity_of(sent.reading.deployment)
-    placement = decide_membership(deployments.readings_of(call), stored, node, new, needs_member=token.belongs_to_system)
+    placement = decide_membership(deployments.store_for(call), stored, node, new, needs_member=token.belongs_to_system)
     if scope.node:
         if placement.membership is Membership.CLAIMS_MOVE:
             raise UnconfirmedMove(report, new)
@@ -129,9 +129,9 @@ def _decide_placement(call: Call, token: keys.Key, stored: SavedDeployment, repo
     return Placement(Membership.STAYS)
 
 
-def _place(call: Call, token: keys.Key, stored: SavedDeployment, report: Report, placement: Placement) -> SavedDeployment:
+def _store_or_move(call: Call, token: keys.Key, stored: SavedDeployment, report: Report, placement: Placement) -> SavedDeployment:
     """Add a report to the deployment of its token, or move its node with the token. Return the deployment that has it."""
-    sent, readings = evidence_from_json(report.known), deployments.readings_of(call)
+    sent, readings = evidence_from_json(report.known), deployments.store_for(call)
     refused_reports.forget(call.database, token, report.node)
     if placement.membership is Membership.STAYS:
         return _add_report(call, stored, report, sent)
@@ -163,7 +163,7 @@ def _name_after_cluster(call: Call, stored: SavedDeployment, sent: StoredEvidenc
     """Give a machine's deployment the name of the cluster that it has formed, unless somebody chose its name."""
     before, cluster = stored.known.reading.deployment, identity_of(sent.reading.deployment).cluster[:NAME_MAX]
     is_generated = not identity_of(before).cluster and stored.name == propose_deployment_name(before)
-    if cluster and is_generated and not deployments.readings_of(call).is_name_taken(cluster):
+    if cluster and is_generated and not deployments.store_for(call).is_name_taken(cluster):
         return stored._replace(name=cluster)
     return stored
 
@@ -188,17 +188,17 @@ def _accept_confirmed_moves(call: Call, owner: str) -> None:
 def _accept(call: Call, refused: Refused, stored: SavedDeployment, *, is_confirmed: bool) -> bool:
     """Store a report that waited for a move, if a person (`is_confirmed`) or another node confirms it. Return whether it did."""
     assert refused.report is not None
-    readings = deployments.readings_of(call)
+    readings = deployments.store_for(call)
     placement = decide_membership(readings, stored, refused.node, refused.identity, needs_member=refused.token.belongs_to_system)
     if placement.membership is Membership.CLAIMS_MOVE and not is_confirmed:
         return False
-    _place(call, refused.token, stored, refused.report, placement)
+    _store_or_move(call, refused.token, stored, refused.report, placement)
     return True
 
 
 def _add_report(call: Call, stored: SavedDeployment, report: Report, sent: StoredEvidence) -> SavedDeployment:
     """Store a report, and combine the sources again. It replaces what people had added about the facts that it states."""
-    key, readings = (call.database, stored.id), deployments.readings_of(call)
+    key, readings = (call.database, stored.id), deployments.store_for(call)
     earlier, reported = reports.of_deployment(*key), current_facts_of_report(report, stored.known)
     gone = _find_departed(earlier, report.node, sent)
     if len(earlier.keys() - gone - {report.node}) >= ITEMS_MAX:

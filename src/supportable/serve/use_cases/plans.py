@@ -30,10 +30,10 @@ def plan_of(call: Call, chosen: Selection) -> dict[str, Any] | None:
 
 def _build_plan_task(call: Call, chosen: Selection) -> tuple[Hashable, Callable[[], Report]]:
     """Return the key under which the plan is cached, and the function that computes it."""
-    return ("plan", *identify(call, chosen)), partial(plan_selection, call.console.folder.database, chosen, call.console.question())
+    return ("plan", *make_cache_key(call, chosen)), partial(plan_selection, call.console.folder.database, chosen, call.console.question())
 
 
-def identify(call: Call, chosen: Selection) -> tuple[Selection, str]:
+def make_cache_key(call: Call, chosen: Selection) -> tuple[Selection, str]:
     """Return the part of a cache's key that stands for a selection and the state of its systems."""
     # The cutoffs (what counts as overdue, or as ending soon) move with the clock, so the key leaves them out.
     # Their effect is part of the digest.

@@ -101,5 +101,5 @@ def _make_main(call: Call, stored: SavedDeployment, program: Program) -> StoredE
     unknown = tuple(field for field in known.marked_unknown if field not in PROGRAM_FIELDS)
     known = with_deployment(known, changed)._replace(chosen_main=program, marked_unknown=unknown)
     # A live source may name the former application without what people have corrected about it.
-    combined = deployments.with_live(call, stored._replace(known=known)).known
+    combined = deployments.with_live_sources(call, stored._replace(known=known)).known
     return set_programs(combined, list_missing(changed.programs, among=[program]))

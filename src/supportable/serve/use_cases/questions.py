@@ -46,7 +46,7 @@ WORDS = Input(
 RULE = Input("rule", "Rule", help="Check only this rule: its id, or its number in `passages` of the response to the same question.")
 SEARCH = Input("words", "Search", help="Keywords, a question, a forum post, or a document number.", maximum=TEXT_MAX, is_redacted=True)
 ANSWERS = Input("answers", "Answers", "object", help="Facts by field name, as in the choices of a question; null means unknown.")
-TICKED = tuple(Input(f"ticked_{number}", "Ticked box", "object") for number in range(1, TRAPS_MAX + 1))
+TICK_BOXES = tuple(Input(f"ticked_{number}", "Ticked box", "object") for number in range(1, TRAPS_MAX + 1))
 """The boxes of the question on *traps*, the common faults that a user can tick. Each sends the facts of its choice."""
 FREE_TEXT_ANSWER = Input("said", "Your answer", is_redacted=True)
 FIELD = Input("field", "Fact", help="The field to set or correct, such as `nodes.os.release`.")
@@ -59,7 +59,7 @@ AS_OF = Input("as_of", "Check as of", "day", help="Leave it empty for today.")
 def answers_of(given: Mapping[str, Any]) -> Answers:
     """Return the validated answers of a request."""
     answers = dict(given.get("answers", {}))
-    for box in TICKED:
+    for box in TICK_BOXES:
         answers.update(given.get(box.name, {}))
     plain = all(isinstance(answer, str | int | None) and len(f"{name}{answer}") <= LINE_MAX for name, answer in answers.items())
     if not plain or len(answers) > ANSWERS_MAX:
@@ -158,7 +158,7 @@ def _find_question(field: str, advice: Advice) -> NextQuestion:
     return question_about(field, advice.judgement.deployment)
 
 
-def with_later(answers: Answers, later: Answers) -> Answers:
+def with_later_answers(answers: Answers, later: Answers) -> Answers:
     """Merge later answers into earlier ones, dropping those that depend on a replaced value, such as a release's service pack."""
     replaced = [name for name, value in later.items() if answers.get(name) not in (None, value)]
     gone = {field for name in replaced for field in DEPENDENT_FIELDS.get(name, ())}

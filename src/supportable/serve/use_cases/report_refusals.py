@@ -25,7 +25,7 @@ _KEPT_PER_TOKEN = 16
 _NODES_NAMED = 4
 _FAULTS_OF_THE_BUNDLE = (409, 413, 422)
 _LACKS_A_RIGHT = (403, 404)
-NEW_TOKEN = (
+NEW_TOKEN_HINT = (
     "create an enrolment token on the server's Account page, and save it in place of the node's token"
     f" ({TOKEN_FILE}, or Program Files/supportable/token on Windows)"
 )
@@ -58,7 +58,7 @@ class UnconfirmedMove(Refusal):
 def explain_and_record(call: Call, refusal: Refusal) -> Refusal:
     """Return the refusal of a report in the words for a node. If its token names a deployment, show the refusal there too."""
     if refusal.status == 401:
-        return Refusal(401, refusal.message, f"enrol the node again: {NEW_TOKEN}")
+        return Refusal(401, refusal.message, f"enrol the node again: {NEW_TOKEN_HINT}")
     if refusal.status not in (*_FAULTS_OF_THE_BUNDLE, *_LACKS_A_RIGHT):
         return refusal
     call.database.begin()
@@ -67,7 +67,7 @@ def explain_and_record(call: Call, refusal: Refusal) -> Refusal:
         return refusal
     if not tokens.can_report(call.database, call.console.settings, token):
         reason = f"the token “{token.name}” belongs to {token.person}, whose role no longer covers this system"
-        refusal = Refusal(403, f"{reason}; revoke it on the Account page, and enrol the node again", NEW_TOKEN)
+        refusal = Refusal(403, f"{reason}; revoke it on the Account page, and enrol the node again", NEW_TOKEN_HINT)
     _record(call, token, refusal)
     return refusal
 
@@ -90,14 +90,14 @@ def _record(call: Call, token: keys.Key, refusal: Refusal) -> None:
     refused_reports.put(database, refused)
     is_new = last is None or last.reason != refused.reason
     if call.console.settings.notifications and is_new:
-        events.record(database, [_event(call, refused, refusal.hint)])
+        events.record(database, [_make_event(call, refused, refusal.hint)])
     database.commit()
     call.console.notifier.wake()
 
 
 def of_deployment(call: Call, deployment: str) -> list[Refused]:
     """Return the refused reports of a deployment's nodes. The caller checks that the sender may see it."""
-    readings = deployments.readings_of(call)
+    readings = deployments.store_for(call)
     refusals = refused_reports.current(call.database)
     own_refusals = [refused for refused in refusals if readings.follow_join(refused.token.scope.deployment) == deployment]
     if all(refused.node for refused in own_refusals):
@@ -107,8 +107,8 @@ def of_deployment(call: Call, deployment: str) -> list[Refused]:
     return [refused for refused in own_refusals if refused.node or refused.at >= min(heard, default="")]
 
 
-def _event(call: Call, refused: Refused, hint: str | None) -> events.Event:
-    deployment = deployments.readings_of(call).follow_join(refused.token.scope.deployment)
+def _make_event(call: Call, refused: Refused, hint: str | None) -> events.Event:
+    deployment = deployments.store_for(call).follow_join(refused.token.scope.deployment)
     stored = sources.deployment(call.database, deployment)
     advice = [f"{sentence(hint)}."] if hint else []
     sender = f"the node {refused.node}" if refused.node else "a node"

@@ -29,14 +29,14 @@ ACCEPTANCES_MAX = 20_000
 PROBLEM = Input("problem", "Problem", required=True, maximum=4 * TERM_MAX, help="The full text of a problem, as in the filter `problem`.")
 SYSTEM_ID = Input("system", "System", help="The id of one system. Without it, all that have the problem now or get it later.")
 OWNER = Input("owner", "Owner", help="Without `system`: only the systems of this owner.")
-DECISION = (
+DECISION_INPUTS = (
     Input("reason", "Reason", required=True, help="Why the risk is acceptable, or what is planned.", is_redacted=True),
     Input("ticket", "Ticket", maximum=200, help="Optional: where the decision or the fix is tracked."),
     Input("until", "Accepted until", "day", required=True, help="After this day the problem counts again."),
 )
 
 
-class Risk(NamedTuple):
+class AcceptedRisk(NamedTuple):
     """An acceptance, with how many of the sender's `systems` have its problem. If it is for one system, `name` is that system's."""
 
     acceptance: Acceptance
@@ -64,13 +64,13 @@ def find_system(call: Call, system: str) -> System:
     visibility.check_visible(call.database, call.who, "system", system)
     if part := joined.of_system(call.database, system):
         system = system_id_of(part.deployment)
-    rows = list(selection.systems(call.database, systems.selected(call, {})._replace(ids=(system,)), limit=1))
+    rows = list(selection.systems(call.database, systems.make_selection(call, {})._replace(ids=(system,)), limit=1))
     if not rows:
         raise not_found("system")
     return rows[0]
 
 
-def accept(call: Call, *, problem: str, system: str, owner: str) -> Risk:
+def accept(call: Call, *, problem: str, system: str, owner: str) -> AcceptedRisk:
     """Accept a problem of one system, or of all systems of an owner, or of all systems."""
     if call["until"] < clock.today():
         hint = "specify the last day of the acceptance"
@@ -88,7 +88,7 @@ def accept(call: Call, *, problem: str, system: str, owner: str) -> Risk:
     if (finding := find_problem(call, problem, system=target_system, owner=owner)) is None:
         hint = "copy the text of a current problem; the counts of systems list them"
         raise with_problems(422, [ErrorDetail("no selected system has this problem", Place("/problem"), hint)])
-    decision = {field.name: call[field.name] for field in DECISION}
+    decision = {field.name: call[field.name] for field in DECISION_INPUTS}
     added = Acceptance(token_hex(8), finding.risk, finding.status, system, owner, call.who.person, at=clock.now(), **decision)
     acceptances.add(call.database, added, deployment=target_system.deployment if target_system else "")
     risk = _build_risk(call, added)
@@ -104,7 +104,7 @@ def find_problem(call: Call, text: str, *, system: System | None, owner: str = "
         return None
     # The filter `risk` takes a text without the names of nodes, and `problem` one with them.
     for key in ("risk", "problem"):
-        with_problem = systems.selected(call, {key: text, "owner": owner})
+        with_problem = systems.make_selection(call, {key: text, "owner": owner})
         candidates = [system] if system else list(selection.systems(call.database, with_problem, limit=1))
         for candidate in candidates:
             by_risk = {problem.risk: problem for problem in candidate.summary.problems}
@@ -114,7 +114,7 @@ def find_problem(call: Call, text: str, *, system: System | None, owner: str = "
     return None
 
 
-def listed(call: Call) -> list[Risk]:
+def list_visible(call: Call) -> list[AcceptedRisk]:
     """Return the accepted risks that concern the sender's systems, those that end first at the top."""
     visible = call.who.owners
     entries = acceptances.listed(call.database)
@@ -145,17 +145,17 @@ def of_answer(call: Call, system: str, answer: Answer) -> SystemRisks:
     return SystemRisks(system, risks, acceptances.match(acceptances.of_system(call.database, system), findings))
 
 
-def _build_risk(call: Call, acceptance: Acceptance) -> Risk:
-    affected = systems.selected(call, {"risk": acceptance.problem, "owner": acceptance.owner})
+def _build_risk(call: Call, acceptance: Acceptance) -> AcceptedRisk:
+    affected = systems.make_selection(call, {"risk": acceptance.problem, "owner": acceptance.owner})
     if acceptance.system:
         affected = affected._replace(ids=(acceptance.system,))
     count = sum(selection.statuses(call.database, affected).values())
     query = "SELECT name FROM systems WHERE tenant = 'local' AND id = ? AND owner = ?"
     name_row = call.database.row(query, acceptance.system, acceptance.owner) if acceptance.system else None
-    return Risk(acceptance, count, name_row[0] if name_row else "")
+    return AcceptedRisk(acceptance, count, name_row[0] if name_row else "")
 
 
-def _describe_scope(risk: Risk) -> str:
+def _describe_scope(risk: AcceptedRisk) -> str:
     if risk.acceptance.system:
         return f"the system “{risk.name}”"
     return f"all systems of {risk.acceptance.owner}" if risk.acceptance.owner else "all systems"

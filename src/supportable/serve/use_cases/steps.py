@@ -28,12 +28,12 @@ from supportable.serve.web.inputs import Input
 
 STEP = Input("step", "Step", "number", required=True, help="The number of the reading to undo.")
 OTHER = Input("other", "Deployment", required=True, help="The id of a newly uploaded deployment, which is deleted after the merge.")
-_ANSWERS_SHOWN, _CANDIDATES = 12, 20
+_ANSWERS_SHOWN, _CANDIDATES_MAX = 12, 20
 _NOT_UNDONE = (SourceStep.IMPORTED, SourceStep.OVERDUE, SourceStep.JOINED, SourceStep.SPLIT, SourceStep.LEFT, SourceStep.LOST)
 """These steps follow from exports, reports and joins. If one were undone, the sources would bring its changes back at once."""
 
 
-class Step(NamedTuple):
+class HistoryStep(NamedTuple):
     """A history row with its changes. The first step has none."""
 
     row: Row
@@ -41,7 +41,7 @@ class Step(NamedTuple):
     can_be_undone: bool = True
 
 
-class Match(NamedTuple):
+class LikelyDuplicate(NamedTuple):
     """Another deployment that is probably the same cluster."""
 
     id: str
@@ -49,22 +49,22 @@ class Match(NamedTuple):
     why: str
 
 
-def with_changes(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> list[Step]:
+def with_changes(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> list[HistoryStep]:
     """Return rows of the history, each with what it changed."""
     known = cache(lambda number: deployments.load(call, stored.id, number=number).known)
     steps = []
     for row in rows:
         after, before = known(row["number"]), known(max(1, row["number"] - 1))
         has_effect = not is_same_state(revert_step(stored.known, before=before, after=after), stored.known)
-        steps.append(Step(row, changes_between(before, after), has_effect and row["how"] not in _NOT_UNDONE))
+        steps.append(HistoryStep(row, changes_between(before, after), has_effect and row["how"] not in _NOT_UNDONE))
     return steps
 
 
-def active_answers(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> Iterator[Step]:
+def active_answers(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> Iterator[HistoryStep]:
     """Yield the latest answers and corrections that can still be undone, each with the changes that undo would revert."""
     for row in islice((row for row in rows if row["how"] in ("answered", "corrected")), _ANSWERS_SHOWN):
         if changes := changes_between(_without_step(call, stored, row["number"]), stored.known):
-            yield Step(row, changes)
+            yield HistoryStep(row, changes)
 
 
 def _without_step(call: Call, stored: SavedDeployment, number: int) -> StoredEvidence:
@@ -85,7 +85,7 @@ def undo(call: Call) -> SavedDeployment:
         raise Refusal(409, f"nothing of step {number} is left to undo", "it was already undone, or later steps have replaced it")
     undone = stored._replace(name=known.reading.deployment.name, known=known)
     # A node's last report is still stored, so what it changed returns with the next step.
-    return deployments.save(call, undone if how == SourceStep.REPORTED else deployments.with_live(call, undone), how="undone")
+    return deployments.save(call, undone if how == SourceStep.REPORTED else deployments.with_live_sources(call, undone), how="undone")
 
 
 def add_waiver(call: Call) -> SavedDeployment:
@@ -94,10 +94,10 @@ def add_waiver(call: Call) -> SavedDeployment:
     return deployments.save_changed(call, stored, stored._replace(known=with_waiver(call, stored.known)), how="waived")
 
 
-def matches(call: Call, stored: SavedDeployment) -> list[Match]:
+def find_duplicates(call: Call, stored: SavedDeployment) -> list[LikelyDuplicate]:
     """Return the deployments that a new one probably duplicates; none after its second step."""
     identity = identity_of(stored.known.reading.deployment)
-    names = [name for name in (*list(identity.nodes)[:_CANDIDATES], identity.cluster) if name]
+    names = [name for name in (*list(identity.nodes)[:_CANDIDATES_MAX], identity.cluster) if name]
     if stored.number > 1 or not names:
         return []
     # The text of the readings narrows them down, so that few are parsed; those with most of the names come first.
@@ -107,15 +107,15 @@ def matches(call: Call, stored: SavedDeployment) -> list[Match]:
             JOIN readings AS r ON (r.tenant, r.deployment, r.number) = (d.tenant, d.id, d.number)
             WHERE d.tenant = 'local' AND d.ordinal < (SELECT ordinal FROM deployments WHERE tenant = d.tenant AND id = ?)
         ) AS earlier WHERE shared > 0 ORDER BY shared DESC, ordinal LIMIT ?"""  # noqa: S608 - only placeholders are joined
-    rows = call.database.rows(query, *(f'%"{name}%' for name in names), stored.id, _CANDIDATES)
-    visible = deployments.names(call) if rows else {}
+    rows = call.database.rows(query, *(f'%"{name}%' for name in names), stored.id, _CANDIDATES_MAX)
+    visible = deployments.visible_names(call) if rows else {}
     similar = []
     for row in rows:
         if row["id"] in visible:
             other = deployments.load(call, row["id"])
             similarity = compare_identities(identity, identity_of(other.known.reading.deployment))
             if similarity:
-                similar.append(Match(other.id, other.name, similarity.why))
+                similar.append(LikelyDuplicate(other.id, other.name, similarity.why))
     return similar[:3]
 
 
@@ -127,7 +127,7 @@ def merge(call: Call) -> SavedDeployment:
         raise Refusal(422, "a deployment cannot be merged into itself", "specify the new upload as `other`")
     if new.number > 1:
         raise Refusal(409, f"“{new.name}” has its own history, which would be lost", f"join it with “{stored.name}” under Sources")
-    readings = deployments.readings_of(call)
+    readings = deployments.store_for(call)
     times = find_entry_times(readings, stored.id, new.id)
     known = merging.add_evidence(stored.known, new.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
     if (owner := deployments.owner_of(call, new.id)) and not deployments.owner_of(call, stored.id):

@@ -18,7 +18,7 @@ from supportable.serve.use_cases import systems
 from supportable.serve.web.calls import Call, address
 from supportable.serve.web.origins import own_origin
 
-NAMED = 20
+SYSTEMS_NAMED = 20
 
 
 def affected_by(chosen: Selection, end: Tally) -> Selection:
@@ -28,29 +28,29 @@ def affected_by(chosen: Selection, end: Tally) -> Selection:
 
 def calendar(call: Call) -> bytes:
     """Return one all-day event per end of support, for the request's filter. UIDs stay stable when systems are added or removed."""
-    systems.pending(call)  # This waits briefly for checks that have just started.
-    chosen, today = systems.selected(call), clock.today()
-    events = [_event(call, end, chosen) for end in selection.by_term(call.database, chosen, END)]
+    systems.list_pending(call)  # This waits briefly for checks that have just started.
+    chosen, today = systems.make_selection(call), clock.today()
+    events = [_make_event(call, end, chosen) for end in selection.by_term(call.database, chosen, END)]
     nothing = "No end of support is known"
-    note = CalendarEntry(_identity(today, nothing), today, nothing)
+    note = CalendarEntry(_event_id(today, nothing), today, nothing)
     header = Calendar(name="Support deadlines", product="console", domain="console.supportable", stamp=today)
     return write_calendar(header, events, if_empty=note).encode()
 
 
-def _identity(day: str, text: str) -> str:
+def _event_id(day: str, text: str) -> str:
     return ascii((TENANT, day, text))
 
 
-def _event(call: Call, end: Tally, chosen: Selection) -> CalendarEntry:
+def _make_event(call: Call, end: Tally, chosen: Selection) -> CalendarEntry:
     """Return an end of support with its first systems, the link to all of them, and reminders."""
     query = {**systems.filter_of(call), "ends": end.day, "ending": end.text}
     link = own_origin(call.request, call.console.settings) + address("systems", **query)
-    named_systems = selection.systems(call.database, affected_by(chosen, end), limit=NAMED)
+    named_systems = selection.systems(call.database, affected_by(chosen, end), limit=SYSTEMS_NAMED)
     lines = [printable(f"{system.name}: {system.summary.label}") for system in named_systems]
-    if end.total > NAMED:
-        lines.append(f"and {number(end.total - NAMED)} more")
+    if end.total > SYSTEMS_NAMED:
+        lines.append(f"and {number(end.total - SYSTEMS_NAMED)} more")
     return CalendarEntry(
-        identity=_identity(end.day, end.text),
+        identity=_event_id(end.day, end.text),
         day=end.day,
         summary=f"{printable(end.text)}: {many(end.total, 'system')}",
         description="\n".join([*lines, link]),

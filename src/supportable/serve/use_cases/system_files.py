@@ -28,7 +28,7 @@ COLUMNS = (
 )  # fmt: skip
 
 
-class _Line:
+class _LineEcho:
     """A target for `csv.writer` that returns each line."""
 
     def write(self, line: str) -> str:
@@ -40,7 +40,7 @@ def csv_file(call: Call, chosen: Selection, name: str) -> Response:
     cutoffs, risks = chosen.cutoffs, AcceptedRisks(call.database, clock.today())
 
     def lines() -> Iterator[str]:
-        writer = csv.writer(_Line())
+        writer = csv.writer(_LineEcho())
         yield "\ufeff" + writer.writerow(COLUMNS)
         for system in selection.systems(call.database, chosen):
             yield writer.writerow(map(escape_formula, _cells(system, cutoffs, risks)))
@@ -50,7 +50,7 @@ def csv_file(call: Call, chosen: Selection, name: str) -> Response:
 
 def write_in_background(call: Call, chosen: Selection, *, kind: str, notes: Sequence[str]) -> tuple[bytes | None, str]:
     """Return a file of `work/selection_files.py`, `None` while it is being written, and the progress in words."""
-    cache_key = (kind, *plans.identify(call, chosen), tuple(notes), tuple(acceptances.listed(call.database)))
+    cache_key = (kind, *plans.make_cache_key(call, chosen), tuple(notes), tuple(acceptances.listed(call.database)))
     task = partial(tasks.write_selection, call.console.folder.database, chosen, call.console.question(), kind=kind, notes=notes)
     return call.console.report(cache_key, task), call.console.begin_report(cache_key, task)[1].text
 

@@ -40,10 +40,10 @@ from supportable.serve.web.inputs import Input
 EXPORT, REPORT, PEOPLE, DEPLOYMENT = "export", "report", "people", "deployment"
 """The kinds of sources."""
 REPORTS = "reports"
-MOVE = "move:"
+MOVE_PREFIX = "move:"
 """With the name of a node, the id by which a split confirms that the node has moved."""
 OTHER = Input("other", "Other system", required=True, help="The id of a system.")
-APART = OTHER._replace(help=f"The `id` of a source, a match or a refused report; `{REPORTS}` stands for the reports of all nodes.")
+SPLIT_OTHER = OTHER._replace(help=f"The `id` of a source, a match or a refused report; `{REPORTS}` stands for the reports of all nodes.")
 OFFERS_MAX, DUPLICATES_MAX = 5, 50
 _STEPS_SEARCHED = 30
 _ADDING_NOTHING = (
@@ -77,7 +77,7 @@ class SystemSource(NamedTuple):
     origin: Origin = Origin()
 
 
-def named(call: Call, system: str) -> Named:
+def find_visible_system(call: Call, system: str) -> Named:
     """Return a system that the sender may act on, or the deployment that it is joined into."""
     visibility.check_visible(call.database, call.who, "system", system)
     requested = names.with_id(call.database, system)
@@ -89,14 +89,14 @@ def named(call: Call, system: str) -> Named:
 
 def sources_of_row(call: Call, row: Named | System) -> list[SystemSource]:
     """Return the one source of a row."""
-    readings = deployments.readings_of(call)
+    readings = deployments.store_for(call)
     part = live_sources.load_current_row(readings, joined.Joined(row.id, "", row.fleet, row.name, row.owner))
     return [] if part is None else [_describe_row(call, part)]
 
 
 def _describe_row(call: Call, part: joined.Joined) -> SystemSource:
     origin = origin_of(row_source(part.export, part.name, fleet=part.fleet))
-    fleet = live_sources.fleet_name(deployments.readings_of(call), part.fleet)
+    fleet = live_sources.fleet_name(deployments.store_for(call), part.fleet)
     return SystemSource(EXPORT, part.system, fleet, part.seen_at, part.missing, part.name, origin)
 
 
@@ -224,8 +224,8 @@ def duplicates(call: Call) -> Iterator[tuple[Named, JoinOffer]]:
 def join(call: Call) -> SavedDeployment:
     """Join the requested system and another. The one without an owner gets the other's."""
     call.database.begin()
-    one, other = named(call, call.part("system")), named(call, call["other"])
-    readings = deployments.readings_of(call)
+    one, other = find_visible_system(call, call.part("system")), find_visible_system(call, call["other"])
+    readings = deployments.store_for(call)
     if one.id == other.id:
         raise Refusal(409, "these are already one system", "specify another system as `other`")
     if any(joined.of_system(call.database, system.id) for system in (one, other)):
@@ -249,19 +249,19 @@ def split(call: Call) -> Named:
     """Carry out a request to split the requested system, and return that system. The input `other` says what is meant:
 
     - `REPORTS`: move the reports of all nodes into a new deployment;
-    - `MOVE` and a node's name: confirm that this node has moved to another cluster;
+    - `MOVE_PREFIX` and a node's name: confirm that this node has moved to another cluster;
     - the id of a row or deployment that is joined into it: list that by itself again;
     - the id of any other system: record that the two are different, so that no join is offered.
     """
-    database, readings = call.database, deployments.readings_of(call)
+    database, readings = call.database, deployments.store_for(call)
     database.begin()
-    system, part = named(call, call.part("system")), joined.of_system(database, call["other"])
+    system, part = find_visible_system(call, call.part("system")), joined.of_system(database, call["other"])
     if call["other"] == REPORTS and system.deployment:
         joining.split_reports(readings, system.deployment)
         call.audit(audit.CHANGE, f"Split the reports of its nodes from “{system.name}”")
-    elif call["other"].startswith(MOVE):
+    elif call["other"].startswith(MOVE_PREFIX):
         refusals = report_refusals.of_deployment(call, system.deployment)
-        node = call["other"].removeprefix(MOVE)
+        node = call["other"].removeprefix(MOVE_PREFIX)
         waiting = [refused for refused in refusals if refused.report and refused.node == node]
         if not waiting:
             raise Refusal(409, "no report of this node waits for a move", "it may have been confirmed already; see the system's sources")
@@ -269,7 +269,7 @@ def split(call: Call) -> Named:
     elif part is not None and system_id_of(part.deployment) == system.id:
         joining.split(readings, part)
         call.audit(audit.CHANGE, f"Split “{part.name}” from “{system.name}”")
-    elif (other := named(call, call["other"])).id != system.id:
+    elif (other := find_visible_system(call, call["other"])).id != system.id:
         joined.keep_apart(database, system.id, other.id)
         call.audit(audit.CHANGE, f"Marked “{system.name}” and “{other.name}” as different systems")
     else:

@@ -85,7 +85,7 @@ FILTER = (
 AFTER = Input("after", "The cursor from `next`", maximum=8_000)
 
 
-def selected(call: Call, filters: Mapping[str, Any] | None = None) -> Selection:
+def make_selection(call: Call, filters: Mapping[str, Any] | None = None) -> Selection:
     """Return the selection for a filter, by default the request's. All selections are built here, so access limits always apply."""
     if filters is None:
         filters = call.given
@@ -103,9 +103,9 @@ def selected(call: Call, filters: Mapping[str, Any] | None = None) -> Selection:
     return Selection(owners=owners, statuses=statuses, ids=id_list, days=days, seen=seen, cutoffs=cutoffs(call.console.settings), **given)
 
 
-def selected_deployments(call: Call) -> Selection:
+def select_deployments(call: Call) -> Selection:
     """Return the requested saved deployments. `name` matches any part; `open` includes every status that the API reports as open."""
-    chosen = selected(call, {"kept": True, "status": call["status"], "name": call.given.get("name") and f"*{call['name']}"})
+    chosen = make_selection(call, {"kept": True, "status": call["status"], "name": call.given.get("name") and f"*{call['name']}"})
     return chosen._replace(statuses=OPEN_STATUSES) if call["status"] == OPEN else chosen
 
 
@@ -134,7 +134,7 @@ def days_of(ends: str) -> tuple[str, str]:
     return ends + "0000-01-01"[len(ends) :], ends + "0000-12-31"[len(ends) :]
 
 
-def pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
+def list_pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
     """Return the running and failed checks, for everything or one fleet. Waits a few seconds for work that has just started."""
     checks = call.console.renewal.pending(wait_s=WAIT_S if wait else 0, database=call.database)
     for export in held.by_fleet(call.database).values():
@@ -148,7 +148,7 @@ def pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
     running = [Pending("", "in progress")] if any(not work.problems for work in checks) else []
     in_scope = [work for work in checks if fleet in ("", work.fleet)]
     failed = {work.fleet for work in in_scope if work.fleet and work.problems}
-    visible = sorted(failed.intersection(selection.by_fleet(call.database, selected(call, {})))) if failed else []
+    visible = sorted(failed.intersection(selection.by_fleet(call.database, make_selection(call, {})))) if failed else []
     problem = ErrorDetail("its latest export could not be used", None, "ask whoever sends it")
     return running + [Pending(name, "", (problem,)) for name in visible]
 
@@ -177,7 +177,7 @@ def load(call: Call) -> System:
     """Return the requested system; for a deployment that is joined into another, that one."""
     part = joined.of_system(call.database, call.part("system"))
     system = system_id_of(part.deployment) if part and not part.fleet else call.part("system")
-    rows = list(selection.systems(call.database, selected(call, {})._replace(ids=(system,), every_row=True), limit=1))
+    rows = list(selection.systems(call.database, make_selection(call, {})._replace(ids=(system,), every_row=True), limit=1))
     if not rows:
         raise not_found("system")
     return rows[0]
@@ -200,7 +200,7 @@ def plan(call: Call, system: System) -> tasks.Report | None:
     return call.console.report(("plan", system.id, system.facts, *options.values(), *want.items()), task)
 
 
-def saved_as(call: Call, system: System) -> str:
+def find_deployment_id(call: Call, system: System) -> str:
     """Return the id of the system's own deployment or of the one that it is joined into, or an empty string."""
     part = joined.of_system(call.database, system.id)
     deployment = part.deployment if part else system.deployment
@@ -210,12 +210,12 @@ def saved_as(call: Call, system: System) -> str:
 def save_as_deployment(call: Call, system: System) -> str:
     """Make a fleet row the source of a deployment, unless it already is, and return the deployment's id."""
     call.database.begin()
-    if deployment := saved_as(call, system):
+    if deployment := find_deployment_id(call, system):
         return deployment
     if joined.of_system(call.database, system.id):
         raise Refusal(409, "this system is already part of a deployment of another owner", "ask an administrator")
     if (row := names.with_id(call.database, system.id)) is None:
         raise not_found("system")
-    stored = joining.save_row(deployments.readings_of(call), row, how=SourceStep.SAVED)
+    stored = joining.save_row(deployments.store_for(call), row, how=SourceStep.SAVED)
     call.audit(audit.CHANGE, deployments.step_in_words(stored, SourceStep.SAVED))
     return stored.id

@@ -29,7 +29,7 @@ UPDATE, NEW_FLEET = "update", "new"
 
 def make_offer(call: Call) -> str:
     """Hold the uploaded export for the fleet that it resembles, and return that fleet's id. Return "" if there is none."""
-    if not fleets.listed(call):
+    if not fleets.list_all(call):
         return ""
     task = partial(fleet_tasks.find_similar_fleet, call.console.folder.database, call["export"].path, call["sheet"] or None)
     similar = call.console.readers.start(task).result()
@@ -49,7 +49,7 @@ def make_offer(call: Call) -> str:
 
 
 def take_offer(call: Call, export: HeldExport, *, as_new_fleet: bool) -> Fleet:
-    """Import an offered file as if it had just been uploaded, to its fleet or as a new one. An update may raise `Suspect`."""
+    """Import an offered file as if it had just been uploaded, to its fleet or as a new one. An update may raise `SuspectExport`."""
     content = held.read_export(call.database, export.fleet)
     call.database.roll_back()  # Reading the file is slow, and must not keep other writers out.
     with TemporaryDirectory(dir=call.console.folder.scratch) as folder:

@@ -41,7 +41,7 @@ def _account_page(call: Call, secret: str = "", warning: str = "") -> Response:
         call,
         "access",
         tokens=existing,
-        names=deployments.names(call),
+        names=deployments.visible_names(call),
         notices=notices_for(call),
         is_repeated=call.given.get(_REPEATED.name),
         fields=fields,

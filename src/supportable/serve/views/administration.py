@@ -43,7 +43,7 @@ def _revoke_page(call: Call) -> Response:
         reporting=[token for token in persons_tokens if token.scope.deployment],
         others=[token for token in persons_tokens if not token.scope.deployment],
         handed_over=[token for token in everybodys if token.belongs_to_system and token.person == person.name],
-        names=deployments.names(call),
+        names=deployments.visible_names(call),
         may=tokens.DESCRIPTIONS,
     )
 

@@ -76,7 +76,7 @@ def _show_page(
     values.update(found or {})
     for flag in _MAIL_FLAGS:
         values[flag.name] = "true" if values.get(flag.name) else ""
-    choices = {_DEPLOYMENT.name: deployments.names(call), _KIND.name: components.kinds()}
+    choices = {_DEPLOYMENT.name: deployments.visible_names(call), _KIND.name: components.kinds()}
     fields = {
         field.name: field._replace(default=values.get(field.name, ""), choices=choices.get(field.name, field.choices))
         for field in _FORM_INPUTS

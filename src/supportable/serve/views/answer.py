@@ -20,7 +20,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import TYPED_TEXT
 from supportable.facts.fields import ACCEPT_UNCHECKED
 from supportable.policy.engine.topics import add_topic_packs
-from supportable.serve.use_cases.fact_rows import Form, fact_groups, forms_for
+from supportable.serve.use_cases.fact_rows import FactForm, fact_groups, forms_for
 from supportable.serve.use_cases.program_rows import list_program_rows
 from supportable.serve.use_cases.questions import FREE_TEXT_ANSWER
 
@@ -38,7 +38,7 @@ class Target(NamedTuple):
     """Where pasted output is posted, if not to `action`."""
 
 
-def with_forms(assumed: Sequence[Assumption], deployment: Deployment) -> list[tuple[Assumption, list[Form]]]:
+def with_forms(assumed: Sequence[Assumption], deployment: Deployment) -> list[tuple[Assumption, list[FactForm]]]:
     """Return each assumption once, with the forms that replace it with a fact. Assumptions with the same text count as one."""
     first_by_text: dict[str, Assumption] = {}
     fields_by_text: dict[str, list[str]] = {}
@@ -86,7 +86,7 @@ def _question_values(advice: Advice) -> dict[str, Any]:
     with_one_reply = [question for question in questions if not question.takes_several]
     first = with_one_reply[0] if with_one_reply else None
     buttons = []
-    later: dict[str, Form] = {}
+    later: dict[str, FactForm] = {}
     if first:
         # A button sends all replies so far, plus its own.
         for choice in first.choices:
@@ -95,7 +95,7 @@ def _question_values(advice: Advice) -> dict[str, Any]:
         # Of questions with the same text, the earliest is shown, in the place of the last.
         for question in reversed(with_one_reply[1:]):
             if question.text != first.text:
-                later[question.text] = Form(question)
+                later[question.text] = FactForm(question)
     text_label = "Or type an answer" if first and first.choices else FREE_TEXT_ANSWER.label
     return {
         "question": first,

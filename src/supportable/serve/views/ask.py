@@ -32,13 +32,13 @@ from supportable.serve.use_cases.questions import (
     FREE_TEXT_ANSWER,
     OUTPUT,
     RULE,
-    TICKED,
+    TICK_BOXES,
     VALUE,
     WORDS,
     answers_of,
     answers_to_undo,
     typed_answer,
-    with_later,
+    with_later_answers,
 )
 from supportable.serve.views.answer import Target, answer_values
 from supportable.serve.views.frame import go_to, show
@@ -58,7 +58,7 @@ _QUESTION_INPUTS = (WORDS, ANSWERS, AS_OF, RULE)
 
 def _home_page(call: Call) -> Response:
     has_question = bool(call.given.get("words"))
-    has_new_reply = any(call.given.get(reply.name) for reply in (FIELD, *TICKED))
+    has_new_reply = any(call.given.get(reply.name) for reply in (FIELD, *TICK_BOXES))
     if has_question and has_new_reply:
         # Move the reply into `answers`, so that the URL has one form for all of them.
         return _go_to_question(call, _make_advice(call).answers)
@@ -83,7 +83,7 @@ def _make_advice(call: Call) -> Advice:
     ask = partial(call.console.advisor.ask, call["words"], as_of=call["as_of"] or None, rule=call["rule"] or None)
     advice = ask(answers=answers_of(call.given))
     typed = typed_answer(call.given, advice)
-    return ask(answers=with_later(advice.answers, typed)) if typed else advice
+    return ask(answers=with_later_answers(advice.answers, typed)) if typed else advice
 
 
 def _values_of_answer(call: Call) -> dict[str, Any]:
@@ -144,7 +144,7 @@ def _show_again(call: Call) -> Response:
 def _read_output(call: Call) -> Response:
     """Read pasted command output as the reply to a follow-up question."""
     advice = call.console.advisor.ask(call["words"], answers=answers_of(call.given), as_of=call["as_of"] or None, rule=call["rule"] or None)
-    answers = with_later(advice.answers, read_sent_output(call, advice).require_answers())
+    answers = with_later_answers(advice.answers, read_sent_output(call, advice).require_answers())
     return _go_to_question(call, answers)
 
 
@@ -153,7 +153,7 @@ def _save(call: Call) -> Response:
 
 
 ROUTES = (
-    Route("GET /", _home_page, (*_QUESTION_INPUTS, *TICKED, FREE_TEXT_ANSWER, FIELD, VALUE), back=_show_again),
+    Route("GET /", _home_page, (*_QUESTION_INPUTS, *TICK_BOXES, FREE_TEXT_ANSWER, FIELD, VALUE), back=_show_again),
     Route("POST /output", _read_output, (*_QUESTION_INPUTS, FIELD, OUTPUT), needs="read", back=_show_again),
     Route("POST /", _save, (WORDS, ANSWERS, deployments.NAME, deployments.OWNER), back=_show_again),
 )

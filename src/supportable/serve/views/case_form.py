@@ -1,6 +1,6 @@
 """Builds the form with which the page of a support case records its next entry.
 
-A case is a log of entries of many kinds (`ENTRIES`), such as a note, or an `act`: something that a party did. The parties include the
+A case is a log of entries of many kinds (`ENTRY_FORMS`), such as a note, or an `act`: something that a party did. The parties include the
 customer, the vendor whose policy applies (`PROVIDER`), and the maker of the *component*, the third-party product under suspicion.
 
 The form shows one kind at a time: the one in the URL (`?kind=note`), or else the one that the case's next step expects. Its general
@@ -24,7 +24,7 @@ from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.fields import FIELDS
 from supportable.serve.use_cases import cases, components, deployments
-from supportable.serve.use_cases.entries import COMMON_INPUTS, ENTRIES, PROVIDER
+from supportable.serve.use_cases.entries import COMMON_INPUTS, ENTRY_FORMS, PROVIDER
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 
@@ -51,7 +51,7 @@ def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
     # Two kinds refer to an earlier entry, which the user chooses.
     open_requests = {str(request.number): request.text[:80] for request in case.ledger.requests if not request.met}
     events = {"arrived": open_requests, "correct": _correctable_entries(case)}
-    chosen = call.sent if str(call.sent.get("kind")) in ENTRIES else _expected_entry(case)
+    chosen = call.sent if str(call.sent.get("kind")) in ENTRY_FORMS else _expected_entry(case)
     kind = chosen["kind"]
     fields = _fill_fields(call, case, chosen, events.get(kind, {}))
     variants = []
@@ -71,11 +71,11 @@ def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
         fields["related"] = fields["related"]._replace(label=f"Does the issue involve {case.covered}?")
     elif kind == "owner" and not call.sent.get("unlisted") and not call.refused:
         # Offer the known people. After "Someone else" or an error, the name is typed.
-        fields["owner"] = fields["owner"]._replace(choices={name: name for name in cases.people(call)})
+        fields["owner"] = fields["owner"]._replace(choices={name: name for name in cases.list_assignees(call)})
         variants = [Variant("Someone else", {"unlisted": "true"})]
     return {
         "kind": kind,
-        "title": ENTRIES[kind].title,
+        "title": ENTRY_FORMS[kind].title,
         "of_component": kind in (*RECORDS_OF_A_COMPONENT, "act", "reply"),
         "fields": list(fields.values()),
         "instead": variants,
@@ -90,10 +90,10 @@ def _fill_fields(call: Call, case: CaseFile, chosen: Mapping[str, Any], events: 
         "component_kind": components.kinds(),
         "field": {name: f"{name.partition('.')[0]}: {label(name)}" for name in FIELDS},
         "event": events,
-        "deployment": deployments.names(call),
+        "deployment": deployments.visible_names(call),
     }
     fields = {}
-    for general in ENTRIES[chosen["kind"]].inputs:
+    for general in ENTRY_FORMS[chosen["kind"]].inputs:
         field = with_names(general, case)
         fields[field.name] = field._replace(choices=choices.get(field.name, field.choices), default=chosen.get(field.name, field.default))
     return fields
@@ -118,14 +118,14 @@ def _list_common_fields(case: CaseFile, kind: str) -> list[Input]:
 
 def _group_other_kinds(case: CaseFile, shown: str, events: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
     """Return the titles of the other kinds of entry that are possible now, by heading and kind."""
-    kinds_when_open = [kind for kind in ENTRIES if kind != "reopen"]
+    kinds_when_open = [kind for kind in ENTRY_FORMS if kind != "reopen"]
     kinds = kinds_when_open if case.ledger.state.is_open else list(_KINDS_WHEN_CLOSED)
     groups: dict[str, dict[str, str]] = {heading: {} for heading in (*_GROUPS, _MANAGE)}
     for kind in kinds:
         lacks_event = kind in events and not events[kind]
         if kind != shown and not lacks_event:
             heading = next((heading for heading, members in _GROUPS.items() if kind in members), _MANAGE)
-            groups[heading][kind] = ENTRIES[kind].title
+            groups[heading][kind] = ENTRY_FORMS[kind].title
     return groups
 
 
@@ -179,7 +179,7 @@ def find_entry(command: str, case: CaseFile) -> dict[str, str]:
     match [verb, *rest]:
         case ["evidence", fact, *_] if "=" in fact:
             return {"kind": "fact", "field": fact.partition("=")[0]}
-        case ["record", kind, *_] if kind in ENTRIES:
+        case ["record", kind, *_] if kind in ENTRY_FORMS:
             return {"kind": kind}
         case ["act", party, act, *_]:
             return {"kind": "act", "party": party, "act": act_named(act, party, case.duties, case.component)}
@@ -193,4 +193,4 @@ def find_entry(command: str, case: CaseFile) -> dict[str, str]:
             return {"kind": "reply", "party": party, "answer": "rejected"}
         case ["reply", party, *_]:
             return {"kind": "reply", "party": party}
-    return {"kind": verb if verb in ENTRIES else "note"}
+    return {"kind": verb if verb in ENTRY_FORMS else "note"}

@@ -13,7 +13,7 @@ from supportable.case.duties.actions import act_words
 from supportable.case.letters.letter_due import TITLES, letters_due
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.next_step import StepOption
-from supportable.serve.use_cases.entries import ENTRIES
+from supportable.serve.use_cases.entries import ENTRY_FORMS
 from supportable.serve.views.case_form import find_entry
 from supportable.serve.web.calls import address
 
@@ -63,7 +63,7 @@ def _make_button(option: StepOption, case: CaseFile) -> Button:
         case ["packet", *_]:
             return Button("Get the packet", address("cases", case.id, "hand-over", component=component))
     entry = find_entry(option.command, case)
-    what = act_words(entry["act"], case.component) if "act" in entry else ENTRIES[entry["kind"]].title.lower()
+    what = act_words(entry["act"], case.component) if "act" in entry else ENTRY_FORMS[entry["kind"]].title.lower()
     return Button(f"Record: {what}", address("cases", case.id, component=component, **entry) + "#entry")
 
 

@@ -59,7 +59,7 @@ _TICKET_SYSTEM = Input(
 _TICKET_DETAILS = tuple(
     Input(name, f"For {system.name}: {what}") for system in ticket_fields.SYSTEMS.values() for name, what in system.needs.items()
 )
-_DEPLOYMENT = cases.OPENING[0]
+_DEPLOYMENT = cases.OPENING_INPUTS[0]
 _CAUSE = {
     "unknown": "not known whether it is the cause",
     "suspected": "may be the cause",
@@ -79,7 +79,7 @@ def _list_page(call: Call) -> Response:
     today = clock.today()
     search = call.given.get("find", "").casefold()
     matching = []
-    for row in brief.by_urgency(cases.listed(call), today):
+    for row in brief.by_urgency(cases.list_visible(call), today):
         texts = (row.case, row.summary.get("title"), row.summary.get("ticket"), row.summary.get("deployment"))
         if any(search in str(text).casefold() for text in texts):
             matching.append(row)
@@ -89,7 +89,7 @@ def _list_page(call: Call) -> Response:
     late = [row for row in still_open if brief.is_late(row.summary, today)]
     lists = {"mine": mine, "open": still_open, "late": late, "all": matching}
     given = {"show": "mine", "page": 1, "find": "", **call.given}
-    chooser = _DEPLOYMENT._replace(label="Affected deployment", choices=deployments.names(call))
+    chooser = _DEPLOYMENT._replace(label="Affected deployment", choices=deployments.visible_names(call))
     owner = [deployments.owner_field(call)] if call.who.acting("write").owners else []
     return show(
         call,
@@ -101,7 +101,7 @@ def _list_page(call: Call) -> Response:
         today=today,
         chooser=chooser,
         described=_WORDS,
-        exported=cases.EXPORTED,
+        exported=cases.EXPORTED_CASE,
     )
 
 
@@ -118,7 +118,7 @@ def _new_case_page(call: Call) -> Response:
     stored = deployments.load(call)
     deployment = stored.known.reading.deployment
     answer = deployments.advice_for(call, stored.known).answer
-    fields = {field.name: field for field in cases.OPENING}
+    fields = {field.name: field for field in cases.OPENING_INPUTS}
     issuer = fields["issuer"]._replace(choices={vendor: issuer_name(vendor) for vendor in answer.involved})
     vendors = case_vendors(deployment, answer.involved)
     known_components = {}
@@ -181,7 +181,7 @@ def _case_page(call: Call) -> Response:
         receipt=cases.receipt_of(case),
         entry=entry_form(call, case),
         recorded=call.given.get("recorded") == case.log[-1].number,
-        consequences=[*cases.consequences(call, case), *cases.warn_of_attachments(call, case)],
+        consequences=[*cases.describe_last_entry(call, case), *cases.warn_of_attachments(call, case)],
         objections=case.conduct(clock.today()),
         in_doubt=case.in_doubt(),
         struck=retracted_events(case.log),
@@ -224,7 +224,7 @@ def _hand_over_page(call: Call) -> Response:
         verified = casework.verify_case(store, case.id, "", call.console.question().cache)
         typed_text = preview_typed_text(store, case)
     replies = [words.event_words(case.log[event.number - 1]) for event in case.component_events if event.kind == "answered"]
-    recipient, keep_names, omit_typed_text, *_ = cases.PACKET
+    recipient, keep_names, omit_typed_text, *_ = cases.PACKET_INPUTS
     return show(
         call,
         "case_hand_over",
@@ -235,7 +235,7 @@ def _hand_over_page(call: Call) -> Response:
         packet=(with_names(recipient, case)._replace(default=case.component.party, help=""), keep_names, omit_typed_text),
         typed_text=typed_text,
         ticket=(_TICKET_SYSTEM, *_TICKET_DETAILS),
-        log=cases.download_log(call),
+        log=cases.list_downloads(call),
         verified=verified,
     )
 
@@ -278,25 +278,25 @@ _CASE_PATH = "/cases/{case}"
 _RECEIPT = Input("receipt", "Receipt", required=True)
 ROUTES = (
     Route("GET /cases", _list_page, (_SHOW, PAGE, Input("find", "Find"))),
-    Route("POST /cases", _import_case, (cases.EXPORTED,), body_max=cases.EXPORTED_MAX, back=_list_page, all_owners=True),
+    Route("POST /cases", _import_case, (cases.EXPORTED_CASE,), body_max=cases.EXPORTED_MAX, back=_list_page, all_owners=True),
     Route("GET /new-case", _start_with_saved, (_DEPLOYMENT,), back=_list_page),
     Route("POST /new-case", _start_with_description, (_WORDS, deployments.NAME, deployments.OWNER), back=_list_page),
     Route("GET /deployments/{deployment}/new-case", _new_case_page),
-    Route("POST /deployments/{deployment}/new-case", _open_case, cases.OPENING, back=_new_case_page),
+    Route("POST /deployments/{deployment}/new-case", _open_case, cases.OPENING_INPUTS, back=_new_case_page),
     Route(f"GET {_CASE_PATH}", _case_page, (Input("recorded", "Entry", "number"),)),
     Route(
         f"POST {_CASE_PATH}",
         _add_entry,
         (entries.KIND, *entries.COMMON_INPUTS, _RECEIPT),
-        kinds=entries.KINDS,
+        kinds=entries.INPUTS_BY_KIND,
         body_max=EVIDENCE_MAX,
         back=_case_page,
     ),
-    Route(f"GET {_CASE_PATH}/letter", _letter_page, letters.TAKES, back=_letter_page),
+    Route(f"GET {_CASE_PATH}/letter", _letter_page, letters.INPUTS, back=_letter_page),
     Route(f"GET {_CASE_PATH}/hand-over", _hand_over_page),
-    Route(f"POST {_CASE_PATH}/hand-over", cases.packet, cases.PACKET, needs="read", back=_hand_over_page),
+    Route(f"POST {_CASE_PATH}/hand-over", cases.download_packet, cases.PACKET_INPUTS, needs="read", back=_hand_over_page),
     Route(f"POST {_CASE_PATH}/export", cases.export, needs="read"),
     Route(f"GET {_CASE_PATH}/ticket", _download_ticket, (_TICKET_SYSTEM, *_TICKET_DETAILS), back=_hand_over_page),
-    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.attached),
+    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.download_attachment),
     *(Route(f"GET {_CASE_PATH}/{kind}", partial(_report_page, kind=kind), (SAVE,)) for kind in ("conduct", "trials", "courses")),
 )

@@ -41,13 +41,13 @@ from supportable.serve.use_cases import (
     system_sources,
     waivers,
 )
-from supportable.serve.use_cases.deployments import ADDING, FEWER, MACHINE, NAME, OWNER, SavedDeployment
+from supportable.serve.use_cases.deployments import ADDING_INPUTS, FEWER_NODES, MACHINE, NAME, OWNER, SavedDeployment
 from supportable.serve.use_cases.fact_rows import common_folder, fact_groups, question_forms
 from supportable.serve.use_cases.intake import EVIDENCE_MAX, FILES, PASTED
-from supportable.serve.use_cases.listed_products import LISTS, NODE_COUNT, list_inputs
+from supportable.serve.use_cases.listed_products import NODE_COUNT, PRODUCT_LISTS, list_inputs
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS, list_plan_options
 from supportable.serve.use_cases.program_rows import list_program_rows
-from supportable.serve.use_cases.questions import ANSWERS, FIELD, FREE_TEXT_ANSWER, ITEM, OUTPUT, TICKED, VALUE
+from supportable.serve.use_cases.questions import ANSWERS, FIELD, FREE_TEXT_ANSWER, ITEM, OUTPUT, TICK_BOXES, VALUE
 from supportable.serve.views.answer import Target, answer_values, with_forms
 from supportable.serve.views.frame import PAGE, ROWS, SAVE, SURE, go_to, show, show_report
 from supportable.serve.views.planned_change import PLANNED, change_values
@@ -62,7 +62,7 @@ _DESCRIPTION = PASTED._replace(
     help="The whole system, or what the lists lack. For example: availability group, Enterprise edition, file share witness.",
 )
 _NOTHING = "nothing"
-_MERGING = (MACHINE, FEWER)
+_MERGING = (MACHINE, FEWER_NODES)
 _WRITTEN = Input(
     "written",
     "Deployment file",
@@ -83,7 +83,7 @@ def _upload_page(call: Call) -> Response:
 
 def _create(call: Call) -> Response:
     stored = deployments.create(call)
-    has_choices = any(call[listed.name] for listed in (*LISTS, NODE_COUNT))
+    has_choices = any(call[listed.name] for listed in (*PRODUCT_LISTS, NODE_COUNT))
     is_description = not (has_choices or stored.known.reading.read or stored.known.reading.unread)
     # Only a text beside files or chosen products can be a question about them.
     asked_for = None if is_description else _page_asked_for(call, stored)
@@ -95,7 +95,7 @@ def _page_asked_for(call: Call, stored: SavedDeployment) -> Response | None:
 
     The text may ask about a planned change, a demand of a vendor's support, the status on some day, or a look-up in the policies.
     """
-    asked = intake.asked_beside(call, stored.known)
+    asked = intake.read_pasted_question(call, stored.known)
     if asked.changes:
         return go_to("deployments", stored.id, "change", planned="\n".join(asked.changes))
     if asked.demand:
@@ -149,7 +149,7 @@ def _deployment_page(call: Call, deployment: str = "") -> Response:
     values = answer_values(call.console.advisor, advice, _form_target(stored))
     answers = list(steps.active_answers(call, stored, history))
     # Two kinds of probable duplicates: deployments to merge with (`matches`), and other systems to join (`offers`).
-    matches = steps.matches(call, stored)
+    matches = steps.find_duplicates(call, stored)
     system = system_id_of(stored.id)
     accepted_risks = risks.of_answer(call, system, advice.answer)
     mergeable = {other.id for other in matches}
@@ -192,7 +192,7 @@ def _cases_about(call: Call, stored: SavedDeployment, history: Iterable[Row]) ->
         # An imported case has only a name. One opened before this deployment was saved is about another with that name.
         return row.summary.get("deployment") in names and row.first_at >= first_saved
 
-    return list(filter(is_about_it, cases.listed(call)))
+    return list(filter(is_about_it, cases.list_visible(call)))
 
 
 def _step_handler(write: Callable[[Call], SavedDeployment], tab: str = "") -> Handler:
@@ -232,7 +232,7 @@ def _evidence_tab(call: Call) -> Response:
     values |= _program_values(call, stored, is_current=not earlier)
     if earlier:
         values["step"] = next(row for row in deployments.history(call, stored.id) if row["number"] == earlier)
-    return show(call, "deployment_evidence", fields=(FILES, _TEXT, *ADDING), **values, **in_frame(call, stored))
+    return show(call, "deployment_evidence", fields=(FILES, _TEXT, *ADDING_INPUTS), **values, **in_frame(call, stored))
 
 
 def _program_values(call: Call, stored: SavedDeployment, *, is_current: bool) -> dict[str, Any]:
@@ -358,19 +358,19 @@ _FULL = Input("full", "Include the outcome of every rule", "flag")
 _BACK = Input("back", "Tab", choices=labelled(list(_TABS)))
 _update = _step_handler(deployments.update)
 _DEPLOYMENT_PATH = "/deployments/{deployment}"
-_MORE_EVIDENCE = (FILES, PASTED, *ADDING)
+_MORE_EVIDENCE = (FILES, PASTED, *ADDING_INPUTS)
 ROUTES = (
     Route("GET /evidence", _upload_page),
-    Route("POST /evidence", _create, (*LISTS, NODE_COUNT, FILES, PASTED, NAME, OWNER), body_max=EVIDENCE_MAX, back=_upload_page),
+    Route("POST /evidence", _create, (*PRODUCT_LISTS, NODE_COUNT, FILES, PASTED, NAME, OWNER), body_max=EVIDENCE_MAX, back=_upload_page),
     Route(f"GET {_DEPLOYMENT_PATH}", _deployment_page),
     Route(
         f"POST {_DEPLOYMENT_PATH}",
         _update,
-        (ANSWERS, *TICKED, FREE_TEXT_ANSWER, FIELD, VALUE, OUTPUT, ITEM, _READING, _BACK),
+        (ANSWERS, *TICK_BOXES, FREE_TEXT_ANSWER, FIELD, VALUE, OUTPUT, ITEM, _READING, _BACK),
         back=_show_tab_again,
     ),
     Route(f"POST {_DEPLOYMENT_PATH}/undo", _step_handler(steps.undo), (steps.STEP, _BACK), back=_show_tab_again),
-    Route(f"POST {_DEPLOYMENT_PATH}/settle", _step_handler(deployments.settle), (deployments.HOLDS, _READING), back=_show_tab_again),
+    Route(f"POST {_DEPLOYMENT_PATH}/settle", _step_handler(deployments.settle), (deployments.WINNING_SIDE, _READING), back=_show_tab_again),
     Route(f"POST {_DEPLOYMENT_PATH}/merge", _step_handler(steps.merge), (steps.OTHER, *_MERGING), back=_show_other_deployment),
     Route(f"GET {_DEPLOYMENT_PATH}/evidence", _evidence_tab, (_READING,)),
     Route(f"POST {_DEPLOYMENT_PATH}/evidence", _update, _MORE_EVIDENCE, body_max=EVIDENCE_MAX, back=_evidence_tab),

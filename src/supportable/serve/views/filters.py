@@ -69,7 +69,7 @@ def in_words(filters: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict
 
 def choices(call: Call, filters: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, dict[str, str]]:
     """Return the options of each list in the filter form: the values among the visible systems, and the one that is selected."""
-    visible = systems.selected(call, {})._replace(every_row="fleet" in filters)
+    visible = systems.make_selection(call, {})._replace(every_row="fleet" in filters)
 
     def values_in_use(kind: str) -> Iterable[str]:
         return selection.choices(call.database, visible, kind, CHOICES_MAX)

@@ -24,8 +24,8 @@ from supportable.serve.storage import group_counts, selection, sources
 from supportable.serve.storage.held import HeldExport, Reason
 from supportable.serve.storage.summaries import QUESTION
 from supportable.serve.use_cases import fleets, plans, systems, update_offers
-from supportable.serve.use_cases.export_checks import Suspect
-from supportable.serve.use_cases.fleets import CLUSTERS, CONFIRM, EXPORT, EXPORT_MAX, HELD, MAPPING, NAME, SHEET, UNTIL, Fleet
+from supportable.serve.use_cases.export_checks import SuspectExport
+from supportable.serve.use_cases.fleets import CLUSTERS, CONFIRM, EXPORT, EXPORT_MAX, HELD_DECISION, MAPPING, NAME, SHEET, UNTIL, Fleet
 from supportable.serve.use_cases.plan_options import read_until
 from supportable.serve.use_cases.update_offers import NEW_FLEET, UPDATE
 from supportable.serve.views import overview
@@ -44,8 +44,8 @@ _FORMATS = {"check": ("html", "json", "xlsx"), "forecast": ("html", "json", "ics
 
 def _list_page(call: Call) -> Response:
     values = overview.progress(call, wait=False)
-    counts = group_counts.by_fleet(call.database, systems.selected(call, {}))
-    return show(call, "fleets", rows=fleets.listed(call), counts=counts, fields=_UPLOAD_INPUTS, **values)
+    counts = group_counts.by_fleet(call.database, systems.make_selection(call, {}))
+    return show(call, "fleets", rows=fleets.list_all(call), counts=counts, fields=_UPLOAD_INPUTS, **values)
 
 
 def _create(call: Call) -> Response:
@@ -104,7 +104,7 @@ def _files_page(call: Call) -> Response:
 def _replace_files(call: Call) -> Response:
     try:
         fleet = fleets.update(call, "")
-    except Suspect:  # The export is held.
+    except SuspectExport:  # The export is held.
         return go_to("fleets", call.part("fleet"), "files")
     if call["clusters"]:  # The mapping must name the columns of a list of clusters.
         return go_to("fleets", fleet.id, "mapping")
@@ -126,7 +126,7 @@ def _take_offer(call: Call) -> Response:
         raise changed_meanwhile("held export")
     try:
         fleet = update_offers.take_offer(call, export, as_new_fleet=as_new_fleet)
-    except Suspect:  # It is held again, for another reason.
+    except SuspectExport:  # It is held again, for another reason.
         return go_to("fleets", export.fleet, "files")
     return go_to("fleets", fleet.id, "mapping") if as_new_fleet else go_to("fleets", fleet.id)
 
@@ -157,7 +157,7 @@ def _answer_tab(call: Call) -> Response:
         return _full_report(call, kind="check")
     fleet = fleets.load(call)
     values = overview.progress(call, fleet.id) | overview.status_summary(call, {"fleet": fleet.id}, ends=5)
-    chosen, database = systems.selected(call, values["filters"]), call.database
+    chosen, database = systems.make_selection(call, values["filters"]), call.database
     reading = sources.notes_of(database, sources.Source(fleet=fleet.id))
     values["notes"] = reading.notes
     values["problems"] = overview.problems(call, chosen)
@@ -180,8 +180,8 @@ def _forecast_tab(call: Call) -> Response:
     filters = {"fleet": fleet.id}
     until = read_until(call.given, "forecast")
     days = ("", until) if until else None
-    chart = overview.chart(call, systems.selected(call, filters)._replace(days=days))
-    values["standing"] = standing.groups_of(call.database, systems.selected(call, filters))
+    chart = overview.chart(call, systems.make_selection(call, filters)._replace(days=days))
+    values["standing"] = standing.groups_of(call.database, systems.make_selection(call, filters))
     field = UNTIL._replace(help="If it is empty, this page shows all dates, and a saved report covers three years.")
     reply = show(call, "fleet_forecast", fleet=fleet, chart=chart, filters=filters, until=field, **values)
     return _reload_while_checking(reply, values["pending"])
@@ -220,7 +220,7 @@ ROUTES = (
     Route(f"POST {_FLEET_PATH}/mapping", _save_mapping, (MAPPING, _STATE), back=_mapping_page),
     Route(f"GET {_FLEET_PATH}/files", _files_page),
     Route(f"POST {_FLEET_PATH}/files", _replace_files, (EXPORT, CLUSTERS), body_max=EXPORT_MAX, back=_files_page),
-    Route(f"POST {_FLEET_PATH}/held", _decide_on_held_export, (HELD._replace(required=True), _STATE), back=_files_page),
+    Route(f"POST {_FLEET_PATH}/held", _decide_on_held_export, (HELD_DECISION._replace(required=True), _STATE), back=_files_page),
     Route(f"POST {_FLEET_PATH}/offer", _take_offer, (_USE, _STATE), back=_files_page),
     Route(f"POST {_FLEET_PATH}/delete", _delete, (SURE,), back=_files_page),
     *(Route(f"GET {_FLEET_PATH}{path}", page, (SAVE, UNTIL), back=page) for path, page in _REPORTS.items()),

@@ -140,17 +140,17 @@ def problems(call: Call, chosen: Selection) -> list[Tally]:
 
 def progress(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any]:
     """Return the checks that are running or have failed, and the names of the fleets that the user may see, for the macro `progress`."""
-    pending = systems.pending(call, fleet, wait=wait)
-    names = {row["id"]: row["name"] for row in fleets.listed(call)}
+    pending = systems.list_pending(call, fleet, wait=wait)
+    names = {row["id"]: row["name"] for row in fleets.list_all(call)}
     if call.who.owners is not None:
-        names = {fleet: names[fleet] for fleet in selection.by_fleet(call.database, systems.selected(call, {})) if fleet in names}
+        names = {fleet: names[fleet] for fleet in selection.by_fleet(call.database, systems.make_selection(call, {})) if fleet in names}
     return {"pending": pending, "fleet_names": names}
 
 
 def status_summary(call: Call, filters: Mapping[str, str], *, ends: int) -> dict[str, Any]:
     """Return the statuses, end-of-support dates and recent changes of the systems that match a filter."""
-    chosen = systems.selected(call, filters)
-    soon = selection.statuses(call.database, systems.selected(call, {**filters, "ends": f"{SOON_DAYS}d"}))
+    chosen = systems.make_selection(call, filters)
+    soon = selection.statuses(call.database, systems.make_selection(call, {**filters, "ends": f"{SOON_DAYS}d"}))
     return {
         "filters": filters,
         "counts": selection.statuses(call.database, chosen),
@@ -163,13 +163,13 @@ def status_summary(call: Call, filters: Mapping[str, str], *, ends: int) -> dict
 def overview(call: Call) -> dict[str, Any]:
     """Return the values below the question box of the home page, without waiting for running checks."""
     values = {**progress(call, wait=False), **status_summary(call, {}, ends=6)}
-    chosen = systems.selected(call, {})
+    chosen = systems.make_selection(call, {})
     current = standing.standing_of(call.database, chosen.owners, chosen.cutoffs)
     owners, more_owners = urgent_owners(call, chosen)
     values["warnings"] = owner_names.all_warnings(call.database, call.who, call.console.settings)
     values |= {"standing": current, "weeks": weeks(current), "owners": owners, "more_owners": more_owners}
-    urgent_problems = selection.by_term(call.database, systems.selected(call, {"group": Group.ACT_NOW}), RISK)
-    open_cases = brief.by_urgency(cases.listed(call, is_open=True), clock.today())
+    urgent_problems = selection.by_term(call.database, systems.make_selection(call, {"group": Group.ACT_NOW}), RISK)
+    open_cases = brief.by_urgency(cases.list_visible(call, is_open=True), clock.today())
     # Cases without an owner are in everybody's list.
     mine = [row for row in open_cases if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
     return {**values, "problems": urgent_problems, "cases": mine, "today": clock.today()}
@@ -177,7 +177,7 @@ def overview(call: Call) -> dict[str, Any]:
 
 def _owners_page(call: Call) -> Response:
     values, filters = progress(call, call["fleet"]), systems.filter_of(call)
-    owners = group_counts.by_owner(call.database, systems.selected(call))
+    owners = group_counts.by_owner(call.database, systems.make_selection(call))
     values["warnings"] = owner_names.all_warnings(call.database, call.who, call.console.settings)
     return show(call, "owners", owners=owners, filters=filters, filter_labels=in_words(filters, values["fleet_names"]), **values)
 

@@ -21,7 +21,7 @@ from supportable.serve.web.calls import Call, Route
 
 def plan_page(call: Call, filters: Mapping[str, Any], **about: Any) -> Response:
     """Return the plan for a filter, or a page that reloads while its systems are checked and planned for."""
-    chosen = systems.selected(call, filters)
+    chosen = systems.make_selection(call, filters)
     values = overview.progress(call, filters.get("fleet", ""))
     is_checking = any(not work.problems for work in values["pending"])  # Work with problems has failed.
     has_systems = bool(selection.statuses(call.database, chosen))

@@ -14,7 +14,7 @@ from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.selection import System
 from supportable.serve.storage.summaries import term
 from supportable.serve.use_cases import risks, systems
-from supportable.serve.use_cases.risks import DECISION, OWNER, PROBLEM, SYSTEM_ID
+from supportable.serve.use_cases.risks import DECISION_INPUTS, OWNER, PROBLEM, SYSTEM_ID
 from supportable.serve.views.frame import PAGE, go_to, show
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input
@@ -25,7 +25,7 @@ _THIS_SYSTEM, _ALL, _OF_OWNER = "system", "all", "owner "
 
 
 def _list_page(call: Call) -> Response:
-    active_first = sorted(risks.listed(call), key=lambda risk: risk.has_ended)
+    active_first = sorted(risks.list_visible(call), key=lambda risk: risk.has_ended)
     return show(call, "risks", risks=active_first, page=call.given.get("page", 1))
 
 
@@ -43,7 +43,7 @@ def _form_page(call: Call) -> Response:
         scope_choice = _ALL
     chosen = scope_choice if scope_choice in scopes else next(iter(scopes), "")
     # The links "Change" and "Accept again" pass the earlier reason and ticket.
-    filled = (field._replace(default=str(call.sent.get(field.name, ""))) for field in DECISION)
+    filled = (field._replace(default=str(call.sent.get(field.name, ""))) for field in DECISION_INPUTS)
     fields = (_SCOPE._replace(choices=scopes, default=chosen), *filled)
     return show(call, "risk_new", problem=problem, system=system, fields=fields if scopes else ())
 
@@ -51,7 +51,7 @@ def _form_page(call: Call) -> Response:
 def _scopes(call: Call, problem: str, system: System | None) -> dict[str, str]:
     """Return the choices of `scope` with their labels, the narrowest first."""
     writer = call.who.acting("write")
-    affected_by_owner = selection.by_owner(call.database, systems.selected(call, {"risk": problem}))
+    affected_by_owner = selection.by_owner(call.database, systems.make_selection(call, {"risk": problem}))
     scopes = {_THIS_SYSTEM: f"Only the system “{system.name}”"} if system else {}
     for tally in affected_by_owner:
         owner = tally.text
@@ -82,6 +82,6 @@ def _withdraw(call: Call) -> Response:
 ROUTES = (
     Route("GET /risks", _list_page, (PAGE,)),
     Route("GET /risks/new", _form_page, (PROBLEM._replace(required=False), SYSTEM_ID, OWNER)),
-    Route("POST /risks/new", _accept, (PROBLEM, SYSTEM_ID, _SCOPE, *DECISION), back=_form_page),
+    Route("POST /risks/new", _accept, (PROBLEM, SYSTEM_ID, _SCOPE, *DECISION_INPUTS), back=_form_page),
     Route("POST /risks/{risk}/withdraw", _withdraw),
 )

@@ -11,7 +11,7 @@ from itertools import islice
 from starlette.responses import Response
 
 from supportable.serve.use_cases import deployments, system_sources, systems
-from supportable.serve.use_cases.system_sources import APART, DUPLICATES_MAX, OTHER
+from supportable.serve.use_cases.system_sources import DUPLICATES_MAX, OTHER, SPLIT_OTHER
 from supportable.serve.views.frame import go_to, show
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input
@@ -20,7 +20,7 @@ _BACK = Input("back", "Page", choices={"duplicates": "duplicates"})
 
 
 def _duplicates(call: Call) -> Response:
-    is_checking = any(not work.problems for work in systems.pending(call))
+    is_checking = any(not work.problems for work in systems.list_pending(call))
     pairs = list(islice(system_sources.duplicates(call), DUPLICATES_MAX + 1))
     return show(call, "duplicates", pairs=pairs[:DUPLICATES_MAX], has_more=len(pairs) > DUPLICATES_MAX, is_checking=is_checking)
 
@@ -31,7 +31,7 @@ def _join(call: Call) -> Response:
 
 
 def _split(call: Call) -> Response:
-    before = system_sources.named(call, call.part("system"))
+    before = system_sources.find_visible_system(call, call.part("system"))
     step_before = deployments.load(call, before.deployment).number if before.deployment else 0
     system = system_sources.split(call)
     if call["back"]:
@@ -45,5 +45,5 @@ def _split(call: Call) -> Response:
 ROUTES = (
     Route("GET /duplicates", _duplicates),
     Route("POST /systems/{system}/join", _join, (OTHER, _BACK)),
-    Route("POST /systems/{system}/split", _split, (APART, _BACK)),
+    Route("POST /systems/{system}/split", _split, (SPLIT_OTHER, _BACK)),
 )

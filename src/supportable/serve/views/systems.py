@@ -44,7 +44,7 @@ _THEN = Input("then", "Then", choices={"case": "open a case"})
 def _table_page(call: Call) -> Response:
     if call["save"]:
         return download_selection(call, kind=_FILES[call["save"]], file_format=call["save"])
-    chosen = systems.selected(call)._replace(sort=call["sort"])
+    chosen = systems.make_selection(call)._replace(sort=call["sort"])
     filters = systems.filter_of(call)
     values = overview.progress(call, call["fleet"])
     values |= {"filters": filters, "chosen": chosen, "filter_labels": in_words(filters, values["fleet_names"])}
@@ -84,7 +84,7 @@ def _with_ticked_rows(call: Call) -> Response:
 
 def download_selection(call: Call, *, kind: str, file_format: str) -> Response:
     """Return a file about all systems of the request's filter: the list (`systems`), `statement`, `workbook` or `plan`."""
-    chosen = systems.selected(call)._replace(sort=call.given.get("sort", BY_GROUP))
+    chosen = systems.make_selection(call)._replace(sort=call.given.get("sort", BY_GROUP))
     name = "-".join([kind, *re.findall(r"\w+", call["owner"])[:5], clock.today()])
     if file_format == "csv":
         return system_files.csv_file(call, chosen, name)
@@ -100,10 +100,10 @@ def download_selection(call: Call, *, kind: str, file_format: str) -> Response:
 
 def _deployments_page(call: Call) -> Response:
     values = overview.progress(call)
-    chosen = systems.selected_deployments(call)._replace(sort=BY_GROUP)
+    chosen = systems.select_deployments(call)._replace(sort=BY_GROUP)
     rows = list(selection.systems(call.database, chosen, limit=ROWS, skip=(call["page"] - 1) * ROWS))
     total = sum(selection.statuses(call.database, chosen).values())
-    counts = selection.statuses(call.database, systems.selected(call, {"kept": True}))
+    counts = selection.statuses(call.database, systems.make_selection(call, {"kept": True}))
     return show(
         call, "deployments", rows=rows, found=total, counts=counts, chosen=chosen, narrow=_DEPLOYMENT_FILTER, given=call.given, **values
     )
@@ -116,7 +116,7 @@ def _system_page(call: Call) -> Response:
     known = systems.load_evidence(call, system)
     values = answer_values(call.console.advisor, deployments.todays_advice(call, known, Source(fleet=system.fleet)))
     values["risks"] = risks.of_answer(call, system.id, values["advice"].answer)
-    chosen = systems.selected(call, {"fleet": system.fleet})._replace(ids=(system.id,))
+    chosen = systems.make_selection(call, {"fleet": system.fleet})._replace(ids=(system.id,))
     history = changes.changes(call.database, chosen, limit=overview.SHOWN)
     export_name, _reader = known.reading.read[0]
     about: dict[str, Any] = {
@@ -127,7 +127,7 @@ def _system_page(call: Call) -> Response:
         "apart": system_sources.kept_apart(call, system.id),
     }
     # If the row is a source of a deployment, the page also shows that deployment's status.
-    joined_into = systems.saved_as(call, system)
+    joined_into = systems.find_deployment_id(call, system)
     statuses = deployments.current_statuses(call, [joined_into] if joined_into else [])
     return show(call, "system", **values, **about, row=system, whole=next(iter(statuses), None))
 
@@ -155,7 +155,7 @@ def _save_as_deployment(call: Call) -> Response:
 
 def _changes_page(call: Call) -> Response:
     values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
-    chosen = systems.selected(call)
+    chosen = systems.make_selection(call)
     last_id = "".join(systems.from_cursor(call["after"], 1))
     rows = changes.changes(call.database, chosen, after=last_id, limit=ROWS + 1)
     following = encode_texts(rows[ROWS - 1].id) if len(rows) > ROWS else ""
@@ -176,7 +176,7 @@ def _calendar_page(call: Call) -> Response:
     if call["save"]:
         return download(support_calendar.calendar(call), "ends-of-support.ics")
     values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
-    chart = overview.chart(call, systems.selected(call))
+    chart = overview.chart(call, systems.make_selection(call))
     return show(call, "calendar", chart=chart, filters=filters, filter_labels=in_words(filters, values["fleet_names"]), **values)
 
 
