@@ -14,7 +14,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.serve.storage import sources
 from supportable.serve.storage.answers import StoreOptions
 from supportable.serve.storage.database import open_database, upgrade
-from supportable.serve.storage.selection import Selection, systems
+from supportable.serve.storage.selection import Selection, list_systems
 from supportable.serve.work.fleet_answers import renew_fleet
 
 pytestmark = pytest.mark.system("judges fleets")
@@ -138,11 +138,11 @@ def test_the_console_judges_a_fleet_again_when_its_next_contract_expires(tmp_pat
         export = (INVENTORIES / "inventory.csv").read_bytes()
         database.write("INSERT INTO fleet_files VALUES ('local', 'f', 'export', 'inventory.csv', 'digest', ?)", export)
         database.commit()
-        [fleet] = sources.fleets(database, address)
+        [fleet] = sources.load_fleets(database, address)
 
     renew_fleet(fleet, PolicyQuery(as_of=NEXT_DAY, known=KNOWN), "policy", StoreOptions(due="2030-01-01"))
 
     with open_database(address) as database:
-        unsupported = {system.name for system in systems(database, Selection()) if system.summary.status == "not-supported"}
+        unsupported = {system.name for system in list_systems(database, Selection()) if system.summary.status == "not-supported"}
         assert unsupported == {"ending", "without"}
         assert [due for (due,) in database.rows("SELECT due FROM sources")] == ["2027-02-18"]

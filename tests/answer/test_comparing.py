@@ -5,7 +5,7 @@ import pytest
 from supportable.answer.problem import Problem
 from supportable.answer.problems.comparing import find_new_or_worse, subtract_problems
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
-from supportable.serve.storage.summaries import StoredProblem, Summary, change_of, summarise_problem, under_later_policy
+from supportable.serve.storage.summaries import AnswerSummary, StoredProblem, classify_change, summarise_problem, under_later_policy
 
 pytestmark = pytest.mark.quick
 
@@ -41,13 +41,13 @@ CASES = {
 
 
 def summary(findings):
-    return Summary("limited", "", (), tuple(findings), (), (), (), "", "", (), 2)
+    return AnswerSummary("limited", "", (), tuple(findings), (), (), (), "", "", (), 2)
 
 
 @pytest.mark.parametrize(("before", "after", "is_news"), CASES.values(), ids=CASES)
 def test_what_is_news(before, after, is_news):
     """Notifications agree."""
-    change = change_of(summary(map(summarise_problem, before)), summary(map(summarise_problem, after)))
+    change = classify_change(summary(map(summarise_problem, before)), summary(map(summarise_problem, after)))
 
     assert bool(find_new_or_worse(before, after)) == is_news
     assert (change and change[0]) == ("worse" if is_news else None)
@@ -57,8 +57,8 @@ def test_an_upgrade_of_the_server_is_no_news():
     """Earlier versions stored no cause and no nodes, and the first ones no rule. Newer packs may correct a date."""
     now = summary([summarise_problem(ENDED)])
 
-    assert [change_of(summary([StoredProblem(*summarise_problem(ENDED)[:stored])]), now) for stored in (4, 5, 9)] == [None] * 3
-    assert change_of(under_later_policy(summary([summarise_problem(LATER)]), now), now) is None
+    assert [classify_change(summary([StoredProblem(*summarise_problem(ENDED)[:stored])]), now) for stored in (4, 5, 9)] == [None] * 3
+    assert classify_change(under_later_policy(summary([summarise_problem(LATER)]), now), now) is None
 
 
 def test_a_problem_is_gone_unless_it_remains_at_least_as_severe():

@@ -8,7 +8,7 @@ import pytest
 
 from html_page import Page
 from moving_nodes import site_in
-from supportable.serve.storage.summaries import StoredProblem, Summary, change_of
+from supportable.serve.storage.summaries import AnswerSummary, StoredProblem, classify_change
 
 pytestmark = pytest.mark.system("judges fleets by all packs")
 
@@ -143,8 +143,8 @@ def test_the_console_records_the_same(tmp_path):
 
 def test_stored_answers_give_notifications_the_resolved_problem():
     ended = StoredProblem("not-supported", "A 1 ended.", None, None, "a.life", "2024-01-01")
-    before = Summary("not-supported", "", (), (ended,), (), (), (), "", "", (), 1, has_doubt=True)
+    before = AnswerSummary("not-supported", "", (), (ended,), (), (), (), "", "", (), 1, has_doubt=True)
     after = before._replace(status="in-support", problems=())
 
-    assert change_of(before, after, (DAY, DAY)) == ("better", "Resolved: A 1 ended.")
-    assert change_of(before, after._replace(blind_spots=("A one",)), (DAY, DAY))[0] == "open"
+    assert classify_change(before, after, (DAY, DAY)) == ("better", "Resolved: A 1 ended.")
+    assert classify_change(before, after._replace(blind_spots=("A one",)), (DAY, DAY))[0] == "open"

@@ -13,7 +13,7 @@ from supportable.serve.access import people
 from supportable.serve.running.application import ROUTES
 from supportable.serve.storage.answers import system_id
 from supportable.serve.storage.database import open_database
-from supportable.serve.storage.sources import Source
+from supportable.serve.storage.sources import AnswerSource
 
 pytestmark = pytest.mark.system("needs Chromium")
 sync_api = library("playwright.sync_api")
@@ -21,7 +21,7 @@ expect = sync_api.expect
 
 SQL = "SQL Server 2019 availability group on Windows Server 2016"
 WHICH = "Which Exchange runs on Windows Server 2025?"
-ROW = system_id(Source(fleet="shown"), "sql-a")
+ROW = system_id(AnswerSource(fleet="shown"), "sql-a")
 SERVICENOW = INPUTS / "inventories/servicenow-nodes.csv"
 NO_PAGES = ("/api/", "/static/", "/healthz", "/metrics", "/files/", "/ticket", ".csv", "/waiver-request", "/sign-in")
 PAGES = [

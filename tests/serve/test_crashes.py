@@ -11,7 +11,7 @@ import pytest
 
 from running_console import FENCING_OFF, INVENTORY, Console, serve
 from supportable.serve.storage.backup import check_folder
-from supportable.serve.storage.database import STEPS
+from supportable.serve.storage.database import SCHEMA_STEPS
 from supportable.serve.storage.folder import Folder
 
 pytestmark = pytest.mark.system("starts and kills many consoles")
@@ -94,16 +94,16 @@ def test_killed_while_recording_an_entry(filled, folder, statement, entries):
 def test_killed_during_an_upgrade(filled, folder, process):
     """An interrupted upgrade leaves the data unchanged and succeeds on restart; the older version then rejects the database."""
     step = "CREATE TABLE moved AS SELECT * FROM readings; DELETE FROM readings; INSERT INTO readings SELECT * FROM moved;"
-    later = f"from supportable.serve.storage.database import STEPS; STEPS.append({step!r})"
+    later = f"from supportable.serve.storage.database import SCHEMA_STEPS; SCHEMA_STEPS.append({step!r})"
     with serve(folder, before=later + killed_at("INSERT INTO readings")) as killed:
         assert killed.wait(60) == -signal.SIGKILL
-    assert (folder / "console.sqlite-journal").exists() and check_folder(Folder(folder)).schema == len(STEPS)
+    assert (folder / "console.sqlite-journal").exists() and check_folder(Folder(folder)).schema == len(SCHEMA_STEPS)
 
     with Console(folder, before=later) as console:
         assert acknowledged(console) == filled[1]
-    with closing(sqlite3.connect(folder / f"console.schema-{len(STEPS)}.sqlite")) as copy:
+    with closing(sqlite3.connect(folder / f"console.schema-{len(SCHEMA_STEPS)}.sqlite")) as copy:
         assert copy.execute("SELECT count(*) FROM readings").fetchone() == (1,)
-    refusal = f"has schema {len(STEPS) + 1}, this program knows schemas up to {len(STEPS)}"
+    refusal = f"has schema {len(SCHEMA_STEPS) + 1}, this program knows schemas up to {len(SCHEMA_STEPS)}"
     assert refusal in process("serve", "--port", "0", "--data", folder).stderr
 
 

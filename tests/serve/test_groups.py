@@ -21,8 +21,8 @@ from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.orders import ORDERS, WITHIN_GROUPS
 from supportable.serve.storage.selection import Selection
-from supportable.serve.storage.sources import Basis, Notes, Source
-from supportable.serve.storage.summaries import STATUSES, WARNING, Summary, summary_from_json, summary_of, summary_to_json
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource, FleetNotes
+from supportable.serve.storage.summaries import STATUSES, WARNING, AnswerSummary, summary_from_json, summary_of, summary_to_json
 
 AGES = {"fresh": ("export", 1), "old-export": ("export", 60), "reported": ("report", 0), "silent": ("report", 5), "by-hand": ("", 0)}
 """For each source: by what it was last seen, and how many days ago."""
@@ -44,7 +44,7 @@ class Sample(NamedTuple):
     def summary(self):
         endings = () if self.days is None else (Ending(clock.add_days(clock.today(), self.days), "It ends"),)
         has_doubt = bool(self.gap if self.status == "in-support" else self.warning)
-        return Summary(self.status, "", (), (), (), (), endings, "", "", (), 2, has_doubt=has_doubt)
+        return AnswerSummary(self.status, "", (), (), (), (), endings, "", "", (), 2, has_doubt=has_doubt)
 
 
 @pytest.fixture
@@ -66,8 +66,8 @@ def store(database, samples):
         own = [sample for sample in samples if sample.source == fleet]
         database.write("INSERT INTO fleets VALUES ('local', ?, ?, '', '', '', '') ON CONFLICT DO NOTHING", fleet, fleet)
         judged = [JudgedSystem(sample.name, sample.name, sample.owner, place) for place, sample in enumerate(own)]
-        basis = Basis(repr(own), "", clock.today(), "")
-        store_answers(database, Source(fleet=fleet), basis, [sample.summary for sample in own], judged, Notes(), StoreOptions())
+        basis = AnswerBasis(repr(own), "", clock.today(), "")
+        store_answers(database, AnswerSource(fleet=fleet), basis, [sample.summary for sample in own], judged, FleetNotes(), StoreOptions())
         seen_at = clock.now(-timedelta(days=days)) if seen_by else ""
         database.write("UPDATE sources SET seen_by = ?, seen_at = ? WHERE fleet = ?", seen_by, seen_at, fleet)
 
@@ -104,7 +104,7 @@ def test_each_system_is_in_one_group_and_only_a_checked_and_recent_one_is_fine(d
         found, by_owner = now(database, owners), group_counts.by_owner(database, chosen(owners=owners))
         for group in Group:
             expected = sorted(sample.name for sample in own if expected_group(sample) == group)
-            assert sorted(system.name for system in selection.systems(database, chosen(owners=owners, group=group))) == expected
+            assert sorted(system.name for system in selection.list_systems(database, chosen(owners=owners, group=group))) == expected
             assert found.counts[group] == sum(counts[group] for counts in by_owner.values()) == len(expected)
         assert found.total_overdue == sum(sample.source in OVERDUE for sample in own)
 
@@ -113,7 +113,7 @@ def test_a_supported_system_with_a_warning_is_not_fine(database):
     """The group `fine` has only the system without one."""
     store(database, [Sample("a", "Red", "supported"), Sample("b", "Red", "supported", warning="Warning: Fencing is disabled.")])
 
-    assert [system.name for system in selection.systems(database, chosen(group=Group.FINE))] == ["a"]
+    assert [system.name for system in selection.list_systems(database, chosen(group=Group.FINE))] == ["a"]
 
 
 @pytest.mark.parametrize("doubt", ["gap", "warning", "has_unnamed_release", "may_lack_fixes", None])
@@ -140,7 +140,7 @@ def test_the_filter_by_age_never_selects_what_is_not_expected_to_report(database
     store(database, estate())
 
     def fleets(seen):
-        return {system.fleet for system in selection.systems(database, chosen(seen=seen))}
+        return {system.fleet for system in selection.list_systems(database, chosen(seen=seen))}
 
     assert (fleets("overdue"), fleets("current")) == (set(OVERDUE), set(AGES) - set(OVERDUE))
     assert fleets(clock.now(-timedelta(days=30))) == {"old-export"}
@@ -166,12 +166,14 @@ def test_pages_in_any_order_have_each_system_once(database, sort):
     }[sort.lstrip("-")]
 
     for selected in (chosen(sort=sort), chosen(sort=sort, owners=("Red", "Blue"), group=Group.UNKNOWN)):
-        whole, paged = list(selection.systems(database, selected)), []
-        while page := list(selection.systems(database, selected._replace(is_long=True), after=paged[-1].place if paged else (), limit=37)):
+        whole, paged = list(selection.list_systems(database, selected)), []
+        while page := list(
+            selection.list_systems(database, selected._replace(is_long=True), after=paged[-1].place if paged else (), limit=37)
+        ):
             paged += page
         assert paged == whole == sorted(whole, key=key, reverse=sort.startswith("-"))
-        assert list(selection.systems(database, selected, limit=90, skip=100)) == whole[100:190]
-        assert len(whole) == sum(selection.statuses(database, selected).values())
+        assert list(selection.list_systems(database, selected, limit=90, skip=100)) == whole[100:190]
+        assert len(whole) == sum(selection.count_statuses(database, selected).values())
 
 
 @pytest.mark.parametrize(

@@ -18,8 +18,8 @@ from supportable.serve.storage import changes
 from supportable.serve.storage.backup import check_folder, restore_backup
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.folder import Folder
-from supportable.serve.storage.schema import STEPS
-from supportable.serve.storage.selection import Selection, systems
+from supportable.serve.storage.schema import SCHEMA_STEPS
+from supportable.serve.storage.selection import Selection, list_systems
 
 HERE = Path(__file__).parent
 
@@ -53,7 +53,7 @@ def test_the_backup_is_migrated_with_every_row(tmp_path, commit, version, counts
     before = stored(folder.database)
 
     assert stored(upgrade(folder.database) or folder.database) == stored(folder.database) == before
-    assert check_folder(folder) == (len(STEPS), *counts)
+    assert check_folder(folder) == (len(SCHEMA_STEPS), *counts)
 
 
 @pytest.mark.system("starts several consoles")
@@ -98,8 +98,8 @@ def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_pa
     renewal.stop()
 
     with open_database(folder.database) as database:
-        assert [system.day for system in systems(database, Selection())] == ["2027-01-13"] * count
-        found = {change.name: change.kind for change in changes.changes(database, Selection(), limit=99) if change.cause == "day"}
+        assert [system.day for system in list_systems(database, Selection())] == ["2027-01-13"] * count
+        found = {change.name: change.kind for change in changes.list_changes(database, Selection(), limit=99) if change.cause == "day"}
     assert found["asked"] == found["sql-a"] == "worse" and "files" not in found
 
 

@@ -18,7 +18,7 @@ from supportable.serve.identifying.citations import row_source
 from supportable.serve.sources.live_sources import evidence_of_row
 from supportable.serve.storage.database import open_session, open_url, schema_of, upgrade
 from supportable.serve.storage.knowledge import evidence_to_json
-from supportable.serve.storage.schema import STEPS
+from supportable.serve.storage.schema import SCHEMA_STEPS
 
 RELEASED, SCHEMA = Path(__file__).parent / "38bc4d2b", 3
 KILLED = """
@@ -73,7 +73,7 @@ def test_a_killed_migration_changes_nothing_and_the_next_loses_nothing(released)
     assert (killed.returncode, schema_of(address), rows_of(address, tables)) == (-signal.SIGKILL, SCHEMA, before)
 
     upgrade(address)
-    assert (schema_of(address), rows_of(address, tables)) == (len(STEPS), before)
+    assert (schema_of(address), rows_of(address, tables)) == (len(SCHEMA_STEPS), before)
     assert all(before[name] for name in ("deployments", "readings", "fleets", "systems", "answers"))
 
 

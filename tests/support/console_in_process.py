@@ -81,7 +81,7 @@ class ConsoleInProcess:
 
     def token(self, may: str, **scope: str) -> str:
         with open_database(self.address) as database:
-            secret = keys.make_token(database, Who("Eva", may), name=may, days=366, scope=keys.Scope(**scope))
+            secret = keys.make_token(database, Who("Eva", may), name=may, days=366, scope=keys.TokenScope(**scope))
             database.commit()
         return secret
 

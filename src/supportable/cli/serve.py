@@ -34,7 +34,7 @@ from supportable.serve.access.roles import TOKEN_RIGHTS, UNLIMITED, Who
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.folder import Folder
-from supportable.serve.storage.schema import STEPS
+from supportable.serve.storage.schema import SCHEMA_STEPS
 
 if TYPE_CHECKING:
     from supportable.serve.config import Settings
@@ -205,7 +205,7 @@ def _token(options: argparse.Namespace) -> int:
         raise UsageError("the name is too long", hint="a deployment has up to 120 characters, an owner up to 200")
     folder = read_data_folder(options)
     schema_version = require_console(folder)
-    has_current_schema = schema_version == len(STEPS)
+    has_current_schema = schema_version == len(SCHEMA_STEPS)
     who = _current_user(options, options.name)
     needs_current_schema = any(scope.values()) or options.may == "enrol"
     if needs_current_schema and not has_current_schema:

@@ -21,10 +21,10 @@ from supportable.files.postgresql import SCHEMES, URL_FORM, without_password
 from supportable.pages.words import counted, day_in_words, printable
 from supportable.serve import clock
 from supportable.serve.storage.folder import DATABASE, Folder
-from supportable.serve.storage.schema import STEPS
+from supportable.serve.storage.schema import SCHEMA_STEPS
 
 if TYPE_CHECKING:
-    from supportable.serve.storage.backup import Contents
+    from supportable.serve.storage.backup import CheckedContents
     from supportable.serve.storage.backup_tokens import SavedToken
 
 DATABASE_VARIABLE = "SUPPORTABLE_DATABASE"
@@ -109,7 +109,7 @@ def repeated_options(options: argparse.Namespace) -> str:
     return "".join(f" --{name} {shell_word(without_password(place))}" for name, place in places.items() if place)
 
 
-def _describe_contents(contents: Contents) -> str:
+def _describe_contents(contents: CheckedContents) -> str:
     deployments, fleets = counted(contents.deployments, "deployment"), counted(contents.fleets, "fleet")
     return f"{deployments}, {fleets} and {counted(contents.cases, 'case')}, all intact"
 
@@ -183,9 +183,9 @@ def _check(options: argparse.Namespace) -> int:
 
     folder = _with_last_used_store(options, read_data_folder(options))
     contents = check_folder(folder)
-    upgrade = f"The next start {'' if folder.url else 'copies it, then '}upgrades it to schema {len(STEPS)}"
+    upgrade = f"The next start {'' if folder.url else 'copies it, then '}upgrades it to schema {len(SCHEMA_STEPS)}"
     print_report(
-        f"{folder.shown}: {_describe_contents(contents)}. {'No upgrade is needed' if contents.schema == len(STEPS) else upgrade}.\n"
+        f"{folder.shown}: {_describe_contents(contents)}. {'No upgrade is needed' if contents.schema == len(SCHEMA_STEPS) else upgrade}.\n"
     )
     return MET
 

@@ -24,7 +24,7 @@ from supportable.serve import clock
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.folder import Folder
 from supportable.serve.storage.schema import TENANT
-from supportable.serve.storage.sources import Basis, Source
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource
 
 HEARTBEAT_S, TAKE_OVER_S = 60.0, 600.0
 _AGREED, _FAILURES = "judging basis", "judging failures"
@@ -127,10 +127,10 @@ class Agreement:
         database.commit()
 
 
-Failures = Mapping[Source, tuple[ErrorDetail, ...]]
+Failures = Mapping[AnswerSource, tuple[ErrorDetail, ...]]
 
 
-def share_failures(database: Database, failures: Failures, bases: Mapping[Source, Basis]) -> None:
+def share_failures(database: Database, failures: Failures, bases: Mapping[AnswerSource, AnswerBasis]) -> None:
     """Store why fleets or deployments could not be judged, for the pages of other servers, and commit.
 
     `bases` has the inputs with which each fleet failed.
@@ -147,15 +147,15 @@ def share_failures(database: Database, failures: Failures, bases: Mapping[Source
         database.commit()
 
 
-def shared_failures(database: Database, due: Mapping[Source, Basis | None]) -> dict[Source, tuple[ErrorDetail, ...]]:
+def shared_failures(database: Database, due: Mapping[AnswerSource, AnswerBasis | None]) -> dict[AnswerSource, tuple[ErrorDetail, ...]]:
     """Return the stored failures of the sources that are due; that of a fleet only if its inputs have not changed since.
 
     `due` has the present inputs of each fleet, and `None` for each deployment.
     """
     failures = {}
     for (_, fleet, deployment), basis_fields, problems in json.loads(database.setting(_FAILURES) or "[]"):
-        source = Source(fleet, deployment)
-        basis = Basis(*basis_fields) if basis_fields else None
+        source = AnswerSource(fleet, deployment)
+        basis = AnswerBasis(*basis_fields) if basis_fields else None
         if source in due and due[source] == basis:
             failures[source] = tuple(ErrorDetail(message, None, hint) for message, hint in problems)
     return failures

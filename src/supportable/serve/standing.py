@@ -95,7 +95,7 @@ def cutoffs(settings: Settings) -> Cutoffs:
     )
 
 
-def describe_overdue(database: Database, settings: Settings, source: sources.Source) -> str:
+def describe_overdue(database: Database, settings: Settings, source: sources.AnswerSource) -> str:
     """Return why a fleet or deployment is overdue, or "" if it is not."""
     seen_row = database.row("SELECT seen_by, seen_at FROM sources WHERE tenant = 'local' AND id = ?", source.id)
     return cutoffs(settings).describe_overdue(*seen_row) if seen_row else ""

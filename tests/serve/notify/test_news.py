@@ -23,14 +23,14 @@ from supportable.serve.storage.acceptances import Acceptance
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers, system_id
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.selection import Selection
-from supportable.serve.storage.sources import Basis, Notes, Source, StoredFleet
-from supportable.serve.storage.summaries import StoredProblem, Summary
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource, FleetNotes, StoredFleet
+from supportable.serve.storage.summaries import AnswerSummary, StoredProblem
 
 FENCING, OLD = (StoredProblem("not-supported", text, None, None) for text in ("Fencing is off.", "The release is too old."))
-GOOD = Summary("supported", "Supported", (), (), (), (), (), "", "", (), 2)
+GOOD = AnswerSummary("supported", "Supported", (), (), (), (), (), "", "", (), 2)
 OPEN, UNCOVERED = GOOD._replace(status="open", questions=("Which release?",)), GOOD._replace(status="not-covered", not_covered=("Mixed?",))
 BAD, WORSE = (GOOD._replace(status="not-supported", problems=problems) for problems in ((FENCING,), (FENCING, OLD)))
-FLEET = Source(fleet="f")
+FLEET = AnswerSource(fleet="f")
 EVERYBODY, RED = Recipient(MAIL, "all"), Recipient(MAIL, "red", ("Red",))
 
 
@@ -51,8 +51,8 @@ def database(tmp_path, time):
 def export(database, rows, *, policy="", facts=None):
     """Store a fleet whose `rows` have an owner, a summary and optionally their facts, by name."""
     systems = [JudgedSystem(name, name, row[0], place, *row[2:]) for place, (name, row) in enumerate(rows.items())]
-    basis = Basis(repr(rows) if facts is None else facts, "", clock.today(), policy)
-    store_answers(database, FLEET, basis, [row[1] for row in rows.values()], systems, Notes(), StoreOptions("9999", True))
+    basis = AnswerBasis(repr(rows) if facts is None else facts, "", clock.today(), policy)
+    store_answers(database, FLEET, basis, [row[1] for row in rows.values()], systems, FleetNotes(), StoreOptions("9999", True))
 
 
 def step(database, summary, how="reported", by="n1", nodes=()):
@@ -64,8 +64,8 @@ def step(database, summary, how="reported", by="n1", nodes=()):
     columns = "tenant, deployment, number, at, person, how, name, status, headline, digest, known"
     database.write(f"INSERT INTO readings ({columns}) VALUES ('local', 'db', ?, '', ?, ?, '', '', '', '', '')", number, by, how)
     system = JudgedSystem("", "db", "Red", 0, identity=ClusterIdentity("", dict.fromkeys(nodes, "")))
-    basis = Basis(str(number), "", clock.today(), "")
-    store_answers(database, Source(deployment="db"), basis, [summary], [system], Notes(), StoreOptions("9999", True))
+    basis = AnswerBasis(str(number), "", clock.today(), "")
+    store_answers(database, AnswerSource(deployment="db"), basis, [summary], [system], FleetNotes(), StoreOptions("9999", True))
 
 
 def items(database, recipient=EVERYBODY):
@@ -172,7 +172,7 @@ def test_a_row_that_becomes_a_deployment_is_not_a_new_system(database, time, row
     export(database, {"a": ("Red", row)})
     items(database)
     step(database, BAD._replace(problems=(FENCING._replace(text="Fencing is off on n1.", without_nodes=FENCING.text),)))
-    joined.add(database, joined.Joined(system_id(FLEET, "a"), "db", "f", "a", "Red"))
+    joined.add(database, joined.JoinedPart(system_id(FLEET, "a"), "db", "f", "a", "Red"))
     export(database, {"a": ("Red", BAD)})
 
     assert items(database) == []
@@ -238,8 +238,8 @@ def test_lists_counts_and_badges_agree_on_which_systems_are_accepted(database, t
         expected = {name for name, (owner, own) in rows.items() if own.problems and all(is_covered(p, name, owner) for p in own.problems)}
         for accepted, names in (("yes", expected), ("no", rows.keys() - expected)):
             chosen = Selection(accepted=accepted)
-            assert {system.name for system in selection.systems(database, chosen)} == names
-            assert sum(selection.statuses(database, chosen).values()) == len(names)
+            assert {system.name for system in selection.list_systems(database, chosen)} == names
+            assert sum(selection.count_statuses(database, chosen).values()) == len(names)
         assert sum(acceptances.accepted_counts(database, ("Red",)).values()) == sum(rows[name][0] == "Red" for name in expected)
         ids = {system_id(FLEET, name): name for name in rows}
         assert {ids[system] for system in acceptances.accepted_until(database, list(ids))} == expected

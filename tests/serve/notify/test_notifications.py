@@ -25,11 +25,11 @@ from supportable.serve.notify.settings import MAIL, Notifications, Recipient
 from supportable.serve.storage import acceptances, sources
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
 from supportable.serve.storage.database import open_database, upgrade
-from supportable.serve.storage.sources import Basis, Notes, Source
-from supportable.serve.storage.summaries import StoredProblem, Summary
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource, FleetNotes
+from supportable.serve.storage.summaries import AnswerSummary, StoredProblem
 
 ORIGIN = "https://support.example.com"
-GOOD = Summary("supported", "Supported", (), (), (), (), (), "", "", (), 2)
+GOOD = AnswerSummary("supported", "Supported", (), (), (), (), (), "", "", (), 2)
 BAD = GOOD._replace(status="not-supported", problems=(StoredProblem("not-supported", "Fencing is off.", "Turn it on.", None),))
 EVERYBODY, RED, BLUE = Recipient(MAIL, "all"), Recipient(MAIL, "red", ("Red",)), Recipient(MAIL, "blue", ("Blue",))
 
@@ -53,8 +53,8 @@ def store(database, systems, *, notify=True, facts="", policy=""):
     """Store a fleet whose `systems` are pairs of an owner and a summary, by name."""
     database.write("INSERT INTO fleets VALUES ('local', 'f', 'f', '', '', '', '') ON CONFLICT DO NOTHING")
     judged = [JudgedSystem(name, name, owner, place) for place, (name, (owner, _)) in enumerate(systems.items())]
-    basis, summaries = Basis(facts or repr(systems), "", clock.today(), policy), [summary for _, summary in systems.values()]
-    store_answers(database, Source(fleet="f"), basis, summaries, judged, Notes(), StoreOptions("9999", notify))
+    basis, summaries = AnswerBasis(facts or repr(systems), "", clock.today(), policy), [summary for _, summary in systems.values()]
+    store_answers(database, AnswerSource(fleet="f"), basis, summaries, judged, FleetNotes(), StoreOptions("9999", notify))
 
 
 def settings_of(*recipients, **more):

@@ -18,10 +18,10 @@ from supportable.serve.notify.causes import Cause
 from supportable.serve.notify.disagreements import list_disagreements
 from supportable.serve.notify.removals import removal_event
 from supportable.serve.storage.database import open_database
-from supportable.serve.storage.summaries import StoredProblem, Summary
+from supportable.serve.storage.summaries import AnswerSummary, StoredProblem
 from team_server import ACCESS, Server, bundle
 
-GOOD = Summary("supported", "Supported", (), (), (), (), (), "", "", (), 2)
+GOOD = AnswerSummary("supported", "Supported", (), (), (), (), (), "", "", (), 2)
 GRAVE = [StoredProblem("not-supported", f"Grave {number}.", f"Cure {number}.", None, f"grave-{number}") for number in range(8)]
 MILD = [StoredProblem("limited", f"Mild {number}.", None, None, f"mild-{number}") for number in range(2)]
 RHEL_7 = {"os-release": 'NAME="Red Hat Enterprise Linux Server"\nID="rhel"\nVERSION_ID="7.9"\n'}

@@ -59,7 +59,7 @@ def prepared(tmp_path, advisor, readings):
 
 def stored(folder):
     with open_database(folder.database) as database:
-        return {system.name: (system.day, system.summary) for system in selection.systems(database, Selection())}
+        return {system.name: (system.day, system.summary) for system in selection.list_systems(database, Selection())}
 
 
 def judged(advisor, readings):

@@ -12,8 +12,8 @@ from supportable.serve.storage import changes, joined, selection
 from supportable.serve.storage.answers import NO_OWNER, JudgedSystem, StoreOptions, store_answers, system_id
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.selection import Selection
-from supportable.serve.storage.sources import Basis, Notes, Source
-from supportable.serve.storage.summaries import END, PROBLEM, STATUSES, StoredProblem, Summary, change_of
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource, FleetNotes
+from supportable.serve.storage.summaries import END, PROBLEM, STATUSES, AnswerSummary, StoredProblem, classify_change
 
 ENDS = [Ending("2027-01-12", "A ends"), Ending("2027-01-31", "B ends"), Ending("2029-05-01", "C ends")]
 OWNERS, PROBLEMS, PRODUCTS = ("Ann", "Bö", ""), ("It is old.", "It is off."), ("A", "B", "C")
@@ -23,14 +23,14 @@ NAMES = ("sql", "SQL_", "Äb", "100%")
 def summary(status="supported", problems=(), endings=(), products=()):
     findings = tuple(StoredProblem("not-supported", text, None, None) for text in problems)
     conditions = ("it is on",) if status == "supported-if" else ()
-    return Summary(status, "Headline", conditions, findings, (), (), tuple(sorted(endings)), "", "", tuple(products), 2)
+    return AnswerSummary(status, "Headline", conditions, findings, (), (), tuple(sorted(endings)), "", "", tuple(products), 2)
 
 
 def store(database, systems, *, fleet="f", **basis):
     database.write("INSERT INTO fleets VALUES ('local', ?, ?, '', '', '', '') ON CONFLICT DO NOTHING", fleet, fleet)
     judged = [JudgedSystem(name, name, owner, place) for place, (name, owner, _) in enumerate(systems)]
-    made = Basis("facts", "mapping", "2026-12-18", "policy")._replace(**basis)
-    store_answers(database, Source(fleet=fleet), made, [answer for *_, answer in systems], judged, Notes(), StoreOptions())
+    made = AnswerBasis("facts", "mapping", "2026-12-18", "policy")._replace(**basis)
+    store_answers(database, AnswerSource(fleet=fleet), made, [answer for *_, answer in systems], judged, FleetNotes(), StoreOptions())
 
 
 @pytest.fixture(params=["sqlite", POSTGRESQL])
@@ -75,7 +75,7 @@ def test_counts_and_pages_match_the_systems(database):
     saved_rows = {("f", f"{name}{at}") for name in NAMES for at in range(25)}
     for fleet, name in saved_rows:
         database.write("INSERT INTO deployments (tenant, id, name, number) VALUES ('local', ?, ?, 0)", name, name)
-        joined.add(database, joined.Joined(system_id(Source(fleet), name), name, fleet, name, ""))
+        joined.add(database, joined.JoinedPart(system_id(AnswerSource(fleet), name), name, fleet, name, ""))
     for fleet in "fgfgf":
         stored[fleet] = drawn_systems(draw)
         store(database, stored[fleet], fleet=fleet)
@@ -94,8 +94,8 @@ def test_counts_and_pages_match_the_systems(database):
         wanted = [(fleet, *system) for fleet, own in stored.items() for system in own if fits(chosen, fleet, *system)]
         wanted = [entry for entry in wanted if chosen.fleet or entry[:2] not in saved_rows]
         chosen = selection.with_name_resolved(database, chosen, few=draw.choice((0, 300))) if draw.random() < 0.7 else chosen
-        listed, paged = list(selection.systems(database, chosen)), []
-        while page := list(selection.systems(database, chosen, after=paged[-1].place if paged else (), limit=17)):
+        listed, paged = list(selection.list_systems(database, chosen)), []
+        while page := list(selection.list_systems(database, chosen, after=paged[-1].place if paged else (), limit=17)):
             paged += page
         order = [(list(STATUSES).index(system.summary.status), min(system.summary.endings, default=("9",))[0]) for system in listed]
         owners = Counter(owner or NO_OWNER for _, _, owner, _ in wanted)
@@ -105,13 +105,16 @@ def test_counts_and_pages_match_the_systems(database):
             (fleet, name, answer) for fleet, name, _, answer in wanted
         )
         assert paged == listed and order == sorted(order)
-        assert selection.statuses(database, chosen) == Counter(answer.status for *_, answer in wanted)
+        assert selection.count_statuses(database, chosen) == Counter(answer.status for *_, answer in wanted)
         assert {tally.text: tally.total for tally in selection.by_owner(database, chosen)} == owners
         assert {tally.text: tally.total for tally in selection.by_term(database, chosen, PROBLEM)} == problems
         assert {(tally.day, tally.text): tally.total for tally in selection.by_term(database, chosen, END)} == Counter(
             end for *_, answer in wanted for end in answer.endings if is_asked(chosen, end)
         )
-        assert [selection.choices(database, chosen, kind, 9) for kind in ("owner", PROBLEM)] == [sorted(owners), sorted(problems)]
+        assert [selection.list_filter_values(database, chosen, kind, 9) for kind in ("owner", PROBLEM)] == [
+            sorted(owners),
+            sorted(problems),
+        ]
 
 
 def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database):
@@ -123,14 +126,14 @@ def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database
     newer = [("same", "Bö", good), ("breaks", "Ann", bad), ("fixed", "Bö", good), ("comes", "", good), ("doubt", "", doubtful)]
     store(database, newer, facts="newer")
     database.roll_back()
-    assert changes.changes(database, every, limit=9) == []
+    assert changes.list_changes(database, every, limit=9) == []
 
     store(database, newer, facts="newer")
     store(database, newer, facts="newer", day="2026-12-19")
     store(database, [("same", "Bö", bad), *newer[1:]], facts="newer", day="2026-12-20")
 
     assert [
-        (change.name, change.kind, change.cause, change.why, change.is_there) for change in changes.changes(database, every, limit=9)
+        (change.name, change.kind, change.cause, change.why, change.is_there) for change in changes.list_changes(database, every, limit=9)
     ] == [
         ("same", "worse", "day", "It is old.", True),
         ("breaks", "worse", "facts", "It is old.", True),
@@ -139,7 +142,7 @@ def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database
         ("comes", "new", "facts", "Headline", True),
         ("leaves", "gone", "facts", "Headline", False),
     ]
-    assert [run.kinds for run in changes.runs(database, every._replace(owners=("Bö",)), limit=9)] == [{"worse": 1}, {"better": 1}]
+    assert [run.kinds for run in changes.list_runs(database, every._replace(owners=("Bö",)), limit=9)] == [{"worse": 1}, {"better": 1}]
     database.write("DELETE FROM fleets")
     tables = ("sources", "answers", "answer_terms", "answer_owners", "systems", "changes")
     assert [name for name in tables if database.row(f"SELECT 1 FROM {name}")] == []
@@ -150,4 +153,4 @@ def test_an_upgrade_to_a_release_with_extended_support_available_is_better():
     old = summary("not-supported", ["2012 has ended."])
     newer = summary("open")._replace(problems=(StoredProblem("not-supported", "2016 has ended.", None, "you bought more"),))
 
-    assert [change_of(old, newer)[0], change_of(newer, old)[0]] == ["better", "worse"]
+    assert [classify_change(old, newer)[0], classify_change(newer, old)[0]] == ["better", "worse"]

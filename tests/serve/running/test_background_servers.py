@@ -68,7 +68,7 @@ def take_turns(*servers):
 
 
 def the_system(database):
-    (system,) = selection.systems(database, Selection())
+    (system,) = selection.list_systems(database, Selection())
     return system
 
 

@@ -133,9 +133,9 @@ def backup(command, tmp_path):
     with open_database(tmp_path / "data/console.sqlite") as database:
         keys.make_link(database, eva)
         keys.make_session(database, eva, keys.BROWSER_LASTS)
-        keys.make_token(database, eva._replace(may="send"), name="n1 of db", days=9, scope=keys.Scope(deployment="db", node="n1"))
+        keys.make_token(database, eva._replace(may="send"), name="n1 of db", days=9, scope=keys.TokenScope(deployment="db", node="n1"))
         for name in ("wiki\x1b[2J", "expired"):
-            keys.make_token(database, eva, name=name, days=9, scope=keys.Scope(owner="Red"))
+            keys.make_token(database, eva, name=name, days=9, scope=keys.TokenScope(owner="Red"))
         database.write("UPDATE keys SET ends_at = '2020-01-01T00:00:00Z' WHERE name = 'expired'")
         database.commit()
     assert command("serve", "backup", tmp_path / "backup.zip", "--data", tmp_path / "data").returncode == 0

@@ -17,7 +17,7 @@ from supportable.serve.storage import database as databases
 from supportable.serve.storage.backup import check_backup, restore_backup, save_backup
 from supportable.serve.storage.database import open_database, open_session, upgrade
 from supportable.serve.storage.folder import Folder
-from supportable.serve.storage.schema import STEPS
+from supportable.serve.storage.schema import SCHEMA_STEPS
 
 RELEASED = Path(__file__).parents[2] / "stored" / "6a6ff35"
 
@@ -44,7 +44,7 @@ def test_values_and_rows_are_the_same(address, tmp_path):
         assert (repr(tuple(row)), row["count"], row[1:]) == (f"({9 * 2**40}, 1, 2)", 9 * 2**40, (1, 2))
         assert database.row("SELECT name FROM fleets WHERE name = ?", "a\0b\ud800")["name"] == "a\ufffdb\ufffd"
         assert database.row("SELECT data FROM fleet_files")[0] == content
-        assert [database.free_id("fleets", name=name) for name in ("F", "g")] == ["f-2", "g"]
+        assert [database.find_free_id("fleets", name=name) for name in ("F", "g")] == ["f-2", "g"]
 
 
 def test_many_rows_are_written_as_if_one_by_one(address):
@@ -98,17 +98,17 @@ def test_servers_that_start_together_migrate_once(server, monkeypatch):
     url = server.new_database()
     with ThreadPoolExecutor(3) as threads:
         list(threads.map(upgrade, [url] * 3))
-        STEPS.append("CREATE TABLE later (name TEXT); INSERT INTO later VALUES ('once');")
+        SCHEMA_STEPS.append("CREATE TABLE later (name TEXT); INSERT INTO later VALUES ('once');")
         try:
             list(threads.map(upgrade, [url] * 3))
         finally:
-            STEPS.pop()
+            SCHEMA_STEPS.pop()
 
     with open_database(url) as database:
         assert len(database.rows("SELECT * FROM later")) == 1
         columns = "information_schema.columns WHERE table_schema = current_schema AND data_type = 'text'"
         assert [name for (name,) in database.rows(f"SELECT DISTINCT collation_name FROM {columns}")] == ["C"]
-    with pytest.raises(StoreError, match=f"has schema {len(STEPS) + 1}"):
+    with pytest.raises(StoreError, match=f"has schema {len(SCHEMA_STEPS) + 1}"):
         upgrade(url)
 
 
@@ -147,7 +147,7 @@ def released_folder(path, schema):
     return Folder(path)
 
 
-@pytest.mark.parametrize("schema", range(1, len(STEPS) + 1))
+@pytest.mark.parametrize("schema", range(1, len(SCHEMA_STEPS) + 1))
 def test_move_backup_and_restore_lose_no_row(server, command, tmp_path, schema):
     """For every schema, a move preserves tokens and its source; backups of either database restore into either, tokens on request."""
     source, moved = released_folder(tmp_path / "source", schema), Folder(tmp_path / "unused", url=server.new_database())
@@ -161,7 +161,7 @@ def test_move_backup_and_restore_lose_no_row(server, command, tmp_path, schema):
 
     for mark in source.path.glob("*.moved"):
         mark.unlink()
-    for name, origin in ({"sqlite": source, "postgresql": moved} if schema == len(STEPS) else {"sqlite": source}).items():
+    for name, origin in ({"sqlite": source, "postgresql": moved} if schema == len(SCHEMA_STEPS) else {"sqlite": source}).items():
         save_backup(origin, backup := tmp_path / f"{name}.zip")
         for with_tokens, tokens in ((False, []), (True, [key for key in expected["keys"] if keys.TOKEN in key])):
             for target in (Folder(tmp_path / f"{name}-{with_tokens}"), Folder(tmp_path / "unused", url=server.new_database())):
@@ -191,7 +191,7 @@ def test_a_move_is_all_or_nothing(server, command, tmp_path, monkeypatch):
 
 def test_no_command_uses_the_old_files_after_a_move(server, command, tmp_path):
     """Each fails and names the database; with the database, the same folder works, and a backup names its source."""
-    released_folder(tmp_path / "supportable", len(STEPS))
+    released_folder(tmp_path / "supportable", len(SCHEMA_STEPS))
     url, home = server.new_database(), {"XDG_DATA_HOME": str(tmp_path)}
     name, backup = url.rpartition("/")[2], ("serve", "backup", tmp_path / "a.zip")
     assert command("serve", "move", "--database", url, **home).returncode == 0
@@ -220,7 +220,7 @@ def test_a_backup_is_a_consistent_snapshot(server, tmp_path, monkeypatch):
     monkeypatch.setattr(copying, "_save", after_a_change)
     save_backup(folder, tmp_path / "a.zip")
 
-    assert check_backup(tmp_path / "a.zip").contents == (len(STEPS), 2, 1, 1)
+    assert check_backup(tmp_path / "a.zip").contents == (len(SCHEMA_STEPS), 2, 1, 1)
 
 
 def test_no_password_is_printed(server, command, tmp_path):

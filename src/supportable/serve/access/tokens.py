@@ -14,9 +14,9 @@ from supportable.serve.access.roles import OPERATOR, TOKEN_RIGHTS, Who
 from supportable.serve.config import Settings
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.storage import keys, sources
-from supportable.serve.storage.answers import NO_OWNER, listed_owner
+from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.keys import Key, Scope
+from supportable.serve.storage.keys import AccessKey, TokenScope
 
 DESCRIPTIONS = {
     "read": "read",
@@ -30,7 +30,7 @@ DESCRIPTIONS = {
 }
 
 
-def holder_of(database: Database, settings: Settings, key: Key) -> Who:
+def holder_of(database: Database, settings: Settings, key: AccessKey) -> Who:
     """Return who holds a token or a session, with the roles that they have now, narrowed to the key's owner if it has one."""
     if key.belongs_to_system:
         # Like a `send` token from the command line, it acts under its own name, and its scope limits it.
@@ -49,7 +49,7 @@ def holder_of(database: Database, settings: Settings, key: Key) -> Who:
     return Who(key.person, key.may, key.account, grants, token=key.id, token_name=key.name)
 
 
-def can_report(database: Database, settings: Settings, token: Key) -> bool:
+def can_report(database: Database, settings: Settings, token: AccessKey) -> bool:
     """Whether a token for a deployment has the right to report there. It has not if its maker lost the role for that owner."""
     return visibility.sees_deployment(database, holder_of(database, settings, token).acting("send"), token.scope.deployment)
 
@@ -74,7 +74,7 @@ def create(database: Database, who: Who, *, may: str, name: str, days: int, depl
         hint = f"leave the owner out, or use one of: {', '.join(who.acting(may).owners or ())}"
         raise Refusal(403, f"your role does not allow a token that may `{may}` for the owner “{owner}”", hint)
     database.begin()
-    scope = _scope_for_sending(database, who.acting("send"), deployment, owner) if deployment else Scope(owner)
+    scope = _scope_for_sending(database, who.acting("send"), deployment, owner) if deployment else TokenScope(owner)
     secret = keys.make_token(database, who._replace(may=may), name=name, days=days, scope=scope)
     scope_text = ""
     if deployment:
@@ -84,22 +84,22 @@ def create(database: Database, who: Who, *, may: str, name: str, days: int, depl
     return secret, f"Created the token “{name}” ({may}{scope_text}, {days} days)"
 
 
-def _scope_for_sending(database: Database, who: Who, deployment: str, owner: str) -> Scope:
+def _scope_for_sending(database: Database, who: Who, deployment: str, owner: str) -> TokenScope:
     """Return the scope for the visible deployment with this name, or else with this id; without one, for a new deployment."""
     query = "SELECT id, owner FROM deployments WHERE tenant = 'local' AND (name = ? OR id = ?) ORDER BY name != ?"
     for deployment_id, present_owner in database.rows(query, deployment, deployment, deployment):
         if not visibility.sees_owner(who.acting("read"), present_owner):
             continue
         visibility.check_visible(database, who, "deployment", deployment_id)
-        if owner not in ("", listed_owner(present_owner)):
+        if owner not in ("", owner_label(present_owner)):
             hint = "leave the owner out, or use another name"
             raise Refusal(409, f"the deployment “{deployment}” already exists with another owner", hint)
-        return Scope(deployment=deployment_id)
+        return TokenScope(deployment=deployment_id)
     new_owner = visibility.owner_to_assign(who, owner)
-    return Scope("" if new_owner == NO_OWNER else new_owner, new_deployment=deployment)
+    return TokenScope("" if new_owner == NO_OWNER else new_owner, new_deployment=deployment)
 
 
-def listed(database: Database, who: Who) -> list[Key]:
+def listed(database: Database, who: Who) -> list[AccessKey]:
     """Return the tokens that a person may revoke: their own, and those that report to systems which they may change.
 
     An administrator may revoke everybody's.
@@ -115,14 +115,14 @@ def listed(database: Database, who: Who) -> list[Key]:
     return [token for token in everybodys if _is_own(who, token) or token.scope.deployment in changeable]
 
 
-def _is_own(who: Who, token: Key) -> bool:
+def _is_own(who: Who, token: AccessKey) -> bool:
     if token.account != who.account:
         return False
     # Keys from the command line have no account. Of each other's tokens, they see only the kinds that they could create.
     return bool(who.account) or token.may in kinds_for(who)
 
 
-def revoke(database: Database, who: Who, token_id: str) -> Key:
+def revoke(database: Database, who: Who, token_id: str) -> AccessKey:
     """Revoke a token, and return it."""
     database.begin()
     token = next((token for token in listed(database, who) if token.id == token_id), None)
@@ -134,9 +134,9 @@ def revoke(database: Database, who: Who, token_id: str) -> Key:
 
 def hand_over(database: Database, settings: Settings, deployment: str) -> None:
     """Keep the nodes of a deployment reporting. Call it just before the deployment, or its tokens, go to another owner."""
-    stored = sources.deployment(database, deployment)
+    stored = sources.load_deployment(database, deployment)
     # A token that was made before the deployment, and has not been used yet, finds it only by its name and present owner.
-    keys.bind_tokens(database, Scope(stored.owner, new_deployment=stored.name), deployment)
+    keys.bind_tokens(database, TokenScope(stored.owner, new_deployment=stored.name), deployment)
     for token in keys.tokens_of_deployment(database, deployment):
         # A token that stopped with its maker's role must not come back to life.
         if can_report(database, settings, token):

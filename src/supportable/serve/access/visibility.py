@@ -14,7 +14,7 @@ from collections.abc import Callable, Mapping
 
 from supportable.serve.access.roles import Who
 from supportable.serve.refusals import Refusal, not_found
-from supportable.serve.storage.answers import listed_owner
+from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.database import Database
 
 _UNOWNED = ("tenant", "pack", "clause", "name", "digest")
@@ -31,7 +31,7 @@ class Hidden(Refusal):
 
 def sees_owner(who: Who, owner: str) -> bool:
     """Whether a sender may see the systems of an owner; an empty owner stands for none."""
-    return who.owners is None or listed_owner(owner) in who.owners
+    return who.owners is None or owner_label(owner) in who.owners
 
 
 def _visibility_test(query: str) -> Callable[[Database, Who, str], bool]:

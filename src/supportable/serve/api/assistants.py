@@ -22,7 +22,7 @@ from supportable.mcp.replies import REPLY_BYTES_MAX, Reply, truncated_to_fit
 from supportable.serve.refusals import Refusal, missing_package
 from supportable.serve.storage import names, selection
 from supportable.serve.storage.database import open_database
-from supportable.serve.storage.selection import System
+from supportable.serve.storage.selection import AnsweredSystem
 from supportable.serve.use_cases import deployments, systems
 from supportable.serve.web.calls import MCP, Call, Route
 from supportable.serve.web.inputs import Input, check_inputs
@@ -32,7 +32,7 @@ SYSTEMS_SHOWN = 8
 _MESSAGE = Input("message", "Message", "file", required=True)
 
 
-def _summarise(call: Call, system: System) -> Reply:
+def _summarise(call: Call, system: AnsweredSystem) -> Reply:
     ending = next(iter(system.summary.endings), None)
     return {
         "id": system.id,
@@ -51,8 +51,8 @@ def find_systems(call: Call, limit: int = 0, **filters: str) -> Reply:
     name_pattern = f"*{filters['name']}" if filters.get("name") else None
     inputs = check_inputs({**filters, "name": name_pattern}, systems.FILTER, strict=False)
     chosen = systems.make_selection(call, inputs)
-    statuses = selection.statuses(call.database, chosen)
-    briefs = [_summarise(call, system) for system in selection.systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
+    statuses = selection.count_statuses(call.database, chosen)
+    briefs = [_summarise(call, system) for system in selection.list_systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
     note = "Answers are being updated; these may be out of date." if systems.list_pending(call, wait=False) else ""
     reply = {"count": sum(statuses.values()), "statuses": statuses, "note": note, "systems": briefs}
     return truncated_to_fit(reply, room=None if limit else REPLY_BYTES_MAX, how="pass limit")
@@ -61,16 +61,16 @@ def find_systems(call: Call, limit: int = 0, **filters: str) -> Reply:
 def get_system(call: Call, system: str, full: bool = False) -> Reply:
     """Return today's answer for a system, which is given by its id or its name."""
     by_id = systems.make_selection(call, {})._replace(ids=(system,), every_row=True)
-    rows = list(selection.systems(call.database, by_id, limit=1))
+    rows = list(selection.list_systems(call.database, by_id, limit=1))
     row = rows[0] if rows else _system_named(call, system)
     advice = deployments.advice_for(call, systems.load_evidence(call, row))
     reply = {**_summarise(call, row), **answer_reply(advice, full=full)}
     return truncated_to_fit(reply, first=("findings",), room=None if full else REPLY_BYTES_MAX)
 
 
-def _system_named(call: Call, name: str) -> System:
+def _system_named(call: Call, name: str) -> AnsweredSystem:
     ids = tuple(system.id for system in names.with_name(call.database, name))
-    visible = list(selection.systems(call.database, systems.make_selection(call, {})._replace(ids=ids), limit=2)) if ids else []
+    visible = list(selection.list_systems(call.database, systems.make_selection(call, {})._replace(ids=ids), limit=2)) if ids else []
     if len(visible) != 1:
         raise Refusal(404, "several systems have this name" if visible else "system not found", "pass an id from find_systems")
     return visible[0]

@@ -121,7 +121,7 @@ def list_deployments(call: Call) -> Response:
     listed: Iterable[str] = deployments.visible_names(call)
     if call["status"]:
         systems.list_pending(call)  # Called only to wait briefly for answers that are being renewed.
-        listed = [system.deployment for system in selection.systems(call.database, systems.select_deployments(call))]
+        listed = [system.deployment for system in selection.list_systems(call.database, systems.select_deployments(call))]
     return page(call, listed, items=lambda ids: map(_status_json, deployments.current_statuses(call, ids)))
 
 

@@ -21,7 +21,7 @@ from supportable.serve import clock
 from supportable.serve.notify import outbox
 from supportable.serve.refusals import missing_package
 from supportable.serve.storage import acceptances, held, names, selection
-from supportable.serve.storage.answers import NO_OWNER, listed_owner
+from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.database import Row
 from supportable.serve.storage.selection import Where
 from supportable.serve.storage.summaries import END, STATUSES
@@ -71,8 +71,8 @@ def _age_gauges(call: Call) -> Iterator[Metric]:
 
 
 def _node_age_gauge(call: Call, reports: Sequence[Row]) -> Metric:
-    samples = [(listed_owner(owner), deployment, node, float(_seconds_since(at))) for owner, deployment, node, at in reports]
-    visible_owners = {deployment: listed_owner(owner) for owner, deployment, _, _ in reports}
+    samples = [(owner_label(owner), deployment, node, float(_seconds_since(at))) for owner, deployment, node, at in reports]
+    visible_owners = {deployment: owner_label(owner) for owner, deployment, _, _ in reports}
     # A member of a reporting cluster that has never reported itself has an infinite age.
     for deployment, _, _, _, node in names.missing_members(call.database):
         if deployment in visible_owners:
@@ -92,7 +92,7 @@ def _evidence_age_gauge(call: Call, reports: Sequence[Row], where: Where) -> Met
         last_evidence[owner, deployment] = max(at, last_evidence.get((owner, deployment), ""))
     oldest_by_owner: dict[str, str] = {}
     for (owner, _), at in last_evidence.items():
-        label = listed_owner(owner)
+        label = owner_label(owner)
         oldest_by_owner[label] = min(at, oldest_by_owner.get(label, at))
     samples = ((owner, _seconds_since(at)) for owner, at in sorted(oldest_by_owner.items()))
     description = "Time since the last evidence arrived, for the deployment of an owner that has waited longest."

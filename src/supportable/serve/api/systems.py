@@ -17,7 +17,7 @@ from supportable.serve.api.replies import AT, PAGING, location, page_reply, repl
 from supportable.serve.storage import changes, selection
 from supportable.serve.storage.acceptances import accepted_until
 from supportable.serve.storage.answers import NO_OWNER
-from supportable.serve.storage.selection import System, Tally
+from supportable.serve.storage.selection import AnsweredSystem, Tally
 from supportable.serve.storage.summaries import END, PRODUCT, QUESTION, RISK, StoredProblem, plain_summary
 from supportable.serve.use_cases import deployments, system_files, systems
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS
@@ -41,7 +41,7 @@ def _problem_json(problem: StoredProblem) -> dict[str, Any]:
     }
 
 
-def _system_json(system: System, accepted_days: Mapping[str, str]) -> dict[str, Any]:
+def _system_json(system: AnsweredSystem, accepted_days: Mapping[str, str]) -> dict[str, Any]:
     """Return a system with its stored answer. `accepted_days` says, by system, until when its risks are accepted."""
     summary = system.summary
     public_summary = {key: value for key, value in plain_summary(summary).items() if key not in _ONLY_FOR_COMPARING}
@@ -96,7 +96,7 @@ def list_systems(call: Call) -> Response:
 def count_systems(call: Call) -> Response:
     """Count the systems by status, problem, question, product, end of support and owner. Each text can be used as a filter."""
     chosen, pending = systems.make_selection(call), _pending(call)
-    statuses = selection.statuses(call.database, chosen)
+    statuses = selection.count_statuses(call.database, chosen)
     kinds = {"problems": RISK, "questions": QUESTION, "products": PRODUCT, "endings": END}
     tallies = {name: _tallies_json(selection.by_term(call.database, chosen, kind)) for name, kind in kinds.items()}
     owners = _tallies_json(selection.by_owner(call.database, chosen))
@@ -141,7 +141,7 @@ def list_changes(call: Call) -> Response:
     pending, limit = _pending(call), call["limit"]
     chosen = systems.make_selection(call)
     last_id = "".join(systems.from_cursor(call["after"], 1))
-    rows = changes.changes(call.database, chosen, after=last_id, limit=limit + 1)
+    rows = changes.list_changes(call.database, chosen, after=last_id, limit=limit + 1)
     items = []
     for row in rows[:limit]:
         values = {"run": row.run, "at": row.at, "fleet": row.fleet, "system": row.system, "name": row.name, "owner": row.owner}

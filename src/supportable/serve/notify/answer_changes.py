@@ -21,13 +21,13 @@ from supportable.serve.notify.disagreements import Disagreement, find_disagreeme
 from supportable.serve.notify.events import ANSWER_CHANGED, SUPPORT_MOVED, Event, system_path
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.summaries import (
+    AnswerSummary,
     StoredProblem,
-    Summary,
-    change_of,
+    classify_change,
+    describe_lost_facts,
     list_gone_problems,
     list_lost_fields,
     list_new_problems,
-    lost_information,
 )
 
 WORSE, UNKNOWN, BETTER, NEW = "worse", "open", "better", "new"
@@ -43,8 +43,8 @@ class Transition(NamedTuple):
     system: str
     name: str
     deployment: str
-    before: Summary | None
-    after: Summary
+    before: AnswerSummary | None
+    after: AnswerSummary
     earlier_owner: str
     owner: str
     causes: tuple[Cause, ...]
@@ -69,13 +69,13 @@ class Transition(NamedTuple):
 
 # Cached, because many systems of a fleet have the same pair of answers.
 @lru_cache(256)
-def _find_news(before: Summary | None, after: Summary, day: str) -> tuple[str, str] | None:
+def _find_news(before: AnswerSummary | None, after: AnswerSummary, day: str) -> tuple[str, str] | None:
     # An end that is near, or that has moved, is an event of its own.
     has_own_event = after.row_on(day).group is Group.ENDS_SOON or bool(_moved_dates(before, after))
     if has_own_event:
-        return change_of(before, after, None)
+        return classify_change(before, after, None)
     # With the days, a move to another group of the overview, such as "act now", counts as a change too.
-    return change_of(before, after, (day, day))
+    return classify_change(before, after, (day, day))
 
 
 def change_event(database: Database, transition: Transition) -> Event | None:
@@ -117,7 +117,7 @@ def change_event(database: Database, transition: Transition) -> Event | None:
 
 
 def _describe_change(
-    before: Summary, after: Summary, change: tuple[str, str], day: str, disagreements: Sequence[Disagreement]
+    before: AnswerSummary, after: AnswerSummary, change: tuple[str, str], day: str, disagreements: Sequence[Disagreement]
 ) -> tuple[str, list[str]]:
     """Return the summary and the lines for a system that was known before, and has kept its owner."""
     kind, why = change
@@ -132,9 +132,9 @@ def _describe_change(
         sides = "Nodes" if decisive[0].between_nodes else "Sources"
         lines = [*disputes, *_loss_lines(before, after, disagreements), *_new_problem_lines(new_problems)]
         return f"{sides} disagree (was: {before.label})", lines
-    if kind == UNKNOWN and lost_information(before, after):
+    if kind == UNKNOWN and describe_lost_facts(before, after):
         return f"Information went missing (was: {before.label})", [why, *_new_problem_lines(new_problems), *disputes]
-    is_only_change_of_group = change != change_of(before, after)
+    is_only_change_of_group = change != classify_change(before, after)
     if is_only_change_of_group:
         earlier, later = before.row_on(day), after.row_on(day)
         return f"{later.group.label} (was: {earlier.group.label})", [later.text, *_new_problem_lines(new_problems), *disputes]
@@ -148,7 +148,7 @@ def _describe_change(
     return f"{after.label} ({remark})", [reason, *fixes, *further_lines, *disputes]
 
 
-def _loss_lines(before: Summary, after: Summary, disagreements: Sequence[Disagreement]) -> list[str]:
+def _loss_lines(before: AnswerSummary, after: AnswerSummary, disagreements: Sequence[Disagreement]) -> list[str]:
     """Return the earlier problems that may only be hidden now, and the facts that went missing beside the disputed ones."""
     lost = list_lost_fields(before, after)
     hidden = [problem for problem in list_gone_problems(before, after) if set(problem.fields).intersection(lost)]
@@ -165,7 +165,7 @@ def name_first(problems: Sequence[StoredProblem]) -> str:
     return f"{first.words} And {counted(len(others), 'more problem')}." if others else first.words
 
 
-def count_further_problems(why: str, before: Summary, after: Summary) -> str:
+def count_further_problems(why: str, before: AnswerSummary, after: AnswerSummary) -> str:
     """Return the reason of a change for the record of changes: with the number of new problems that it does not name."""
     new_problems = list_new_problems(before, after)
     further = _not_named_in(why, new_problems)
@@ -210,13 +210,13 @@ def _disagreement_lines(disagreements: Sequence[Disagreement]) -> list[str]:
     return lines
 
 
-def _moved_dates(before: Summary | None, after: Summary) -> list[tuple[str, str, str]]:
+def _moved_dates(before: AnswerSummary | None, after: AnswerSummary) -> list[tuple[str, str, str]]:
     """Return the text, the previous date and the new date of each end of support that has moved."""
     earlier = {ending.text: ending.day for ending in before.endings} if before else {}
     return [(text, earlier[text], day) for day, text in after.endings if earlier.get(text, day) != day]
 
 
-def moved_date_change(before: Summary, after: Summary) -> tuple[str, str] | None:
+def moved_date_change(before: AnswerSummary, after: AnswerSummary) -> tuple[str, str] | None:
     """Return the first moved end of support as an entry for the record of changes."""
     for text, previous, day in _moved_dates(before, after):
         why = f"{text[:1].upper()}{text[1:]} on {day_in_words(day)} (was: {day_in_words(previous)})."

@@ -9,8 +9,8 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.sources import Basis, Source
-from supportable.serve.storage.summaries import Summary
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource
+from supportable.serve.storage.summaries import AnswerSummary
 
 FACTS, MAPPING, POLICY, DAY = "facts", "mapping", "policy", "day"
 """The causes in the record of changes."""
@@ -51,7 +51,7 @@ _STEPS = {
 """The wording for each kind of step in a deployment's history. All others add evidence."""
 
 
-def cause_of(before: Basis, after: Basis, was: Summary | None, now: Summary | None, *, same_row: bool) -> str:
+def cause_of(before: AnswerBasis, after: AnswerBasis, was: AnswerSummary | None, now: AnswerSummary | None, *, same_row: bool) -> str:
     """Return why one system's answer changed. Several inputs may differ at once, as after a night or a restart.
 
     `before` and `after` are the inputs of the answers `was` and `now`.
@@ -70,7 +70,7 @@ def cause_of(before: Basis, after: Basis, was: Summary | None, now: Summary | No
     return DAY if before.day != after.day else FACTS
 
 
-def described(database: Database, source: Source, cause: str) -> Cause:
+def described(database: Database, source: AnswerSource, cause: str) -> Cause:
     """Return a cause from the record of changes as people read it. For a deployment's facts, that is its latest step."""
     if cause != FACTS or source.fleet:
         return _CAUSES[cause]

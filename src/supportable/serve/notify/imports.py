@@ -19,7 +19,7 @@ from supportable.serve.notify.scans import announce_once, date_in_words
 from supportable.serve.storage import held, joined
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.groups import Cutoffs
-from supportable.serve.storage.sources import Basis, Source, StoredFleet
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource, StoredFleet
 
 _HELD, _UNCHECKED = "held exports", "failed checks"
 """The names under which `announce_once` remembers what it has announced."""
@@ -33,7 +33,7 @@ def scan_exports(database: Database, cutoffs: Cutoffs) -> None:
     held_exports = held.by_fleet(database)
     failed, overdue = _EventsByKey(), _EventsByKey()
     for export in held_exports.values():
-        if export.reason == held.Reason.OFFERED:
+        if export.reason == held.HoldReason.OFFERED:
             continue  # Whoever uploaded it is being asked what it is.
         advice = "Confirm it, discard it, or upload another export." if export.can_be_confirmed else "Upload another export."
         lines = (f"{export.name}, from {export.person}: {export.message}.", advice)
@@ -50,7 +50,9 @@ def scan_exports(database: Database, cutoffs: Cutoffs) -> None:
     announce_once(database, IMPORT_OVERDUE, overdue)
 
 
-def record_failures(database: Database, stale: Mapping[StoredFleet, Basis], failures: Mapping[Source, tuple[ErrorDetail, ...]]) -> None:
+def record_failures(
+    database: Database, stale: Mapping[StoredFleet, AnswerBasis], failures: Mapping[AnswerSource, tuple[ErrorDetail, ...]]
+) -> None:
     """Record the fleets that could not be checked, once for each export and mapping, and commit. Call it when no check is running."""
     events_by_key = _EventsByKey()
     for fleet, basis in stale.items():
@@ -71,7 +73,7 @@ def _for_all_recipients(database: Database, fleet: str, state: str, event: Event
     query = """
         SELECT o.owner, sum(o.systems) FROM answers a CROSS JOIN answer_owners o
         WHERE a.tenant = 'local' AND a.source = ? AND o.tenant = a.tenant AND o.answer = a.id GROUP BY 1 ORDER BY 1"""
-    owners = {owner: int(count) for owner, count in database.rows(query, Source(fleet).id)}
+    owners = {owner: int(count) for owner, count in database.rows(query, AnswerSource(fleet).id)}
     names = [name for (name,) in database.rows("SELECT name FROM fleets WHERE tenant = 'local' AND id = ?", fleet)]
     if not names:
         return {}  # deleted meanwhile

@@ -12,11 +12,11 @@ from supportable.serve.notify import events
 from supportable.serve.notify.answer_changes import name_first
 from supportable.serve.notify.events import SYSTEM_REMOVED, Event
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.sources import Source
-from supportable.serve.storage.summaries import STATUSES, Summary, summary_from_json
+from supportable.serve.storage.sources import AnswerSource
+from supportable.serve.storage.summaries import STATUSES, AnswerSummary, summary_from_json
 
 
-def removal_event(name: str, owner: str, last: Summary, cause: str) -> Event:
+def removal_event(name: str, owner: str, last: AnswerSummary, cause: str) -> Event:
     """Return the event for a system whose last answer had a problem."""
     return Event(
         kind=SYSTEM_REMOVED,
@@ -30,7 +30,7 @@ def removal_event(name: str, owner: str, last: Summary, cause: str) -> Event:
     )
 
 
-def record_deletion(database: Database, source: Source, cause: str) -> None:
+def record_deletion(database: Database, source: AnswerSource, cause: str) -> None:
     """Record the events for the listed systems of a fleet or a deployment that is about to be deleted."""
     query = """
         SELECT s.name, s.owner, a.summary FROM answers a CROSS JOIN systems s

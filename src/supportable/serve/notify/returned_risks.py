@@ -20,7 +20,7 @@ def scan_acceptances(database: Database) -> None:
     """Record the problems whose acceptance has ended since the last scan."""
     database.begin()
     announced: set[tuple[str, str]] = set()
-    for acceptance in acceptances.take_ended(database):
+    for acceptance in acceptances.take_unannounced_ends(database):
         # A system's own acceptance and one for all systems may end on the same day.
         new_events = [event for event in list_returned_risks(database, acceptance) if (event.system, acceptance.problem) not in announced]
         announced |= {(event.system, acceptance.problem) for event in new_events}
@@ -37,7 +37,7 @@ def list_returned_risks(database: Database, acceptance: Acceptance, *, withdrawn
     decision = f"{acceptance.person} had accepted it until {day_in_words(acceptance.until)}{ticket}: {acceptance.reason.rstrip('.')}."
     cause = f"{withdrawn_by} withdrew the acceptance" if withdrawn_by else "that date has passed"
     new_events = []
-    for system in selection.systems(database, Selection(owners=owners, ids=ids, risk=acceptance.problem)):
+    for system in selection.list_systems(database, Selection(owners=owners, ids=ids, risk=acceptance.problem)):
         for_all, for_its_owner, for_itself = ("", ""), ("", system.owner), (system.id, system.owner)
         if other_scopes & {for_all, for_its_owner, for_itself}:
             continue

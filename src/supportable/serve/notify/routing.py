@@ -24,7 +24,7 @@ from supportable.serve.notify.events import FOR_DIGEST, HELD, READY, StoredEvent
 from supportable.serve.notify.outbox import Audience, Message, Undelivered
 from supportable.serve.notify.settings import MAIL, Notifications, Recipient
 from supportable.serve.storage.acceptances import accepted_until
-from supportable.serve.storage.answers import listed_owner
+from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.database import Database
 
 DIGEST_HOUR = 7
@@ -127,7 +127,7 @@ def _digest_date(notifications: Notifications) -> str:
 
 def _owners(stored: StoredEvent) -> set[str]:
     """Return the owners that a recipient must cover: the one at the time of the event, and the present one."""
-    return {stored.event.owner} if stored.current_owner is None else {stored.event.owner, listed_owner(stored.current_owner)}
+    return {stored.event.owner} if stored.current_owner is None else {stored.event.owner, owner_label(stored.current_owner)}
 
 
 def _owners_of_all(stored_events: Iterable[StoredEvent]) -> set[str]:

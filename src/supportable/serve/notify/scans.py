@@ -18,11 +18,11 @@ from supportable.pages.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.notify import events
 from supportable.serve.notify.events import CASE_ASSIGNED, CASE_LATE, NODE_MISSING, NODE_SILENT, TOKEN_EXPIRING, Event
-from supportable.serve.storage.answers import listed_owner, system_id
+from supportable.serve.storage.answers import owner_label, system_id
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.keys import TOKEN
 from supportable.serve.storage.names import missing_members
-from supportable.serve.storage.sources import Source
+from supportable.serve.storage.sources import AnswerSource
 
 TOKEN_NOTICE = timedelta(days=14)
 _ENABLED, _MISSING_SINCE = "enabled at", "missing since"
@@ -72,7 +72,7 @@ def scan_nodes(database: Database, silent_after: timedelta) -> None:
         (deployment, node, heard_at): Event(
             kind=NODE_SILENT,
             name=name,
-            owner=listed_owner(owner),
+            owner=owner_label(owner),
             summary=f"node {node} stopped reporting",
             lines=(
                 f"Its last report arrived on {date_in_words(heard_at)}, so the answer may be out of date.",
@@ -80,7 +80,7 @@ def scan_nodes(database: Database, silent_after: timedelta) -> None:
             ),
             path=events.system_path("", deployment),
             details={"node": node, "last_report": heard_at},
-            system=system_id(Source(deployment=deployment), ""),
+            system=system_id(AnswerSource(deployment=deployment), ""),
         )
         for deployment, name, owner, node, heard_at in database.rows(query, clock.now(-silent_after))
     }
@@ -128,11 +128,11 @@ def scan_tokens(database: Database) -> None:
         verb = "expires" if ends_at > clock.now() else "expired"
         path, system = "/access", ""
         if deployment:
-            path, system = events.system_path("", deployment), system_id(Source(deployment=deployment), "")
+            path, system = events.system_path("", deployment), system_id(AnswerSource(deployment=deployment), "")
         expiring[(digest,)] = Event(
             kind=TOKEN_EXPIRING,
             name=name or token,
-            owner=listed_owner(owner),
+            owner=owner_label(owner),
             summary=f"a token for {purpose} {verb} on {date_in_words(ends_at)}",
             lines=(f"Token: {token}", remedy),
             path=path,
@@ -161,7 +161,7 @@ def scan_cases(database: Database, store: CaseStore) -> None:
     if events.marks(database, CASE_ASSIGNED) != cursors:
         return  # Another scan came first.
     owned = database.rows("SELECT case_id, owner FROM case_systems WHERE tenant = 'local'")
-    owners = {case: listed_owner(owner) for case, owner in owned}
+    owners = {case: owner_label(owner) for case, owner in owned}
     events.record(database, (event._replace(owner=owners.get(event.case, "")) for event in handovers))
     events.set_marks(database, CASE_ASSIGNED, cursors | {row.case: str(row.number) for row in changed})
     late = (row for row in rows if brief.matches_filters(row.summary, clock.today(), owner=None, is_open=True, late=True))

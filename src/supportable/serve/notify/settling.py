@@ -22,8 +22,15 @@ from supportable.serve.notify.answer_changes import BETTER, Transition, change_e
 from supportable.serve.notify.causes import POLICY, Cause
 from supportable.serve.notify.events import Event
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.sources import Source
-from supportable.serve.storage.summaries import STATUSES, Summary, summary_from_json, summary_to_json, under_later_policy, with_node_names
+from supportable.serve.storage.sources import AnswerSource
+from supportable.serve.storage.summaries import (
+    STATUSES,
+    AnswerSummary,
+    summary_from_json,
+    summary_to_json,
+    under_later_policy,
+    with_node_names,
+)
 
 _CAUSES_KEPT = 4
 _SETTLED = """
@@ -46,12 +53,12 @@ class _Unsettled(NamedTuple):
     """A row of `unsettled`: the last announced answer (`None` for a new system), the owner then, and the causes of the steps since."""
 
     since: str
-    announced: Summary | None
+    announced: AnswerSummary | None
     owner: str
     causes: tuple[Cause, ...]
 
 
-def announce(database: Database, source: Source, transitions: Sequence[Transition], stage: str) -> None:
+def announce(database: Database, source: AnswerSource, transitions: Sequence[Transition], stage: str) -> None:
     """Record the events for the transitions of a source at a stage, or leave them to settle; in the caller's transaction."""
     if not transitions:
         return
@@ -132,7 +139,7 @@ def release(database: Database, settling_time: timedelta) -> None:
     events.record(database, filter(None, new_events))
 
 
-def _worst_announced_of_parts(database: Database, deployment: str) -> Summary | None:
+def _worst_announced_of_parts(database: Database, deployment: str) -> AnswerSummary | None:
     """Return the worst answer that was announced for any system which is now joined into a deployment."""
     query = """
         SELECT coalesce(u.summary, a.summary) FROM joined_systems j

@@ -1,7 +1,7 @@
 """Judges saved deployments and stores their answers: one for a request, or many in a background pass.
 
 A deployment is all facts about one cluster or machine, and its answer says whether it is supported. What is stored is a summary of the
-answer, the date on which it is due to be judged again, and its `Basis`: the date, and digests of the facts and policies.
+answer, the date on which it is due to be judged again, and its `AnswerBasis`: the date, and digests of the facts and policies.
 """
 
 from __future__ import annotations
@@ -31,8 +31,8 @@ from supportable.serve.storage import joined, sources
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, confirm_answer, new_run, store_answers, stored_summary
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.knowledge import evidence_from_json
-from supportable.serve.storage.sources import Basis, Source
-from supportable.serve.storage.summaries import Summary, find_due_of_routes, summary_of
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource
+from supportable.serve.storage.summaries import AnswerSummary, find_due_of_routes, summary_of
 from supportable.verdict.waivers import WaiverStatus
 
 BATCH = 100
@@ -43,7 +43,7 @@ _log = logging.getLogger("supportable.serve")
 class Result(NamedTuple):
     """An answer for a `day`, the first date on which it can change (`due`), and the names of its cluster and nodes."""
 
-    summary: Summary
+    summary: AnswerSummary
     day: str
     due: str
     identity: ClusterIdentity
@@ -68,7 +68,7 @@ class DeploymentAnswers:
 
     def __init__(self, advisor: Advisor, policy: str, *, notify: bool) -> None:
         self._advisor, self._policy, self._notify = advisor, policy, notify
-        self._logged_sources: set[Source] = set()
+        self._logged_sources: set[AnswerSource] = set()
         question = advisor.question()
         self.due_dates = DueDates(load_all_packs(question.packs, (), question.cache))
 
@@ -85,24 +85,26 @@ class DeploymentAnswers:
         due = min(self.due_dates.for_reading(Reading(variant, (), (), waivers), day) for variant in variants)
         return Result(summary_of(answer, deployment, endings), day, min(due, find_due_of_routes([answer], day)), identity_of(deployment))
 
-    def store(self, database: Database, source: Source, result: Result, *, digest: str = "", run: str = "") -> None:
+    def store(self, database: Database, source: AnswerSource, result: Result, *, digest: str = "", run: str = "") -> None:
         """Store an answer in the caller's transaction. With the `digest` of the judged facts, skip it if they have changed since."""
-        stored = sources.deployment(database, source.deployment)
+        stored = sources.load_deployment(database, source.deployment)
         if digest in ("", stored.digest):
             basis = self._basis(stored.digest, result)
             system = JudgedSystem("", stored.name, stored.owner, 0, identity=result.identity)
-            store_answers(database, source, basis, [result.summary], [system], sources.Notes(), StoreOptions(result.due, self._notify, run))
+            store_answers(
+                database, source, basis, [result.summary], [system], sources.FleetNotes(), StoreOptions(result.due, self._notify, run)
+            )
             joined.record_seen(database, source.deployment)
 
-    def postpone(self, database: Database, source: Source, basis: Basis) -> None:
+    def postpone(self, database: Database, source: AnswerSource, basis: AnswerBasis) -> None:
         """Keep a deployment's stored answer under its current name and owner, and make it due; in the caller's transaction."""
-        stored = sources.deployment(database, source.deployment)
+        stored = sources.load_deployment(database, source.deployment)
         summary = stored_summary(database, source)
         identity = identity_of(evidence_from_json(stored.known).reading.deployment)
         system = JudgedSystem("", stored.name, stored.owner, 0, identity=identity)
-        store_answers(database, source, basis, [summary], [system], sources.Notes(), StoreOptions("", self._notify))
+        store_answers(database, source, basis, [summary], [system], sources.FleetNotes(), StoreOptions("", self._notify))
 
-    def renew(self, database: Database, due: Sequence[Source], day: str) -> Iterator[dict[Source, ErrorDetail]]:
+    def renew(self, database: Database, due: Sequence[AnswerSource], day: str) -> Iterator[dict[AnswerSource, ErrorDetail]]:
         """Judge deployments for a date, `BATCH` of them per step and commit; yield why any of a batch could not be judged."""
         run, memory = new_run(), SharedCache()
         for start in range(0, len(due), BATCH):
@@ -114,7 +116,7 @@ class DeploymentAnswers:
             question = self._advisor.question(as_of)
             for source in due[start : start + BATCH]:
                 try:
-                    stored = sources.deployment(database, source.deployment)
+                    stored = sources.load_deployment(database, source.deployment)
                 except Refusal:
                     continue  # deleted meanwhile
                 try:
@@ -130,15 +132,15 @@ class DeploymentAnswers:
             database.commit()
             yield failures
 
-    def _basis(self, digest: str, result: Result) -> Basis:
-        return Basis(digest, "", result.day, self._policy)
+    def _basis(self, digest: str, result: Result) -> AnswerBasis:
+        return AnswerBasis(digest, "", result.day, self._policy)
 
     def _judge(self, facts_json: str, *, question: PolicyQuery, memory: SharedCache) -> Result:
         reading = evidence_from_json(facts_json).reading
         answer, assessment, waivers = check_quickly(reading, self._advisor.packs(question), question, memory)
         return self._result(answer, list_coming_ends(assessment), reading.deployment, waivers)
 
-    def _report_failure(self, source: Source, error: Exception) -> ErrorDetail:
+    def _report_failure(self, source: AnswerSource, error: Exception) -> ErrorDetail:
         """Return what pages show of an error. An unexpected one is also logged, once for each deployment."""
         if isinstance(error, SupportableError):
             return ErrorDetail(f"`{source.deployment}`: {error.message}", None, error.hint)

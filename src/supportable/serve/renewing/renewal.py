@@ -44,7 +44,7 @@ from supportable.serve.storage.answers import StoreOptions
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.fleet_secrets import hide_stored_names
 from supportable.serve.storage.folder import Folder
-from supportable.serve.storage.sources import Basis, Source, StoredFleet
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource, StoredFleet
 from supportable.serve.work.fleet_answers import renew_fleet
 from supportable.serve.work.workers import AT_ONCE, Limits, Progress, Workers
 
@@ -71,7 +71,7 @@ class Pending(NamedTuple):
 class _Job(NamedTuple):
     """The judging of one fleet in a worker process."""
 
-    basis: Basis
+    basis: AnswerBasis
     progress: Progress
     future: Future[None]
     started: float
@@ -124,11 +124,11 @@ class Renewal:
         self._agreed = Agreed("", "")  # The policies and the date that all servers judge by.
         self._is_work_elsewhere = False  # Another server has to do the waiting work.
         self._tasks_left = 0  # Of step 1 in the module's docstring.
-        self._stale: dict[StoredFleet, Basis] = {}
-        self._jobs: dict[Source, _Job] = {}
-        self._waiting_fleets: list[Source] = []
-        self._waiting_deployments: Sequence[Source] = ()
-        self._failed: dict[Source, tuple[ErrorDetail, ...]] = {}
+        self._stale: dict[StoredFleet, AnswerBasis] = {}
+        self._jobs: dict[AnswerSource, _Job] = {}
+        self._waiting_fleets: list[AnswerSource] = []
+        self._waiting_deployments: Sequence[AnswerSource] = ()
+        self._failed: dict[AnswerSource, tuple[ErrorDetail, ...]] = {}
 
     def start(self) -> None:
         with open_database(self._folder.database) as database:
@@ -204,7 +204,7 @@ class Renewal:
 
         If this server's policies or date are not the agreed ones, the stored answer stays until a server that has those judges it.
         """
-        source, day = Source(deployment=deployment), advice.judgement.as_of
+        source, day = AnswerSource(deployment=deployment), advice.judgement.as_of
         database.begin()
         before = sources.basis_of(database, source)
         if before is None or (before.day <= day and is_agreed(database, Agreed(self.policy, day))):
@@ -248,7 +248,7 @@ class Renewal:
             return
         for task in tasks[:BATCH]:
             following.perform(task, self.readings(database))
-        for fleet in sources.fleets(database, self._folder.database):
+        for fleet in sources.load_fleets(database, self._folder.database):
             # The same file may have arrived again, which needs no judging.
             if sources.basis_of(database, fleet.source) == fleet.basis(agreed.day, agreed.policy):
                 joined.record_export(database, fleet.id)
@@ -288,12 +288,14 @@ class Renewal:
             _log.warning("the answers could not be updated: %s", expected or error, exc_info=not expected)
         self._last_error = repr(error)
 
-    def _stale_fleets(self, database: Database, agreed: Agreed) -> dict[StoredFleet, Basis]:
+    def _stale_fleets(self, database: Database, agreed: Agreed) -> dict[StoredFleet, AnswerBasis]:
         """Return the fleets whose stored answers are out of date, each with the basis that its answers should have."""
-        wanted_bases = {fleet: fleet.basis(agreed.day, agreed.policy) for fleet in sources.fleets(database, self._folder.database)}
+        wanted_bases = {fleet: fleet.basis(agreed.day, agreed.policy) for fleet in sources.load_fleets(database, self._folder.database)}
         return {fleet: basis for fleet, basis in wanted_bases.items() if sources.basis_of(database, fleet.source) != basis}
 
-    def _leave_to_others(self, database: Database, agreed: Agreed, stale: dict[StoredFleet, Basis], deployments: Sequence[Source]) -> None:
+    def _leave_to_others(
+        self, database: Database, agreed: Agreed, stale: dict[StoredFleet, AnswerBasis], deployments: Sequence[AnswerSource]
+    ) -> None:
         """Note for the pages what another server has to do, or could not do."""
         failed = shared_failures(database, {**dict.fromkeys(deployments), **_by_source(stale)})
         with self._changed:
@@ -306,7 +308,12 @@ class Renewal:
             self._is_work_elsewhere = bool(self._waiting_fleets or self._waiting_deployments)
 
     def _judge(
-        self, database: Database, agreed: Agreed, stale: dict[StoredFleet, Basis], deployments: Sequence[Source], finished: set[Source]
+        self,
+        database: Database,
+        agreed: Agreed,
+        stale: dict[StoredFleet, AnswerBasis],
+        deployments: Sequence[AnswerSource],
+        finished: set[AnswerSource],
     ) -> None:
         """Start the jobs for the stale fleets, and judge the deployments batch by batch while it is this server's turn."""
         if database.is_shared and (stale or deployments):
@@ -339,7 +346,7 @@ class Renewal:
         now_agreed, may_judge = self._agreement.current(database, self._question().as_of)
         return may_judge and now_agreed == agreed
 
-    def _start_fleets(self, stale: dict[StoredFleet, Basis], finished: set[Source]) -> None:
+    def _start_fleets(self, stale: dict[StoredFleet, AnswerBasis], finished: set[AnswerSource]) -> None:
         """Start the jobs that there is room for, and note the fleets that have to wait. The caller holds `_changed`.
 
         `finished` are the jobs that had ended before `stale` was read.
@@ -359,7 +366,7 @@ class Renewal:
         self._waiting_fleets = [fleet.source for fleet in without_job[room:]]
         self._changed.notify_all()
 
-    def _review_jobs(self, wanted_bases: dict[Source, Basis], finished: set[Source]) -> None:
+    def _review_jobs(self, wanted_bases: dict[AnswerSource, AnswerBasis], finished: set[AnswerSource]) -> None:
         """Drop the jobs that succeeded, are out of date or are to be tried again. A failed job stays, so that it is not started again."""
         self._failed = {source: problems for source, problems in self._failed.items() if not source.fleet}
         for source, job in list(self._jobs.items()):
@@ -383,7 +390,7 @@ class Renewal:
     def _have_all_jobs_ended(self) -> bool:
         return all(job.future.done() for job in self._jobs.values())
 
-    def _finished_jobs(self) -> set[Source]:
+    def _finished_jobs(self) -> set[AnswerSource]:
         return {source for source, job in self._jobs.items() if job.future.done()}
 
     def _on_job_end(self) -> None:
@@ -392,5 +399,5 @@ class Renewal:
             self._changed.notify_all()
 
 
-def _by_source(stale: dict[StoredFleet, Basis]) -> dict[Source, Basis]:
+def _by_source(stale: dict[StoredFleet, AnswerBasis]) -> dict[AnswerSource, AnswerBasis]:
     return {fleet.source: basis for fleet, basis in stale.items()}

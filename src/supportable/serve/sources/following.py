@@ -30,12 +30,12 @@ class FollowTask(NamedTuple):
 def list_tasks(database: Database, heard_before: str) -> list[FollowTask]:
     """Return what is to do. Reports that arrived before `heard_before` are overdue."""
     due_tasks = []
-    for deployment in joined.behind_their_rows(database):
+    for deployment in joined.list_outdated_deployments(database):
         follow = partial(live_sources.follow_rows, deployment=deployment)
         due_tasks.append(FollowTask(follow, partial(_release_rows, database, deployment)))
-    for row in joined.waiting(database):
+    for row in joined.list_waiting(database):
         due_tasks.append(FollowTask(partial(joining.join_waiting, system=row), partial(joined.stop_waiting, database, row)))
-    for deployment in reports.wrongly_marked(database, heard_before):
+    for deployment in reports.list_wrongly_marked(database, heard_before):
         mark = partial(live_sources.mark_overdue, deployment=deployment, heard_before=heard_before)
         due_tasks.append(FollowTask(mark, partial(reports.mark_overdue, database, deployment, heard_before)))
     return due_tasks

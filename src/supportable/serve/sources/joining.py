@@ -4,7 +4,7 @@ A system is either a row of an inventory export (a *fleet*), or a saved *deploym
 has a row for the cluster "web", and somebody uploaded its files too, joining makes the row a source of that deployment, and lists
 show one system. Only a deployment can have several sources, so a row that gets a second source is saved as one first.
 
-Each joined row or deployment is a *part* (`Joined`). Rows and the reports that nodes send are the *live* sources. What people added
+Each joined row or deployment is a *part* (`JoinedPart`). Rows and the reports that nodes send are the *live* sources. What people added
 lies on top of them: see `combining.py`. In the code, `readings` loads and saves deployments, `stored` is one as it was loaded, and `known`
 is a set of facts with their sources. `with_live_sources` puts the given facts on top of a deployment's present live sources.
 """
@@ -27,10 +27,10 @@ from supportable.serve.sources.live_sources import evidence_of_part, with_live_s
 from supportable.serve.sources.older_reports import current_facts_of_report, set_older_aside
 from supportable.serve.sources.readings import DEPLOYMENTS_MAX, DeploymentStore, SavedDeployment, SourceStep, system_id_of
 from supportable.serve.storage import joined, names, reports, sources
-from supportable.serve.storage.answers import NO_OWNER, listed_owner
-from supportable.serve.storage.joined import Joined
+from supportable.serve.storage.answers import NO_OWNER, owner_label
+from supportable.serve.storage.joined import JoinedPart
 from supportable.serve.storage.knowledge import StoredEvidence, has_facts
-from supportable.serve.storage.names import Named
+from supportable.serve.storage.names import NamedSystem
 
 _AUTOMATIC_DEPLOYMENTS_MAX = DEPLOYMENTS_MAX // 2
 """Two rows are joined unasked only while there are fewer deployments than this, so that two large exports leave room for uploads."""
@@ -43,15 +43,15 @@ class _MovedSources(NamedTuple):
     systems: list[str]
 
 
-def _make_part(readings: DeploymentStore, row: Named, deployment: str, step: int) -> Joined:
+def _make_part(readings: DeploymentStore, row: NamedSystem, deployment: str, step: int) -> JoinedPart:
     """Return the record that makes a row, as the latest export has it, a part of a deployment from `step` on."""
-    part = live_sources.load_current_row(readings, Joined(row.id, deployment, row.fleet, row.name, row.owner, step=step))
+    part = live_sources.load_current_row(readings, JoinedPart(row.id, deployment, row.fleet, row.name, row.owner, step=step))
     if part is None or part.missing:
         raise not_found("system")
     return part
 
 
-def save_row(readings: DeploymentStore, row: Named, *, how: SourceStep = SourceStep.JOINED) -> SavedDeployment:
+def save_row(readings: DeploymentStore, row: NamedSystem, *, how: SourceStep = SourceStep.JOINED) -> SavedDeployment:
     """Make a deployment whose source is a row."""
     # The deployment has no id yet, and the join will be step 1 of its history.
     part = _make_part(readings, row, "", 1)
@@ -67,7 +67,7 @@ def save_row(readings: DeploymentStore, row: Named, *, how: SourceStep = SourceS
     return readings.write(with_live_sources(readings, new, new.known), how=how)
 
 
-def join_row(readings: DeploymentStore, deployment: str, row: Named) -> SavedDeployment:
+def join_row(readings: DeploymentStore, deployment: str, row: NamedSystem) -> SavedDeployment:
     """Make a row a source of a deployment. What people added stays on top, but hides none of the row's nodes."""
     stored = readings.load(deployment)
     part = _make_part(readings, row, deployment, stored.number + 1)
@@ -107,8 +107,8 @@ def join_deployment(readings: DeploymentStore, deployment: str, other: str) -> S
     # 5. The live sources of `other` move over. The part records which, so that `split` can move them back.
     moved = _sources_of(readings, other)
     _transfer_sources(readings, moved, of=other, to=deployment)
-    system, owner = system_id_of(other), listed_owner(sources.deployment(database, other).owner)
-    joined.add(database, Joined(system, deployment, "", other, owner, json.dumps(moved), step=stored.number + 1))
+    system, owner = system_id_of(other), owner_label(sources.load_deployment(database, other).owner)
+    joined.add(database, JoinedPart(system, deployment, "", other, owner, json.dumps(moved), step=stored.number + 1))
     joined.forget_apart(database, system, [system_id_of(deployment)])
     return readings.write(with_live_sources(readings, stored, by_people), how=SourceStep.JOINED)
 
@@ -147,7 +147,7 @@ def move_sources(readings: DeploymentStore, *, of: str, to: str) -> None:
     reports.move_tokens(readings.database, of=of, to=to)
 
 
-def split(readings: DeploymentStore, part: Joined) -> SavedDeployment:
+def split(readings: DeploymentStore, part: JoinedPart) -> SavedDeployment:
     """List a row or a deployment by itself again, with the sources that it brought. It is not joined or offered again."""
     database = readings.database
     stored = readings.load(part.deployment)
@@ -170,7 +170,7 @@ def split_reports(readings: DeploymentStore, deployment: str) -> SavedDeployment
         raise not_found("source")
     evidence = combining.combine_sources(StoredEvidence(Reading(deployment_of("", {}), (), ())), live)
     name = readings.find_free_name(propose_deployment_name(evidence.reading.deployment))
-    new = readings.create(name, sources.deployment(database, deployment).owner, evidence)
+    new = readings.create(name, sources.load_deployment(database, deployment).owner, evidence)
     reports.move(database, reports.of_deployment(database, deployment), of=deployment, to=new.id)
     # A join moves reports but not tokens, so a node's token may still name a deployment that was joined into this one.
     for reporting in (deployment, *(part.name for part in joined.parts_of(database, deployment) if not part.fleet)):

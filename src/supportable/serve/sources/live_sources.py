@@ -3,7 +3,7 @@
 These are the rows of inventory exports (*fleets*) that are joined into it, and the reports that its nodes send. If tonight's export
 changes a row from RHEL 8 to RHEL 9, `follow_rows` takes the new row over and writes a *reading*: one more step in the history.
 
-A *part* (`Joined`) is a row or another deployment that is joined into the deployment. For a row, it holds a copy of the facts as they
+A *part* (`JoinedPart`) is a row or another deployment that is joined into the deployment. For a row, it holds a copy of the facts as they
 were last taken over. `combining.py` says which source wins.
 """
 
@@ -26,9 +26,9 @@ from supportable.serve.sources.program_changes import list_missing
 from supportable.serve.sources.program_edits import drop_outdated_edits, with_chosen_main
 from supportable.serve.sources.readings import DeploymentStore, SavedDeployment, SourceStep
 from supportable.serve.storage import joined, names, reports, sources
-from supportable.serve.storage.answers import NO_OWNER, listed_owner
+from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.collection_dates import incomplete_reports, losses_to_store
-from supportable.serve.storage.joined import NOT_TAKEN_OVER, Joined
+from supportable.serve.storage.joined import NOT_TAKEN_OVER, JoinedPart
 from supportable.serve.storage.knowledge import StoredEvidence, check_size, evidence_from_json, has_facts
 
 
@@ -39,12 +39,12 @@ def evidence_of_row(facts: str, source: Source) -> StoredEvidence:
     return StoredEvidence(Reading(deployment, ((source.file, "export"),), ()))
 
 
-def evidence_of_part(row: Joined) -> StoredEvidence:
+def evidence_of_part(row: JoinedPart) -> StoredEvidence:
     """Return the facts that a deployment has taken over from a row."""
     return evidence_of_row(row.facts, row_source(row.export, row.name, fleet=row.fleet))
 
 
-def is_row_in_use(part: Joined) -> bool:
+def is_row_in_use(part: JoinedPart) -> bool:
     """Whether a joined system is a row whose facts are in use."""
     return bool(part.fleet) and not part.missing and part.facts != NOT_TAKEN_OVER
 
@@ -108,7 +108,7 @@ def _list_origins(evidence: StoredEvidence) -> set[tuple[object, Origin]]:
     return origins
 
 
-def load_current_row(readings: DeploymentStore, part: Joined) -> Joined | None:
+def load_current_row(readings: DeploymentStore, part: JoinedPart) -> JoinedPart | None:
     """Return a row as the latest export has it, or as missing from it; `None` if its fleet was deleted."""
     query = """
         SELECT u.name AS export, r.seen_at, s.name, s.owner, s.facts FROM fleet_files u
@@ -131,7 +131,7 @@ def follow_rows(readings: DeploymentStore, deployment: str) -> None:
     if not rows:
         return
     stored = readings.load(deployment)
-    owner = listed_owner(sources.deployment(database, deployment).owner)
+    owner = owner_label(sources.load_deployment(database, deployment).owner)
     evidence = stored.known
     changed, detached = [], []
     reassigned = False
@@ -161,7 +161,7 @@ def follow_rows(readings: DeploymentStore, deployment: str) -> None:
         _keep_or_delete_sourceless(readings, stored._replace(known=evidence), detached, reassigned=reassigned)
 
 
-def _keep_or_delete_sourceless(readings: DeploymentStore, stored: SavedDeployment, detached: list[Joined], *, reassigned: bool) -> None:
+def _keep_or_delete_sourceless(readings: DeploymentStore, stored: SavedDeployment, detached: list[JoinedPart], *, reassigned: bool) -> None:
     """Delete a deployment that has lost its last live source if nobody used it. Otherwise keep it, with a copy of its `detached` rows.
 
     If a row was `reassigned` to another owner, only the names of the nodes are copied.
@@ -189,14 +189,14 @@ def without_copied_rows(evidence: StoredEvidence) -> StoredEvidence:
     return combining.without_sources(evidence, lambda source: source.file in copies) if copies else evidence
 
 
-def _nodes_of(row: Joined) -> set[str]:
+def _nodes_of(row: JoinedPart) -> set[str]:
     return set(identity_of_row(json.loads(row.facts)).nodes)
 
 
-def _find_renamed_row(readings: DeploymentStore, part: Joined) -> Joined | None:
+def _find_renamed_row(readings: DeploymentStore, part: JoinedPart) -> JoinedPart | None:
     """Return the row that a missing one was renamed to: the only one of its fleet that has just the same nodes."""
     database, nodes = readings.database, _nodes_of(part)
-    same = [row for row in names.having(database, names.NODE, nodes, owner=part.owner) if row.fleet == part.fleet]
+    same = [row for row in names.find_systems(database, names.NODE, nodes, owner=part.owner) if row.fleet == part.fleet]
     if len(same) != 1 or same[0].identity.nodes.keys() != nodes:
         return None
     # The new row must have appeared in the same import in which the old one vanished.
@@ -210,7 +210,7 @@ def _find_renamed_row(readings: DeploymentStore, part: Joined) -> Joined | None:
     return load_current_row(readings, part._replace(system=same[0].id, name=same[0].name))
 
 
-def _is_another_cluster(readings: DeploymentStore, before: Joined, after: Joined) -> bool:
+def _is_another_cluster(readings: DeploymentStore, before: JoinedPart, after: JoinedPart) -> bool:
     """Whether a row's key now stands for other machines, while the earlier ones go on reporting."""
     reporting = reports.of_deployment(readings.database, before.deployment)
     old, new = _nodes_of(before), _nodes_of(after)
@@ -226,7 +226,7 @@ def remove_report(readings: DeploymentStore, stored: SavedDeployment, node: str)
         readings._replace(person="").write(with_live_sources(readings, stored, stored.known), how=SourceStep.LOST)
 
 
-def _drop_replaced_facts(evidence: StoredEvidence, before: Joined, after: Joined) -> StoredEvidence:
+def _drop_replaced_facts(evidence: StoredEvidence, before: JoinedPart, after: JoinedPart) -> StoredEvidence:
     """Return facts without what people added about things that an export has now changed.
 
     If the row's release changes from `before` to `after`, a release that somebody had entered goes, and so does a node that the row lost.

@@ -15,17 +15,17 @@ from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import joined, names, reports
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.names import CLUSTER, NODE, Named
+from supportable.serve.storage.names import CLUSTER, NODE, NamedSystem
 
 
 class JoinOffer(NamedTuple):
     """Another system that is probably the same cluster."""
 
-    system: Named
+    system: NamedSystem
     why: str
 
 
-def find_listed_system(database: Database, system: Named) -> Named:
+def find_listed_system(database: Database, system: NamedSystem) -> NamedSystem:
     """Return the system that lists show for one: the deployment that it is joined into, or else itself."""
     part = joined.of_system(database, system.id)
     if part is None:
@@ -33,22 +33,22 @@ def find_listed_system(database: Database, system: Named) -> Named:
     return names.with_id(database, system_id_of(part.deployment)) or system
 
 
-def can_be_joined(one: Named, other: Named) -> bool:
+def can_be_joined(one: NamedSystem, other: NamedSystem) -> bool:
     """Whether two systems have the same owner, or one has none."""
     return len({one.owner, other.owner} - {NO_OWNER}) <= 1
 
 
-def _list_sharing_a_node(database: Database, system: Named) -> list[Named]:
+def _list_sharing_a_node(database: Database, system: NamedSystem) -> list[NamedSystem]:
     """Return the other systems of its owner that have one of its nodes."""
-    return [other for other in names.having(database, NODE, system.identity.nodes, owner=system.owner) if other.id != system.id]
+    return [other for other in names.find_systems(database, NODE, system.identity.nodes, owner=system.owner) if other.id != system.id]
 
 
-def _shares_nodes_in_its_fleet(database: Database, row: Named) -> bool:
+def _shares_nodes_in_its_fleet(database: Database, row: NamedSystem) -> bool:
     """Whether an export has several rows for a machine, such as one for each application. Each then has its own answer."""
     return any(other.fleet == row.fleet for other in _list_sharing_a_node(database, row))
 
 
-def _list_certain_matches(database: Database, system: Named) -> list[Named]:
+def _list_certain_matches(database: Database, system: NamedSystem) -> list[NamedSystem]:
     """Return the listed systems that one certainly is, unless somebody said otherwise."""
     kept_apart_ids = joined.kept_apart_from(database, system.id)
     same_by_id = {}
@@ -60,7 +60,7 @@ def _list_certain_matches(database: Database, system: Named) -> list[Named]:
     return list(same_by_id.values())
 
 
-def partner_of_row(database: Database, row: Named) -> Named | None:
+def partner_of_row(database: Database, row: NamedSystem) -> NamedSystem | None:
     """Return the system that a row certainly belongs to: the only such deployment, or else a row of another fleet."""
     if _shares_nodes_in_its_fleet(database, row):
         return None
@@ -69,16 +69,16 @@ def partner_of_row(database: Database, row: Named) -> Named | None:
     return _choose_match(deployments, certain_matches)
 
 
-def _choose_match(deployments: list[Named], certain_matches: list[Named]) -> Named | None:
+def _choose_match(deployments: list[NamedSystem], certain_matches: list[NamedSystem]) -> NamedSystem | None:
     """Return the only one of `deployments`, and `None` if there are several. Without any, return the first certain match."""
     if len(deployments) > 1:
         return None
     return next(iter(deployments or certain_matches), None)
 
 
-def system_of_report(database: Database, owner: str, node: str, identity: ClusterIdentity) -> Named | None:
+def system_of_report(database: Database, owner: str, node: str, identity: ClusterIdentity) -> NamedSystem | None:
     """Return the system of an owner that a node's report belongs to: where it reported before, or else the one that it certainly is."""
-    reporter = Named("", node, owner, "", "", identity._replace(nodes={node: "", **identity.nodes}))
+    reporter = NamedSystem("", node, owner, "", "", identity._replace(nodes={node: "", **identity.nodes}))
     reporters_by_system: dict[str, list[str]] = {}
     for system in _list_sharing_a_node(database, reporter):
         if (
@@ -96,16 +96,16 @@ def system_of_report(database: Database, owner: str, node: str, identity: Cluste
     return _choose_match(with_reports or deployments, certain_matches)
 
 
-def list_join_offers(database: Database, system: Named, is_visible: Callable[[str], bool]) -> Iterator[JoinOffer]:
+def list_join_offers(database: Database, system: NamedSystem, is_visible: Callable[[str], bool]) -> Iterator[JoinOffer]:
     """Yield the listed systems that one probably is and can be joined with. `is_visible` tests an owner."""
     identity, apart = system.identity, joined.kept_apart_from(database, system.id)
     own_names = list(filter(None, (system.name, identity.cluster)))
     owners = [""] if system.owner == NO_OWNER else [system.owner, NO_OWNER]  # An empty string selects every owner.
-    candidates: list[Named] = []
+    candidates: list[NamedSystem] = []
     for owner in owners:
-        candidates += names.having(database, NODE, identity.nodes, owner=owner)
+        candidates += names.find_systems(database, NODE, identity.nodes, owner=owner)
     for owner in owners:
-        candidates += names.having(database, CLUSTER, own_names, owner=owner)
+        candidates += names.find_systems(database, CLUSTER, own_names, owner=owner)
     for name in own_names:
         candidates += names.with_name(database, name)
 
@@ -125,7 +125,7 @@ def _casefold_all(texts: Iterable[str]) -> set[str]:
     return {text.casefold() for text in texts}
 
 
-def list_duplicates(database: Database, is_visible: Callable[[str], bool]) -> Iterator[tuple[Named, JoinOffer]]:
+def list_duplicates(database: Database, is_visible: Callable[[str], bool]) -> Iterator[tuple[NamedSystem, JoinOffer]]:
     """Yield each pair of listed systems that is offered for joining, once."""
     seen_ids = set()
     for system in names.sharing_a_name(database):

@@ -19,7 +19,7 @@ from supportable.serve.identifying.identity import ClusterIdentity, compare_iden
 from supportable.serve.sources import combining
 from supportable.serve.sources.readings import DeploymentStore, SavedDeployment
 from supportable.serve.storage import joined, names, refused_reports, reports, sources
-from supportable.serve.storage.answers import listed_owner
+from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.knowledge import evidence_from_json
 
 
@@ -154,7 +154,7 @@ def _find_target(readings: DeploymentStore, deployment: str, owner: str, sent: C
     # A listed node that reports to the old deployment, such as web2, points to no other one.
     listed_non_reporters = comparison.listed - comparison.reporters
     rank_by_deployment = {}
-    for system in names.having(readings.database, names.NODE, listed_non_reporters, owner=owner):
+    for system in names.find_systems(readings.database, names.NODE, listed_non_reporters, owner=owner):
         candidate = system.identity
         is_cluster = bool(candidate.cluster) or len(candidate.nodes) > 1
         # A target is never a fleet's row, a single machine, or a deployment that is joined into another.
@@ -192,9 +192,9 @@ def _load_reported_identities(readings: DeploymentStore, deployment: str) -> dic
 
 def _load_claims(readings: DeploymentStore, owner: str) -> dict[str, ClusterIdentity]:
     """Return, by node, the cluster that it claims to be in, for those of an owner's nodes that wait for a move themselves."""
-    waiting = [refused for refused in refused_reports.current(readings.database) if refused.report]
+    waiting = [refused for refused in refused_reports.list_recent(readings.database) if refused.report]
     return {refused.node: refused.identity for refused in waiting if _find_owner(readings, refused.token.scope.deployment) == owner}
 
 
 def _find_owner(readings: DeploymentStore, deployment: str) -> str:
-    return listed_owner(sources.deployment(readings.database, deployment).owner)
+    return owner_label(sources.load_deployment(readings.database, deployment).owner)

@@ -29,7 +29,7 @@ from supportable.serve.identifying.citations import is_live
 from supportable.serve.sources.combining import list_stated_facts, with_deployment, without_sources
 from supportable.serve.sources.program_changes import identify_installation
 from supportable.serve.storage import reports
-from supportable.serve.storage.collection_dates import date_report
+from supportable.serve.storage.collection_dates import make_report_record
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, with_collected, with_programs
 
 
@@ -85,9 +85,9 @@ def without_outdated_programs(evidence: StoredEvidence, other: StoredEvidence) -
     return with_programs(evidence, (program for program in programs if program not in outdated))
 
 
-def current_facts_of_report(report: reports.Report, stored: StoredEvidence) -> Deployment:
+def current_facts_of_report(report: reports.StoredReport, stored: StoredEvidence) -> Deployment:
     """Return the facts of a node's report, without those that a newer upload shows."""
-    sent = with_collected(evidence_from_json(report.known), [date_report(report.node, report.collected_at)])
+    sent = with_collected(evidence_from_json(report.known), [make_report_record(report.node, report.collected_at)])
     uploads = [record for record in stored.reading.deployment.collected if not is_live(record.source)]
     # An upload from a machine whose clock ran ahead must not silence the nodes.
     plausible = [record for record in uploads if record.date <= clock.today()]

@@ -18,7 +18,7 @@ from supportable.facts.fact import USER_INPUT, Source
 from supportable.facts.programs import Program
 from supportable.serve.identifying.citations import is_exported, is_live
 from supportable.serve.sources.program_changes import compare_programs, identify_installation, identify_program, list_missing
-from supportable.serve.storage.knowledge import Overruled, StoredEvidence, with_programs
+from supportable.serve.storage.knowledge import OverruledProgram, StoredEvidence, with_programs
 
 
 def set_programs(evidence: StoredEvidence, wanted: Sequence[Program]) -> StoredEvidence:
@@ -34,12 +34,12 @@ def set_programs(evidence: StoredEvidence, wanted: Sequence[Program]) -> StoredE
     for program, replacement in evidence.overruled:
         if replacement:
             replacement = successors.get(identify_program(replacement), replacement)
-        overruled.append(Overruled(program, replacement))
+        overruled.append(OverruledProgram(program, replacement))
     for program in deployment.programs:
         is_gone = identify_program(program) in successors
         # One that somebody has stated as the main application must be there again when that statement gives way.
         if is_gone and is_live(program.source) and not is_main(program, deployment):
-            overruled.append(Overruled(program, successors[identify_program(program)]))
+            overruled.append(OverruledProgram(program, successors[identify_program(program)]))
     return with_programs(evidence, [*kept, *added])._replace(overruled=tuple(overruled))
 
 

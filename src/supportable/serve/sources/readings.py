@@ -24,15 +24,15 @@ from supportable.serve.storage.collection_dates import (
     dates_to_store,
     losses_to_store,
     machines_to_store,
+    parse_stored_dates,
+    parse_stored_losses,
     set_aside_to_store,
-    stored_dates,
-    stored_losses,
     with_machines,
     with_set_aside,
 )
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json, renamed, with_collected
-from supportable.serve.storage.sources import Source
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json, with_collected, with_deployment_name
+from supportable.serve.storage.sources import AnswerSource
 
 DEPLOYMENTS_MAX = 20_000
 NAME_MAX = 120
@@ -63,7 +63,7 @@ class SavedDeployment(NamedTuple):
 
 def system_id_of(deployment: str) -> str:
     """Return the id of a deployment among the systems."""
-    return system_id(Source(deployment=deployment), "")
+    return system_id(AnswerSource(deployment=deployment), "")
 
 
 class DeploymentStore(NamedTuple):
@@ -92,7 +92,7 @@ class DeploymentStore(NamedTuple):
         """Return the current facts of a deployment with the dates of the uploads that they cite, and of its nodes' last reports."""
         facts = evidence.reading.deployment
         reported = dates_of_reports(self.database, deployment)
-        records = (*stored_dates(dates_to_store(facts)), *reported, *stored_losses(losses_to_store(facts)))
+        records = (*parse_stored_dates(dates_to_store(facts)), *reported, *parse_stored_losses(losses_to_store(facts)))
         records = with_set_aside(records, set_aside_to_store(facts))
         return with_collected(evidence, with_machines(records, machines_to_store(facts)))
 
@@ -122,7 +122,7 @@ class DeploymentStore(NamedTuple):
         if self.count_deployments() >= DEPLOYMENTS_MAX:
             hint = "delete some, or upload the inventory as a fleet"
             raise Refusal(409, f"the console stores up to {DEPLOYMENTS_MAX:,} deployments", hint)
-        new = SavedDeployment(self.database.free_id("deployments", name=name), name, 0, "", evidence)
+        new = SavedDeployment(self.database.find_free_id("deployments", name=name), name, 0, "", evidence)
         self._check_name(new)
         insert = """INSERT INTO deployments (tenant, id, name, number, owner, origin, ordinal)
             SELECT 'local', ?, ?, 0, ?, ?, coalesce(max(ordinal), 0) + 1 FROM deployments"""
@@ -134,7 +134,7 @@ class DeploymentStore(NamedTuple):
 
     def write(self, stored: SavedDeployment, *, how: str, by: str = "") -> SavedDeployment:
         """Write the reading after the last one, in the name of the person or of the node or fleet `by`."""
-        evidence, number = renamed(stored.known, stored.name), stored.number + 1
+        evidence, number = with_deployment_name(stored.known, stored.name), stored.number + 1
         text = evidence_to_json(evidence)
         advice, digest = self.advice_for(evidence), sha256(text.encode()).hexdigest()
         self.database.begin()
@@ -151,7 +151,7 @@ class DeploymentStore(NamedTuple):
     def announce_deletion(self, deployment: str, cause: str) -> None:
         """Tell the owner of a deployment with a problem that it is about to be deleted."""
         if self.notify:
-            removals.record_deletion(self.database, Source(deployment=deployment), cause)
+            removals.record_deletion(self.database, AnswerSource(deployment=deployment), cause)
 
     def delete(self, deployment: str) -> None:
         """Delete a deployment with its readings, its node tokens and the deployments that are joined into it. Its rows are listed again."""

@@ -87,7 +87,7 @@ def _accepted_singly() -> tuple[str, ...]:
     return rows, *days
 
 
-def is_accepted() -> tuple[str, ...]:
+def accepted_condition() -> tuple[str, ...]:
     """Return the condition that all problems of the system `s` are accepted, followed by its values.
 
     Its subquery does not depend on `s`, so it runs once, however many systems are tested.
@@ -142,7 +142,7 @@ def accepted_counts(database: Database, owners: Sequence[str] | None) -> dict[tu
     return counts
 
 
-def listed(database: Database) -> list[Acceptance]:
+def list_all(database: Database) -> list[Acceptance]:
     """Return all acceptances, those that end first at the top."""
     return [Acceptance(*row) for row in database.rows(f"SELECT {_COLUMNS} FROM acceptances k WHERE tenant = 'local' ORDER BY until, id")]
 
@@ -174,7 +174,7 @@ def of_system(database: Database, system: str) -> list[Acceptance]:
     return [Acceptance(*row) for row in database.rows(query, system, clock.today())]
 
 
-def match(of_system: Sequence[Acceptance], findings: Iterable[StoredProblem]) -> dict[str, Acceptance]:
+def match_to_problems(of_system: Sequence[Acceptance], findings: Iterable[StoredProblem]) -> dict[str, Acceptance]:
     """Return the acceptance that lasts longest for each accepted problem of a system, by the problem's text."""
     accepted = {}
     for finding in findings:
@@ -191,7 +191,7 @@ class AcceptedRisks:
 
     def __init__(self, database: Database, day: str) -> None:
         self._by_system: dict[str, list[Acceptance]] = {}
-        for acceptance in listed(database):
+        for acceptance in list_all(database):
             if acceptance.until >= day:
                 self._by_system.setdefault(acceptance.system, []).append(acceptance)
 
@@ -199,7 +199,7 @@ class AcceptedRisks:
         """Return the note on each accepted problem of a system, by the problem's text."""
         candidates = (*self._by_system.get("", ()), *self._by_system.get(system, ()))
         of_system = [entry for entry in candidates if entry.owner in ("", owner)]
-        return {text: entry.note for text, entry in match(of_system, findings).items()}
+        return {text: entry.note for text, entry in match_to_problems(of_system, findings).items()}
 
 
 def add(database: Database, acceptance: Acceptance, *, deployment: str) -> None:
@@ -228,7 +228,7 @@ def remove(database: Database, acceptance: str) -> None:
     database.write("DELETE FROM acceptances WHERE tenant = 'local' AND id = ?", acceptance)
 
 
-def take_ended(database: Database) -> list[Acceptance]:
+def take_unannounced_ends(database: Database) -> list[Acceptance]:
     """Return the acceptances whose last day has passed, and mark them so that they are returned only once. The caller commits."""
     where, today = "tenant = 'local' AND until < ? AND end_announced = 0", clock.today()
     ended = [Acceptance(*row) for row in database.rows(f"SELECT {_COLUMNS} FROM acceptances k WHERE {where} ORDER BY id", today)]

@@ -36,9 +36,9 @@ from supportable.serve.storage.differences import (
     list_transitions,
     record_changes,
 )
-from supportable.serve.storage.names import NAME_MAX, Named, index_names
-from supportable.serve.storage.sources import Basis, Notes, Source, basis_of
-from supportable.serve.storage.summaries import STATUSES, Summary, list_reworded, summary_from_json, summary_to_json, term
+from supportable.serve.storage.names import NAME_MAX, NamedSystem, index_names
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource, FleetNotes, basis_of
+from supportable.serve.storage.summaries import STATUSES, AnswerSummary, list_reworded, summary_from_json, summary_to_json, to_filter_term
 
 NO_OWNER = "(none)"
 """The stored owner of systems that have none, so that a filter can select them."""
@@ -71,17 +71,17 @@ def new_run() -> str:
     return f"{10**19 - time.time_ns():019}"
 
 
-def listed_owner(owner: str) -> str:
+def owner_label(owner: str) -> str:
     """Return a deployment's or a row's owner as lists, roles and recipients name it."""
-    return term(owner) or NO_OWNER
+    return to_filter_term(owner) or NO_OWNER
 
 
-def system_id(source: Source, key: str) -> str:
+def system_id(source: AnswerSource, key: str) -> str:
     """Return the id that a new system gets. The key of a deployment's only system is empty."""
     return sha256(ascii((source.id, key)).encode()).hexdigest()[:20]
 
 
-def _answer_id(source: Source, summary: Summary) -> str:
+def _answer_id(source: AnswerSource, summary: AnswerSummary) -> str:
     """Return an id that sorts in the order of lists: the worst status first, then by the next end of support, then by product.
 
     `groups.py` and an index read the first two parts by their position: one digit, and then eight.
@@ -97,17 +97,17 @@ def _answer_id(source: Source, summary: Summary) -> str:
 
 def store_answers(
     database: Database,
-    source: Source,
-    basis: Basis,
-    summaries: Sequence[Summary],
+    source: AnswerSource,
+    basis: AnswerBasis,
+    summaries: Sequence[AnswerSummary],
     systems: Iterable[JudgedSystem],
-    notes: Notes,
+    notes: FleetNotes,
     options: StoreOptions,
 ) -> None:
     """Replace the systems of a source, in the caller's transaction. Only rows that differ are written."""
     answer_ids = [_answer_id(source, summary) for summary in summaries]
     new_systems = {
-        system_id(source, key): StoredSystem(answer_ids[answer], name, listed_owner(owner), facts, identity_to_json(identity))
+        system_id(source, key): StoredSystem(answer_ids[answer], name, owner_label(owner), facts, identity_to_json(identity))
         for key, name, owner, answer, facts, identity in systems
     }
     used_ids = {row.answer for row in new_systems.values()}
@@ -137,7 +137,7 @@ def store_answers(
     unused = ((answer,) for answer in old_answers if answer not in new_answers)
     database.write_each("DELETE FROM answers WHERE tenant = 'local' AND id = ?", unused)
     if source.fleet or joined.of_system(database, system_id(source, "")):
-        joined.count_hidden(database)
+        joined.recount_joined(database)
 
     run = options.run or new_run()
     differences = list_differences(old_basis, basis, old=old_systems, new=new_systems, summaries=old_answers | new_answers)
@@ -170,7 +170,7 @@ def _with_earlier_ids(new: SystemsById, old: SystemsById) -> dict[str, StoredSys
     return systems
 
 
-def _store_source(database: Database, source: Source, basis: Basis, notes: Notes, due: str) -> None:
+def _store_source(database: Database, source: AnswerSource, basis: AnswerBasis, notes: FleetNotes, due: str) -> None:
     database.write(
         """INSERT INTO sources (tenant, id, fleet, deployment, facts, mapping, day, policy, notes, due)
         VALUES ('local', ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, id) DO UPDATE SET due = excluded.due,
@@ -179,19 +179,19 @@ def _store_source(database: Database, source: Source, basis: Basis, notes: Notes
     )
 
 
-def _load_systems(database: Database, source: Source) -> SystemsById:
+def _load_systems(database: Database, source: AnswerSource) -> SystemsById:
     query = """
         SELECT s.id, s.answer, s.name, s.owner, s.facts, s.names FROM answers a CROSS JOIN systems s
         WHERE a.tenant = 'local' AND a.source = ? AND s.tenant = a.tenant AND s.answer = a.id"""
     return {row[0]: StoredSystem(*row[1:]) for row in database.each(query, source.id)}
 
 
-def _bring_due_forward(due: str, summaries: Iterable[Summary], day: str) -> str:
+def _bring_due_forward(due: str, summaries: Iterable[AnswerSummary], day: str) -> str:
     """Return the date on which a source is judged again: `due`, or the earlier day on which an answer moves to "Ends soon"."""
     return min([due, *(summary.find_soon_day(day) for summary in summaries)])
 
 
-def confirm_answer(database: Database, source: Source, basis: Basis, summary: Summary, *, owner: str, due: str) -> bool:
+def confirm_answer(database: Database, source: AnswerSource, basis: AnswerBasis, summary: AnswerSummary, *, owner: str, due: str) -> bool:
     """Move a deployment's answer to a new date and policy if nothing else about it would change; return whether it was moved."""
     old_basis = basis_of(database, source)
     if old_basis and has_come_to_end_soon(summary, old_basis.day, basis.day):
@@ -204,23 +204,23 @@ def confirm_answer(database: Database, source: Source, basis: Basis, summary: Su
             AND r.tenant = d.tenant AND r.deployment = d.id AND r.number = d.number AND r.digest = sources.facts
             AND s.tenant = d.tenant AND s.id = ? AND s.answer = ? AND s.name = d.name AND s.owner = ? AND d.owner = ?
             AND s.names != '')"""
-    row = (system_id(source, ""), _answer_id(source, summary), listed_owner(owner), owner)
+    row = (system_id(source, ""), _answer_id(source, summary), owner_label(owner), owner)
     return bool(database.write(statement, basis.day, basis.policy, due, source.id, basis.facts, *row))
 
 
-def stored_summary(database: Database, source: Source) -> Summary:
+def stored_summary(database: Database, source: AnswerSource) -> AnswerSummary:
     """Return the stored answer of a deployment that has one."""
     return summary_from_json(database.rows("SELECT summary FROM answers WHERE tenant = 'local' AND source = ?", source.id)[0][0])
 
 
-def _add_answers(database: Database, source: Source, answers: Mapping[str, Summary]) -> None:
+def _add_answers(database: Database, source: AnswerSource, answers: Mapping[str, AnswerSummary]) -> None:
     rows = ((name, source.id, source.fleet, summary.status, summary_to_json(summary)) for name, summary in answers.items())
     database.write_each("INSERT INTO answers VALUES ('local', ?, ?, ?, ?, 0, 0, ?)", rows)
     terms = ((*term, name) for name, summary in answers.items() for term in sorted(summary.terms()))
     database.write_each("INSERT INTO answer_terms VALUES ('local', ?, ?, ?, ?)", terms)
 
 
-def _store_systems(database: Database, source: Source, old: SystemsById, new: SystemsById) -> None:
+def _store_systems(database: Database, source: AnswerSource, old: SystemsById, new: SystemsById) -> None:
     """Write the systems that differ, index the names of their nodes, and queue the rows that are the same cluster as another system."""
     changed = {system: row for system, row in new.items() if old.get(system) != row}
     database.write_each(
@@ -234,7 +234,7 @@ def _store_systems(database: Database, source: Source, old: SystemsById, new: Sy
     to_index = []
     for system, row in changed.items():
         if system not in old or (old[system].owner, old[system].names) != (row.owner, row.names):
-            to_index.append(Named(system, row.name, row.owner, source.fleet, source.deployment, identity_from_json(row.names)))
+            to_index.append(NamedSystem(system, row.name, row.owner, source.fleet, source.deployment, identity_from_json(row.names)))
     to_match = []
     for named_system in to_index:
         # A system that an earlier schema stored has no names yet. It is not joined with its duplicates unasked, because people have

@@ -31,7 +31,7 @@ from supportable.serve.storage.database import Database, open_database, open_url
 from supportable.serve.storage.folder import CASES, DATABASE, STORE_IN_POSTGRESQL, Folder, locked_folder
 
 
-class Contents(NamedTuple):
+class CheckedContents(NamedTuple):
     """What a check found intact."""
 
     schema: int
@@ -43,7 +43,7 @@ class Contents(NamedTuple):
 class Backup(NamedTuple):
     """What a backup holds. `tokens` has all that are still valid, whether or not they were restored."""
 
-    contents: Contents
+    contents: CheckedContents
     tokens: list[SavedToken]
 
 
@@ -65,7 +65,7 @@ def with_last_store(folder: Folder) -> Folder:
     return folder if store == STORE_IN_POSTGRESQL else folder._replace(store=store)
 
 
-def check_folder(folder: Folder) -> Contents:
+def check_folder(folder: Folder) -> CheckedContents:
     """Check the database, the digests of all stored facts and exports, and the hash chain of every case; raise with all problems."""
     schema = require_console(folder)
     with open_database(folder.database) as database:
@@ -80,7 +80,7 @@ def check_folder(folder: Folder) -> Contents:
         damage += [f"case `{case}`: {problem.message}" for case in cases for problem in verify_case(store, case, None, None)]
     if damage:
         raise with_problems(503, [*map(ErrorDetail, damage), ErrorDetail("the data is damaged", None, "restore an earlier backup")])
-    return Contents(schema=schema, deployments=deployments, fleets=fleets, cases=len(cases))
+    return CheckedContents(schema=schema, deployments=deployments, fleets=fleets, cases=len(cases))
 
 
 def _find_digest_mismatches(database: Database, table: str, key: tuple[str, str], column: str) -> Iterator[str]:
@@ -110,7 +110,7 @@ def _snapshot(folder: Folder, below: Path | None) -> Iterator[Folder]:
         yield copy
 
 
-def save_backup(folder: Folder, target: Path, *, replace: bool = False) -> Contents:
+def save_backup(folder: Folder, target: Path, *, replace: bool = False) -> CheckedContents:
     """Write a checked backup, completely or not at all."""
     require_console(folder)
     check_output_paths([target], replace)
@@ -182,7 +182,7 @@ def restore_backup(backup: Path, folder: Folder, *, with_tokens: bool = False) -
     return contents
 
 
-def move_to_postgresql(folder: Folder, url: str) -> Contents:
+def move_to_postgresql(folder: Folder, url: str) -> CheckedContents:
     """Copy a stopped SQLite console, with its keys and cases, into an empty database. The old files are marked as moved."""
     require_console(folder)
     # The cases may be in the target already, if the console ran with `--store`.

@@ -18,7 +18,7 @@ from supportable.serve.storage.selection import Selection, Where
 from supportable.serve.storage.summaries import CHANGE_KINDS
 
 
-class Change(NamedTuple):
+class RecordedChange(NamedTuple):
     """One system's change. `kind` is one of `CHANGE_KINDS`, and `cause` is the input that changed: facts, mapping, policy or day.
 
     A status is empty if the system did not exist at that time.
@@ -40,16 +40,16 @@ class Change(NamedTuple):
     """Whether the system is still listed, and with one of the selected owners."""
 
 
-class Run(NamedTuple):
+class ChangeRun(NamedTuple):
     """The worst change of a run, and how many of each kind it had."""
 
-    first: Change
+    first: RecordedChange
     kinds: dict[str, int]
 
 
 def _where(selection: Selection) -> Where:
     where = Where("c.tenant = 'local'").among("c.owner", selection.owners).among("c.system", selection.ids)
-    return where.equal(c_fleet=selection.fleet, c_kind=selection.change, c_run=selection.run).without_saved_rows("c.system", selection)
+    return where.equal(c_fleet=selection.fleet, c_kind=selection.change, c_run=selection.run).without_joined("c.system", selection)
 
 
 def _end_of_run(run: str) -> str:
@@ -57,7 +57,7 @@ def _end_of_run(run: str) -> str:
     return f"{run}:"
 
 
-def changes(database: Database, selection: Selection, *, after: str = "", limit: int) -> list[Change]:
+def list_changes(database: Database, selection: Selection, *, after: str = "", limit: int) -> list[RecordedChange]:
     """Return the changes that follow an id: the newest run first, and within a run the worst change first."""
     where = _where(selection)
     where.add("c.id > ?", max(after, selection.run))
@@ -66,21 +66,21 @@ def changes(database: Database, selection: Selection, *, after: str = "", limit:
     columns = "c.id, c.run, c.at, c.fleet, c.system, c.name, c.owner, c.kind, c.cause, c.why, c.old_status, c.new_status"
     listed = Where("s.tenant = c.tenant AND s.id = c.system").among("s.owner", selection.owners)
     query = f"SELECT {columns}, EXISTS (SELECT 1 FROM systems s WHERE {listed}) FROM changes c WHERE {where} ORDER BY c.id LIMIT ?"
-    return [Change._make((*row[:-1], bool(row[-1]))) for row in database.rows(query, *listed.values, *where.values, limit)]
+    return [RecordedChange._make((*row[:-1], bool(row[-1]))) for row in database.rows(query, *listed.values, *where.values, limit)]
 
 
-def runs(database: Database, selection: Selection, *, limit: int) -> list[Run]:
+def list_runs(database: Database, selection: Selection, *, limit: int) -> list[ChangeRun]:
     """Return the newest runs."""
-    newest: list[Run] = []
+    newest: list[ChangeRun] = []
     after = ""
     while len(newest) < limit:
-        following = changes(database, selection, after=after, limit=1)
+        following = list_changes(database, selection, after=after, limit=1)
         if not following:
             break
         worst = following[0]
         where = _where(selection._replace(run=worst.run))
         rows = database.rows(f"SELECT c.kind, count(*) FROM changes c WHERE {where} GROUP BY 1", *where.values)
         counts = {row[0]: row[1] for row in rows}
-        newest.append(Run(worst, {kind: counts[kind] for kind in CHANGE_KINDS if kind in counts}))
+        newest.append(ChangeRun(worst, {kind: counts[kind] for kind in CHANGE_KINDS if kind in counts}))
         after = _end_of_run(worst.run)
     return newest

@@ -57,7 +57,7 @@ def _cited_uploads(deployment: Deployment) -> list[NodeReport]:
     return [record for record in current if any(map(record.holds, files))]
 
 
-def stored_dates(stored: Iterable[Sequence[str]]) -> tuple[NodeReport, ...]:
+def parse_stored_dates(stored: Iterable[Sequence[str]]) -> tuple[NodeReport, ...]:
     """Parse what `dates_to_store` returned."""
     return tuple(NodeReport(machine, Source(file), date=date, remedies=tuple(remedies)) for machine, file, date, *remedies in stored)
 
@@ -71,17 +71,17 @@ def losses_to_store(deployment: Deployment) -> list[tuple[object, ...]]:
     return list(dict.fromkeys(stored))
 
 
-def stored_losses(stored: Iterable[Sequence[Any]]) -> tuple[NodeReport, ...]:
+def parse_stored_losses(stored: Iterable[Sequence[Any]]) -> tuple[NodeReport, ...]:
     """Parse what `losses_to_store` returned."""
     records = []
     for machine, file, date, losses in stored:
-        # An entry with more than three values is a failed item, which `stored_configuration_losses` reads.
+        # An entry with more than three values is a failed item, which `parse_configuration_losses` reads.
         of_archives = tuple(ArchiveLoss(*loss[:3]) for loss in losses if not any(loss[3:]))
         records.append(NodeReport(machine, Source(file), date=date, losses=of_archives))
     return tuple(records)
 
 
-def stored_configuration_losses(stored: Iterable[Sequence[Any]]) -> list[UnclearInput]:
+def parse_configuration_losses(stored: Iterable[Sequence[Any]]) -> list[UnclearInput]:
     """Return the failed items that earlier versions stored among the losses, with their cluster software and field."""
     records: list[UnclearInput] = []
     for machine, file, _, losses in stored:
@@ -163,9 +163,9 @@ def dates_of_reports(database: Database, deployment: str) -> tuple[NodeReport, .
     """Return when the last report of each node was collected, unless its facts were discarded."""
     query = "SELECT node, collected_at FROM node_reports WHERE tenant = 'local' AND deployment = ? AND known != '' ORDER BY node"
     rows = database.rows(query, deployment)
-    return tuple(date_report(node, moment) for node, moment in rows)
+    return tuple(make_report_record(node, moment) for node, moment in rows)
 
 
-def date_report(node: str, collected_at: str) -> NodeReport:
+def make_report_record(node: str, collected_at: str) -> NodeReport:
     """Return the record of a node's report."""
     return add_time(NodeReport(node, Source(f"{report_folder(node)}/")), [collected_at])

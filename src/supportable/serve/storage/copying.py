@@ -17,9 +17,9 @@ from supportable.case.stores import postgresql as case_postgresql
 from supportable.case.stores.places import open_store
 from supportable.case.stores.sqlite import VERSION_TABLE, SqliteStore
 from supportable.errors import StoreError, UsageError
-from supportable.serve.storage.database import BUSY_S, known_schema, open_database, open_session, open_url, storable
+from supportable.serve.storage.database import BUSY_S, check_schema, open_database, open_session, open_url, to_storable
 from supportable.serve.storage.folder import CASES, DATABASE, Folder
-from supportable.serve.storage.schema import STEPS, Table
+from supportable.serve.storage.schema import SCHEMA_STEPS, SqlTable
 from supportable.serve.storage.sqlite import SqliteSession, open_sqlite
 
 if TYPE_CHECKING:
@@ -46,7 +46,7 @@ def save_snapshot(folder: Folder, target: Path) -> None:
                 cases.snapshot()
         with open_sqlite(target / DATABASE, BUSY_S) as copy:
             if not isinstance(console, SqliteSession):
-                copy.migrate(0, known_schema(console))
+                copy.migrate(0, check_schema(console))
             _save(console, copy, schema="")
         console.roll_back()
         if cases:
@@ -57,12 +57,12 @@ def save_snapshot(folder: Folder, target: Path) -> None:
                 _save(cases, copy, schema=case_postgresql.SCHEMA)
 
 
-def _tables(file: SqliteSession) -> list[Table]:
+def _tables(file: SqliteSession) -> list[SqlTable]:
     return [table for table in file.tables() if table.name != VERSION_TABLE]
 
 
 def _save(source: SqliteSession | PostgresqlSession, copy: SqliteSession, *, schema: str) -> None:
-    """Copy a whole database into a SQLite file. For PostgreSQL, the file must have the tables already; `schema` is as in `Table`."""
+    """Copy a whole database into a SQLite file. For PostgreSQL, the file must have the tables already; `schema` is as in `SqlTable`."""
     if isinstance(source, SqliteSession):
         source.copy_to(copy)
         return
@@ -76,7 +76,7 @@ def _save(source: SqliteSession | PostgresqlSession, copy: SqliteSession, *, sch
     copy.commit()
 
 
-def _clear(session: SqliteSession | PostgresqlSession, tables: Sequence[Table]) -> None:
+def _clear(session: SqliteSession | PostgresqlSession, tables: Sequence[SqlTable]) -> None:
     """Delete the rows that schema steps put into new tables."""
     for table in reversed(tables):
         session.write(f"DELETE FROM {table.sql_name}")  # noqa: S608 - a quoted name
@@ -97,9 +97,9 @@ def load_snapshot(snapshot: Path, url: str, *, with_cases: bool = True) -> None:
         target.lock_writers()
         require_empty(target, with_cases=with_cases)
         target.begin()
-        target.migrate(0, len(STEPS))
+        target.migrate(0, len(SCHEMA_STEPS))
         with open_sqlite(snapshot / DATABASE, BUSY_S) as source:
-            source.migrate(known_schema(source), len(STEPS))
+            source.migrate(check_schema(source), len(SCHEMA_STEPS))
             _clear(target, _tables(source))
             _load(source, target, schema="")
         if with_cases:
@@ -116,8 +116,8 @@ def _load(source: SqliteSession, target: PostgresqlSession, *, schema: str) -> N
         target_table = table._replace(schema=schema)
         if not target.has_table(target_table.sql_name):
             raise StoreError(f"the table `{table.name}` does not belong to a console", None, "drop it in a copy; nothing was changed")
-        target.load(target_table, map(storable, source.each(table.query)))
-        if _checksum(map(storable, source.each(table.query))) != _checksum(target.dump(target_table)):
+        target.load(target_table, map(to_storable, source.each(table.query)))
+        if _checksum(map(to_storable, source.each(table.query))) != _checksum(target.dump(target_table)):
             raise StoreError(f"the table `{table.name}` differs after it was copied", None, "nothing was changed; please report this")
 
 

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Literal
 from supportable.errors import StoreError
 from supportable.files.installation import install_command
 from supportable.pages.words import id_from_name
-from supportable.serve.storage.schema import STEPS
+from supportable.serve.storage.schema import SCHEMA_STEPS
 from supportable.serve.storage.sqlite import SqliteSession, open_sqlite
 
 if TYPE_CHECKING:
@@ -34,10 +34,10 @@ POOLS: dict[str, Pool] = {}
 _NOT_TEXT = re.compile("[\0\ud800-\udfff]")
 
 
-def storable(values: Iterable[object]) -> list[object]:
+def to_storable(values: Iterable[object]) -> list[object]:
     r"""Return values as both databases can store them: NUL and lone surrogates become U+FFFD, and booleans become integers.
 
-    >>> storable(["a\0", "\ud800é", True, None]) == ["a\ufffd", "\ufffdé", 1, None]
+    >>> to_storable(["a\0", "\ud800é", True, None]) == ["a\ufffd", "\ufffdé", 1, None]
     True
     """
     stored = []
@@ -63,7 +63,7 @@ class Database:
 
     def rows(self, query: str, *values: object) -> Sequence[Row]:
         """Return all rows of a query."""
-        return self._session.rows(query, storable(values))
+        return self._session.rows(query, to_storable(values))
 
     def row(self, query: str, *values: object) -> Row | None:
         """Return the first row of a query."""
@@ -71,7 +71,7 @@ class Database:
 
     def each(self, query: str, *values: object) -> Iterator[Row]:
         """Yield the rows of a large query as they are at one moment; in SQLite, writers wait until the last row is read."""
-        return self._session.each(query, storable(values))
+        return self._session.each(query, to_storable(values))
 
     def begin(self) -> None:
         """Keep all other writers out until `commit`, also those of other servers. Do slow work before this."""
@@ -80,17 +80,17 @@ class Database:
     def write(self, statement: str, *values: object) -> int:
         """Change rows, and return how many."""
         self.begin()
-        return self._session.write(statement, storable(values))
+        return self._session.write(statement, to_storable(values))
 
     def write_each(self, statement: str, rows: Iterable[Sequence[object]]) -> None:
         """Run a statement once for each row of values."""
         self.begin()
-        self._session.write_each(statement, map(storable, rows))
+        self._session.write_each(statement, map(to_storable, rows))
 
     def write_file(self, statement: str, *values: object, file: Path, into: tuple[str, str]) -> None:
         """Insert a row whose last placeholder is the content of a file; `into` names its table and column."""
         self.begin()
-        self._session.write_file(statement, storable(values), file, into)
+        self._session.write_file(statement, to_storable(values), file, into)
 
     def buffer_large_write(self) -> None:
         """Hold a large write in memory until `commit`, so that SQLite's readers wait only for the commit."""
@@ -126,7 +126,7 @@ class Database:
         """Write a setting. Backups include settings, so it must not be a secret."""
         self.write("INSERT INTO settings VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value", name, value)
 
-    def free_id(self, table: Literal["deployments", "fleets"], *, name: str) -> str:
+    def find_free_id(self, table: Literal["deployments", "fleets"], *, name: str) -> str:
         """Return an unused id made from a name: "Café Nord" gives `cafe-nord`, or else `cafe-nord-2`. It stays unused until `commit`."""
         self.begin()
         stem = id_from_name(name) or table[:-1]
@@ -166,11 +166,11 @@ def open_database(address: Path | str) -> Iterator[Database]:
         yield Database(session)
 
 
-def known_schema(session: SqliteSession | PostgresqlSession) -> int:
+def check_schema(session: SqliteSession | PostgresqlSession) -> int:
     """Return the schema version; refuse a database that a later version wrote."""
-    if (version := session.schema()) > len(STEPS):
+    if (version := session.schema()) > len(SCHEMA_STEPS):
         hint = "use the later version of supportable that wrote it; nothing was changed"
-        raise StoreError(f"`{session.shown}` has schema {version}, this program knows schemas up to {len(STEPS)}", None, hint)
+        raise StoreError(f"`{session.shown}` has schema {version}, this program knows schemas up to {len(SCHEMA_STEPS)}", None, hint)
     return version
 
 
@@ -179,19 +179,19 @@ def schema_of(address: Path | str) -> int:
     if isinstance(address, Path) and not address.is_file():
         return 0
     with open_session(address) as session:
-        return known_schema(session)
+        return check_schema(session)
 
 
 def upgrade(address: Path | str) -> Path | None:
     """Create the tables, or migrate them in one transaction. A SQLite file is copied first: return the copy, if one was made."""
-    if (version := schema_of(address)) == len(STEPS):
+    if (version := schema_of(address)) == len(SCHEMA_STEPS):
         return None
     if isinstance(address, str):
         with open_url(address) as session:
             # Taken before the transaction begins: inside one, PostgreSQL may not yet see the tables that another server just created.
             session.lock_writers()
             session.begin()
-            session.migrate(known_schema(session), len(STEPS))
+            session.migrate(check_schema(session), len(SCHEMA_STEPS))
             session.commit()
         return None
     copy_path = address.with_name(f"{address.stem}.schema-{version}.sqlite") if version else None
@@ -200,5 +200,5 @@ def upgrade(address: Path | str) -> Path | None:
         if copy_path is not None:
             with open_sqlite(copy_path, BUSY_S) as copy:
                 file.copy_to(copy)
-        file.migrate(version, len(STEPS))
+        file.migrate(version, len(SCHEMA_STEPS))
     return copy_path

@@ -3,7 +3,7 @@
 `list_differences` finds the systems that arrived, left, or have another answer. The other functions turn that list into the record of
 changes, and into notifications. For example, a row that the latest export of a fleet lacks is a change of the kind `gone`.
 
-A `Basis` is what answers were computed from: facts, mapping, date and policies. A `Summary` is the stored part of an answer.
+A `AnswerBasis` is what answers were computed from: facts, mapping, date and policies. A `AnswerSummary` is the stored part of an answer.
 """
 
 from __future__ import annotations
@@ -18,8 +18,15 @@ from supportable.serve.notify import causes, events, removals
 from supportable.serve.notify.answer_changes import Transition, count_further_problems, moved_date_change
 from supportable.serve.storage import joined
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.sources import Basis, Source
-from supportable.serve.storage.summaries import CHANGE_KINDS, CHANGED, Summary, change_of, describe_other_releases, under_later_policy
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource
+from supportable.serve.storage.summaries import (
+    CHANGE_KINDS,
+    CHANGED,
+    AnswerSummary,
+    classify_change,
+    describe_other_releases,
+    under_later_policy,
+)
 
 
 class StoredSystem(NamedTuple):
@@ -32,7 +39,7 @@ class StoredSystem(NamedTuple):
     names: str
 
 
-class Difference(NamedTuple):
+class AnswerDifference(NamedTuple):
     """A system with its two answers: `was` is `None` if it is new, `now` if it is gone.
 
     `cause` is the input that made the difference, such as `policy`. `change` is its kind, such as `worse`, and a sentence that says why;
@@ -42,8 +49,8 @@ class Difference(NamedTuple):
     system: str
     row: StoredSystem
     earlier_owner: str
-    was: Summary | None
-    now: Summary | None
+    was: AnswerSummary | None
+    now: AnswerSummary | None
     cause: str
     change: tuple[str, str] | None
 
@@ -52,33 +59,35 @@ SystemsById = Mapping[str, StoredSystem]
 _NO_ROW = StoredSystem("", "", "", "", "")
 
 
-def has_come_to_end_soon(summary: Summary, earlier_day: str, day: str) -> bool:
+def has_come_to_end_soon(summary: AnswerSummary, earlier_day: str, day: str) -> bool:
     """Whether time alone has moved an answer to the group "Ends soon" between two days."""
     return summary.find_soon_day(earlier_day) <= day
 
 
 def list_differences(
-    before: Basis | None, after: Basis, *, old: SystemsById, new: SystemsById, summaries: Mapping[str, Summary]
-) -> list[Difference]:
+    before: AnswerBasis | None, after: AnswerBasis, *, old: SystemsById, new: SystemsById, summaries: Mapping[str, AnswerSummary]
+) -> list[AnswerDifference]:
     """Return the systems that arrived, left, or have another answer or group. `summaries` has the old and the new answers by id."""
     days = (before.day if before else after.day, after.day)
     ending_soon = {answer for answer, summary in summaries.items() if has_come_to_end_soon(summary, *days)}
 
     # Many systems share their answers, so each pair is compared once.
     @cache
-    def compare(old_answer: str, new_answer: str, same_row: bool) -> tuple[Summary | None, Summary | None, str, tuple[str, str] | None]:
-        """Return the last four fields of a `Difference`."""
+    def compare(
+        old_answer: str, new_answer: str, same_row: bool
+    ) -> tuple[AnswerSummary | None, AnswerSummary | None, str, tuple[str, str] | None]:
+        """Return the last four fields of a `AnswerDifference`."""
         was, now = summaries.get(old_answer), summaries.get(new_answer)
         if old_answer == new_answer:
-            return was, now, causes.DAY, change_of(was, now, days)
+            return was, now, causes.DAY, classify_change(was, now, days)
         cause = causes.cause_of(before, after, was, now, same_row=same_row) if before else causes.FACTS
         if was is None or now is None:
-            return was, now, cause, change_of(was, now, days)
+            return was, now, cause, classify_change(was, now, days)
         has_new_policy = before is not None and before.policy != after.policy
         if has_new_policy and cause in (causes.POLICY, causes.DAY):
             # A corrected rule that fails as it did before is no news.
             was = under_later_policy(was, now)
-        change = change_of(was, now, days)
+        change = classify_change(was, now, days)
         if change is None and cause == causes.POLICY:
             change = moved_date_change(was, now)
         if change is not None:
@@ -94,11 +103,11 @@ def list_differences(
         earlier, later = old.get(system, _NO_ROW), new.get(system, _NO_ROW)
         if earlier.answer != later.answer or later.answer in ending_soon:
             same_row = bool(row.facts) and earlier.facts == later.facts
-            differences.append(Difference(system, row, earlier.owner or row.owner, *compare(earlier.answer, later.answer, same_row)))
+            differences.append(AnswerDifference(system, row, earlier.owner or row.owner, *compare(earlier.answer, later.answer, same_row)))
     return differences
 
 
-def record_changes(database: Database, source: Source, run: str, differences: Iterable[Difference]) -> None:
+def record_changes(database: Database, source: AnswerSource, run: str, differences: Iterable[AnswerDifference]) -> None:
     """Record every answer that changed. Nothing else writes these rows, and this runs in the transaction of the change."""
     at, rows = clock.now(), []
     for system, row, _, was, now, cause, change in differences:
@@ -112,7 +121,9 @@ def record_changes(database: Database, source: Source, run: str, differences: It
         database.write_each("INSERT INTO changes VALUES ('local', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", rows)
 
 
-def list_transitions(database: Database, source: Source, run: str, differences: Sequence[Difference], day: str) -> Iterator[Transition]:
+def list_transitions(
+    database: Database, source: AnswerSource, run: str, differences: Sequence[AnswerDifference], day: str
+) -> Iterator[Transition]:
     """Yield the differences of the systems that are still there, as notifications take them."""
     all_causes = {difference.cause for difference in differences}
     descriptions = {cause: causes.described(database, source, cause) for cause in all_causes}
@@ -121,7 +132,7 @@ def list_transitions(database: Database, source: Source, run: str, differences: 
             yield Transition(system, row.name, source.deployment, was, now, earlier_owner, row.owner, (descriptions[cause],), run, day)
 
 
-def list_removals(database: Database, source: Source, differences: Sequence[Difference]) -> Iterator[events.Event]:
+def list_removals(database: Database, source: AnswerSource, differences: Sequence[AnswerDifference]) -> Iterator[events.Event]:
     """Yield an event for each row that left the export while it had a problem.
 
     A row is not reported if all its nodes arrived under another name, or if it is joined into a deployment, which lists show instead.

@@ -28,7 +28,7 @@ from supportable.serve.storage.answers import system_id
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.renaming import rename_rows
 from supportable.serve.storage.schema import TENANT
-from supportable.serve.storage.sources import Source
+from supportable.serve.storage.sources import AnswerSource
 
 _HEADER = r'(?P<header>"(?:[^"\\\n]|\\.)*"|[\w.-]+)'
 _SAMPLES = (
@@ -89,7 +89,7 @@ def load_pseudonym_key(database: Database) -> str:
 def hide_stored_names(database: Database) -> None:
     """Rename the systems that a proposed mapping named by a secret, so that no page shows it before the first check."""
     for fleet, mapping, looks in database.rows("SELECT id, mapping, looks FROM fleets"):
-        source, profile = Source(fleet=fleet), json.loads(looks)
+        source, profile = AnswerSource(fleet=fleet), json.loads(looks)
         samples = _list_secret_samples(profile)
         if not samples:
             continue
@@ -114,7 +114,7 @@ def _has_secret_key(mapping: str) -> bool:
     return any(map(is_secret_column, key_columns)) and _MACHINE.findall(mapping) in (key_columns, [])
 
 
-def hide_keys(database: Database, source: Source, shown: Mapping[str, str], key: str) -> None:
+def hide_keys(database: Database, source: AnswerSource, shown: Mapping[str, str], key: str) -> None:
     """Rename the systems that are still stored under a secret.
 
     `shown` maps each row's key that contains a secret to the same key with pseudonyms. `key` is from `load_pseudonym_key`.
@@ -150,7 +150,7 @@ def _make_pseudonyms(names: list[str], key: str) -> dict[str, str]:
     return pseudonyms
 
 
-def _rename(database: Database, source: Source, new_names: Mapping[str, str], key: str) -> None:
+def _rename(database: Database, source: AnswerSource, new_names: Mapping[str, str], key: str) -> None:
     if new_names:
         for old_id, new_id in rename_rows(database, source, new_names).items():
             database.set_setting(_setting_for(old_id, key), new_id)
@@ -165,14 +165,14 @@ def _list_secret_samples(profile: Mapping[str, Any]) -> set[str]:
     return secrets
 
 
-def _list_names(database: Database, source: Source) -> list[str]:
+def _list_names(database: Database, source: AnswerSource) -> list[str]:
     query = (
         "SELECT s.name FROM systems s JOIN answers a ON a.tenant = s.tenant AND a.id = s.answer WHERE a.tenant = 'local' AND a.source = ?"
     )
     return [name for (name,) in database.rows(query, source.id)]
 
 
-def _list_former_names(database: Database, source: Source, *, until_run: str = "") -> list[str]:
+def _list_former_names(database: Database, source: AnswerSource, *, until_run: str = "") -> list[str]:
     """Return the names of the rows that have left the fleet, as recorded up to a run. A greater id is an older run."""
     query = """
         SELECT DISTINCT c.name FROM changes c WHERE c.tenant = 'local' AND c.source = ? AND c.run >= ?
@@ -180,7 +180,7 @@ def _list_former_names(database: Database, source: Source, *, until_run: str = "
     return [name for (name,) in database.rows(query, source.id, until_run)]
 
 
-def _list_names_before_remapping(database: Database, source: Source, samples: set[str]) -> list[str]:
+def _list_names_before_remapping(database: Database, source: AnswerSource, samples: set[str]) -> list[str]:
     """Return the secret names that the change log still has, after the user has mapped another key."""
     query = "SELECT run, name FROM changes WHERE tenant = 'local' AND source = ? AND kind = 'gone' ORDER BY run"
     for run, name in database.rows(query, source.id):

@@ -12,15 +12,15 @@ from hashlib import sha256
 
 from supportable.answer.groups import Group
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.groups import group_of
-from supportable.serve.storage.selection import Selection, counted
+from supportable.serve.storage.groups import group_expression
+from supportable.serve.storage.selection import Selection, tables_for_counting
 from supportable.serve.storage.summaries import STATUSES
 
 
 def by_status(database: Database, selection: Selection, *, maximum: int = 0) -> dict[Group, dict[str, int]]:
     """Return the systems of each group by status, worst first. A search for a name with many matches stops counting at `maximum`."""
-    tables, where, weight = counted(selection)
-    group, values = group_of(selection.cutoffs)
+    tables, where, weight = tables_for_counting(selection)
+    group, values = group_expression(selection.cutoffs)
     limit = f"LIMIT {maximum:d}" if maximum and selection.common_name else ""
     rows = f"SELECT {group} AS own_group, a.status, {weight} AS systems FROM {tables} WHERE {where} {limit}"
     query = f"SELECT own_group, status, sum(systems) FROM ({rows}) counted GROUP BY 1, 2"
@@ -33,8 +33,8 @@ def by_status(database: Database, selection: Selection, *, maximum: int = 0) -> 
 
 def by_owner(database: Database, selection: Selection) -> dict[str, dict[Group, int]]:
     """Return the counts of each owner, starting with those who have the most systems in the most urgent group."""
-    tables, where, weight = counted(selection, by_owner=True)
-    group, values = group_of(selection.cutoffs)
+    tables, where, weight = tables_for_counting(selection, by_owner=True)
+    group, values = group_expression(selection.cutoffs)
     query = f"SELECT {group}, s.owner, sum({weight}) FROM {tables} WHERE {where} GROUP BY 1, 2"
     counts: dict[str, dict[Group, int]] = {}
     for name, owner, count in database.rows(query, *values, *where.values):
@@ -45,8 +45,8 @@ def by_owner(database: Database, selection: Selection) -> dict[str, dict[Group, 
 
 def by_fleet(database: Database, selection: Selection) -> dict[str, dict[Group, int]]:
     """Return the counts of each fleet by its id."""
-    tables, where, weight = counted(selection._replace(every_row=True))
-    group, values = group_of(selection.cutoffs)
+    tables, where, weight = tables_for_counting(selection._replace(every_row=True))
+    group, values = group_expression(selection.cutoffs)
     query = f"SELECT {group}, a.fleet, sum({weight}) FROM {tables} WHERE {where} GROUP BY 1, 2"
     counts: dict[str, dict[Group, int]] = {}
     for name, fleet, count in database.rows(query, *values, *where.values):
@@ -56,8 +56,8 @@ def by_fleet(database: Database, selection: Selection) -> dict[str, dict[Group, 
 
 def digest(database: Database, selection: Selection) -> str:
     """Return a text that changes when a selection has other systems, or its systems have other facts, owners or groups."""
-    tables, where, weight = counted(selection, by_owner=True)
-    group, values = group_of(selection.cutoffs)
+    tables, where, weight = tables_for_counting(selection, by_owner=True)
+    group, values = group_expression(selection.cutoffs)
     query = f"""
         SELECT a.id, s.owner, {group}, r.facts, r.mapping, r.policy, sum({weight}) FROM {tables} CROSS JOIN sources r
         WHERE {where} AND r.tenant = a.tenant AND r.id = a.source GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY 1, 2"""

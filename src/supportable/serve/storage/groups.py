@@ -58,16 +58,16 @@ def needs_action(answer_id: str) -> bool:
     return list(STATUSES)[int(answer_id[0])] in ACTION_STATUSES
 
 
-def overdue(cutoffs: Cutoffs) -> Sql:
+def overdue_condition(cutoffs: Cutoffs) -> Sql:
     """Return the condition that the source of an answer is overdue."""
     late = " OR ".join(f"(o.seen_by = '{kind}' AND o.seen_at < ?)" for kind in cutoffs.by_kind)
     sources = f"SELECT o.id FROM sources o WHERE o.tenant = 'local' AND (o.seen_by = '{LOST}' OR {late})"
     return f"a.source IN ({sources})", tuple(cutoffs.by_kind.values())
 
 
-def group_of(cutoffs: Cutoffs) -> Sql:
+def group_expression(cutoffs: Cutoffs) -> Sql:
     """Return the expression for the group of an answer."""
-    is_overdue, values = overdue(cutoffs)
+    is_overdue, values = overdue_condition(cutoffs)
     has_term = "SELECT 1 FROM answer_terms g WHERE g.tenant = a.tenant AND g.answer = a.id AND g.kind"
     expression = f"""CASE
         WHEN a.status IN ({", ".join(f"'{status}'" for status in ACTION_STATUSES)}) THEN '{Group.ACT_NOW}'

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.serve.storage.database import Database
 
 
-class Reason(StrEnum):
+class HoldReason(StrEnum):
     """Why an export is held. `EMPTY` has rows but no systems, and the mapping does not fit one that is `UNREADABLE`.
 
     `NO_ROWS` is a file from which no row could be read at all. An `OFFERED` file was uploaded as a new fleet, and may be the update of
@@ -39,20 +39,20 @@ class HeldExport(NamedTuple):
     at: str
     person: str
     name: str
-    reason: Reason
+    reason: HoldReason
     message: str
     mapping: str
-    looks: str
+    inspection: str
 
     @property
     def can_be_confirmed(self) -> bool:
-        return self.reason not in (Reason.NO_ROWS, Reason.OFFERED)
+        return self.reason not in (HoldReason.NO_ROWS, HoldReason.OFFERED)
 
 
 def by_fleet(database: Database) -> dict[str, HeldExport]:
     """Return the held export of each fleet that has one."""
     query = "SELECT fleet, id, at, person, name, reason, message, mapping, looks FROM held_exports WHERE tenant = 'local' ORDER BY fleet"
-    return {row["fleet"]: HeldExport(*row)._replace(reason=Reason(row["reason"])) for row in database.rows(query)}
+    return {row["fleet"]: HeldExport(*row)._replace(reason=HoldReason(row["reason"])) for row in database.rows(query)}
 
 
 def store(database: Database, export: HeldExport, files: Iterable[tuple[str, Path, str]]) -> None:

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.serve.storage import names
 from supportable.serve.storage.database import Database, Row
-from supportable.serve.storage.names import Named
+from supportable.serve.storage.names import NamedSystem
 
 BY_REPORT, BY_EXPORT, BY_UPLOAD, LOST = "report", "export", "upload", "lost"
 """The values of `sources.seen_by`. An upload is an export that came through a form, and not the API.
@@ -32,7 +32,7 @@ NOT_TAKEN_OVER = "{}"
 _COLUMNS = "j.system, j.deployment, j.fleet, j.name, j.owner, j.facts, j.export, j.seen_at, j.step, j.missing"
 
 
-class Joined(NamedTuple):
+class JoinedPart(NamedTuple):
     """A system that is joined into a `deployment`. `step` is the number of the step in the deployment's history that joined it.
 
     For a row of a `fleet`, `facts` is the row as the deployment last took it over from the file `export`; they are not used while it is
@@ -51,7 +51,7 @@ class Joined(NamedTuple):
     missing: bool = False
 
 
-def add(database: Database, part: Joined) -> None:
+def add(database: Database, part: JoinedPart) -> None:
     """Hide a system behind a deployment, or update what is stored about it."""
     if of_system(database, part.system) is None:
         _adjust_joined_count(database, part.system, 1)
@@ -78,23 +78,23 @@ def _adjust_joined_count(database: Database, system: str, change: int) -> None:
         database.write(for_owner, change, owner, answer)
 
 
-def _load_joined(row: Row) -> Joined:
-    return Joined(*row)._replace(missing=bool(row["missing"]))
+def _load_joined(row: Row) -> JoinedPart:
+    return JoinedPart(*row)._replace(missing=bool(row["missing"]))
 
 
-def of_system(database: Database, system: str) -> Joined | None:
+def of_system(database: Database, system: str) -> JoinedPart | None:
     """Return how a system is joined into a deployment, if it is."""
     row = database.row(f"SELECT {_COLUMNS} FROM joined_systems j WHERE j.tenant = 'local' AND j.system = ?", system)
     return None if row is None else _load_joined(row)
 
 
-def parts_of(database: Database, deployment: str) -> list[Joined]:
+def parts_of(database: Database, deployment: str) -> list[JoinedPart]:
     """Return the systems that are joined into a deployment."""
     query = f"SELECT {_COLUMNS} FROM joined_systems j WHERE j.tenant = 'local' AND j.deployment = ? ORDER BY j.fleet, j.name, j.system"
     return [_load_joined(row) for row in database.rows(query, deployment)]
 
 
-def behind_their_rows(database: Database) -> list[str]:
+def list_outdated_deployments(database: Database) -> list[str]:
     """Return the id of each deployment with a joined row that has changed, left the export, or lost its fleet."""
     query = """
         SELECT DISTINCT j.deployment FROM joined_systems j
@@ -105,7 +105,7 @@ def behind_their_rows(database: Database) -> list[str]:
     return [deployment for (deployment,) in database.rows(query)]
 
 
-def count_hidden(database: Database) -> None:
+def recount_joined(database: Database) -> None:
     """Recount the joined systems of each answer. Call it whenever their answers or owners may have changed."""
     query = """
         SELECT s.owner, s.answer FROM joined_systems j CROSS JOIN systems s
@@ -117,14 +117,14 @@ def count_hidden(database: Database) -> None:
     database.write_each("UPDATE answer_owners SET kept = kept + 1 WHERE tenant = 'local' AND owner = ? AND answer = ?", hidden)
 
 
-def queue_matches(database: Database, arrived: Sequence[Named]) -> None:
+def queue_matches(database: Database, arrived: Sequence[NamedSystem]) -> None:
     """Put on the waiting list each row that is certainly another system, now that these systems of one source have new node names.
 
     Call it before their names are indexed. Two deployments are never joined without asking: somebody created each of them.
     """
     nodes = {node for system in arrived for node in system.identity.nodes}
     rows = {}
-    for system, other in names.certain_pairs(arrived, names.having(database, names.NODE, nodes)):
+    for system, other in names.certain_pairs(arrived, names.find_systems(database, names.NODE, nodes)):
         if system.fleet != other.fleet:
             row = system if system.fleet else other
             rows[row.id] = row
@@ -132,7 +132,7 @@ def queue_matches(database: Database, arrived: Sequence[Named]) -> None:
     database.write_each("INSERT INTO waiting_joins VALUES ('local', ?) ON CONFLICT DO NOTHING", waiting)
 
 
-def waiting(database: Database) -> list[str]:
+def list_waiting(database: Database) -> list[str]:
     """Return the id of each row that waits to be joined."""
     return [system for (system,) in database.rows("SELECT system FROM waiting_joins WHERE tenant = 'local' ORDER BY system")]
 

@@ -29,7 +29,7 @@ _SYSTEM_OWNED_ACCOUNT = "\nsystem"
 """The account of a token that belongs to its system. No person's account has a line break."""
 
 
-class Scope(NamedTuple):
+class TokenScope(NamedTuple):
     """What a token is bound to.
 
     A `send` token reports to the deployment with the id `deployment`, or to one that its first report creates with the name
@@ -44,11 +44,11 @@ class Scope(NamedTuple):
     bundle: str = ""
 
 
-UNBOUND = Scope()
+UNBOUND = TokenScope()
 _SELECT = "SELECT substr(digest, 1, 16), person, account, name, may, ends_at, owner, deployment, new_deployment, node, bundle FROM keys"
 
 
-class Key(NamedTuple):
+class AccessKey(NamedTuple):
     """A key without its secret. `id` is the beginning of its digest, and `may` is what it allows, such as `send` or `enrol`."""
 
     id: str
@@ -57,7 +57,7 @@ class Key(NamedTuple):
     name: str
     may: str
     ends_at: str
-    scope: Scope
+    scope: TokenScope
 
     @property
     def belongs_to_system(self) -> bool:
@@ -74,13 +74,13 @@ def _digest_range(key_id: str) -> tuple[str, str]:
     return key_id, key_id + "f" * 48
 
 
-def _find_unexpired(database: Database, kind: str, condition: str, *values: object) -> list[Key]:
+def _find_unexpired(database: Database, kind: str, condition: str, *values: object) -> list[AccessKey]:
     rows = database.rows(f"{_SELECT} WHERE kind = ? AND ends_at > ? AND {condition} ORDER BY made_at, digest", kind, now(), *values)
-    scope_at = -len(Scope._fields)
-    return [Key._make((*row[:scope_at], Scope._make(row[scope_at:]))) for row in rows]
+    scope_at = -len(TokenScope._fields)
+    return [AccessKey._make((*row[:scope_at], TokenScope._make(row[scope_at:]))) for row in rows]
 
 
-def _make_key(database: Database, who: Who, *, kind: str, lasts: timedelta, name: str = "", scope: Scope = UNBOUND) -> str:
+def _make_key(database: Database, who: Who, *, kind: str, lasts: timedelta, name: str = "", scope: TokenScope = UNBOUND) -> str:
     prefix = ""
     if kind == TOKEN:
         prefix = ENROLMENT_PREFIX if who.may == "enrol" else "sup_"
@@ -106,14 +106,14 @@ def make_session(database: Database, who: Who, lasts: timedelta) -> str:
     return _make_key(database, who, kind=BROWSER, lasts=lasts)
 
 
-def make_token(database: Database, who: Who, *, name: str, days: int, scope: Scope = UNBOUND) -> str:
+def make_token(database: Database, who: Who, *, name: str, days: int, scope: TokenScope = UNBOUND) -> str:
     """Return a new token of the kind `who.may`."""
     if not 1 <= days <= TOKEN_DAYS_MAX:
         raise UsageError(f"a token cannot last {days} days", None, f"every token expires: give 1 to {TOKEN_DAYS_MAX} days")
     return _make_key(database, who, kind=TOKEN, lasts=timedelta(days=days), name=name, scope=scope)
 
 
-def find_key(database: Database, secret: str, *, kind: str) -> Key | None:
+def find_key(database: Database, secret: str, *, kind: str) -> AccessKey | None:
     """Return the key with a secret; `None` if it is unknown, expired or of another kind."""
     return next(iter(_find_unexpired(database, kind, "digest = ?", _digest(secret))), None)
 
@@ -131,49 +131,49 @@ def end_key(database: Database, secret: str) -> bool:
     return database.write("DELETE FROM keys WHERE digest = ?", _digest(secret)) == 1
 
 
-def tokens_of(database: Database, *, account: str | None = None) -> list[Key]:
+def tokens_of(database: Database, *, account: str | None = None) -> list[AccessKey]:
     """Return the valid tokens of an account or, with `None`, of everybody; the oldest first."""
     return _find_unexpired(database, TOKEN, "tenant = 'local' AND account = coalesce(?, account)", account)
 
 
-def token_with_id(database: Database, token: str) -> Key | None:
+def token_with_id(database: Database, token: str) -> AccessKey | None:
     """Return a valid token by its id."""
     candidates = _find_unexpired(database, TOKEN, "digest BETWEEN ? AND ? AND tenant = 'local'", *_digest_range(token))
     return next((key for key in candidates if key.id == token), None)
 
 
-def tokens_of_node(database: Database, scope: Scope) -> list[Key]:
+def tokens_of_node(database: Database, scope: TokenScope) -> list[AccessKey]:
     """Return the tokens that a node of a deployment got by enrolling."""
     return _find_unexpired(database, TOKEN, "tenant = 'local' AND deployment = ? AND node = ?", scope.deployment, scope.node)
 
 
-def tokens_of_deployment(database: Database, deployment: str) -> list[Key]:
+def tokens_of_deployment(database: Database, deployment: str) -> list[AccessKey]:
     """Return the tokens that report to a deployment."""
     return _find_unexpired(database, TOKEN, "tenant = 'local' AND deployment = ?", deployment)
 
 
-def hand_to_system(database: Database, token: Key) -> None:
+def hand_to_system(database: Database, token: AccessKey) -> None:
     """Make a token that reports to a deployment independent of the person who made it."""
     database.write("UPDATE keys SET account = ? WHERE digest BETWEEN ? AND ?", _SYSTEM_OWNED_ACCOUNT, *_digest_range(token.id))
 
 
-def renew(database: Database, token: Key) -> None:
+def renew(database: Database, token: AccessKey) -> None:
     """Restart the lifetime of an enrolled node's token."""
     database.write("UPDATE keys SET ends_at = ? WHERE digest BETWEEN ? AND ?", now(NODE_TOKEN_LASTS), *_digest_range(token.id))
 
 
-def move_node(database: Database, token: Key, deployment: str) -> None:
+def move_node(database: Database, token: AccessKey, deployment: str) -> None:
     """Make an enrolled node report to another deployment."""
     statement = "UPDATE keys SET deployment = ?, name = ? WHERE digest BETWEEN ? AND ?"
     database.write(statement, deployment, f"{token.scope.node} of {deployment}", *_digest_range(token.id))
 
 
-def revoke(database: Database, token: Key) -> None:
+def revoke(database: Database, token: AccessKey) -> None:
     """Delete a token."""
     database.write("DELETE FROM keys WHERE digest BETWEEN ? AND ?", *_digest_range(token.id))
 
 
-def bind_tokens(database: Database, scope: Scope, deployment: str) -> None:
+def bind_tokens(database: Database, scope: TokenScope, deployment: str) -> None:
     """Bind all tokens that wait for the same new deployment to the one that now exists."""
     waiting = "tenant = 'local' AND may = 'send' AND deployment = '' AND owner = ? AND new_deployment = ?"
     database.write(f"UPDATE keys SET deployment = ? WHERE {waiting}", deployment, scope.owner, scope.new_deployment)

@@ -49,10 +49,10 @@ from supportable.serve.storage.collection_dates import (
     dates_to_store,
     losses_to_store,
     machines_to_store,
+    parse_configuration_losses,
+    parse_stored_dates,
+    parse_stored_losses,
     set_aside_to_store,
-    stored_configuration_losses,
-    stored_dates,
-    stored_losses,
     with_machines,
     with_set_aside,
 )
@@ -75,7 +75,7 @@ class Dispute(NamedTuple):
         return field == self.entered.field and fact == merge_observations(self)
 
 
-class Overruled(NamedTuple):
+class OverruledProgram(NamedTuple):
     """A program of an export or a report that somebody removed, or changed to the `replacement`."""
 
     program: Program
@@ -92,7 +92,7 @@ class StoredEvidence(NamedTuple):
     marked_unknown: tuple[str, ...] = ()
     more_unread: int = 0
     disputes: tuple[Dispute, ...] = ()
-    overruled: tuple[Overruled, ...] = ()
+    overruled: tuple[OverruledProgram, ...] = ()
     chosen_main: Program | None = None
 
 
@@ -111,7 +111,7 @@ def without_assumed(deployment: Deployment) -> Deployment:
     return deployment.with_own_facts(facts).with_phrases(words for words in deployment.parsed_phrases if words.source != INFERRED)
 
 
-def renamed(evidence: StoredEvidence, name: str) -> StoredEvidence:
+def with_deployment_name(evidence: StoredEvidence, name: str) -> StoredEvidence:
     """Return the same facts under another deployment name."""
     return evidence._replace(reading=evidence.reading._replace(deployment=evidence.reading.deployment.with_name(name)))
 
@@ -206,10 +206,10 @@ def evidence_from_json(text: str) -> StoredEvidence:
     converted = (write_program(dict(phrase.values), phrase.source._replace(place=None)) for phrase in instances)
     deployment = deployment.with_programs((*deployment.programs, *converted))
     waivers = tuple(map(_load_waiver, plain["waivers"]))
-    collected = (*stored_dates(plain.get("collected", ())), *stored_losses(plain.get("lost", ())))
+    collected = (*parse_stored_dates(plain.get("collected", ())), *parse_stored_losses(plain.get("lost", ())))
     collected = with_set_aside(collected, plain.get("set_aside", ()))
     collected = with_machines(collected, plain.get("machines", {}))
-    unsettled = (*deployment.unclear_inputs, *stored_configuration_losses(plain.get("lost", ())))
+    unsettled = (*deployment.unclear_inputs, *parse_configuration_losses(plain.get("lost", ())))
     outsiders, installed = _separate_installed(_load_observations(plain.get("outsiders", ())))
     deployment = deployment.with_programs((*deployment.programs, *installed, *_list_noted_releases(plain)))
     asides = EvidenceExtras(mentioned=_load_observations(plain.get("mentioned", ())), non_member_servers=outsiders)
@@ -228,7 +228,7 @@ def evidence_from_json(text: str) -> StoredEvidence:
         asides=asides,
     )
     disputes = tuple(map(_load_dispute, plain.get("disputes", ())))
-    overruled = tuple(Overruled(program_from(old), program_from(new) if new else None) for old, new in plain.get("overruled", ()))
+    overruled = tuple(OverruledProgram(program_from(old), program_from(new) if new else None) for old, new in plain.get("overruled", ()))
     chosen_main = program_from(plain["chosen_main"]) if "chosen_main" in plain else None
     return StoredEvidence(reading, tuple(plain["nobody_knows"]), plain["more_unread"], disputes, overruled, chosen_main)
 

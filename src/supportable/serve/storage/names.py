@@ -25,7 +25,7 @@ _COLUMNS = "s.id, s.name, s.owner, a.fleet, coalesce(r.deployment, ''), s.names"
 _WITH_SOURCE = "a.tenant = s.tenant AND a.id = s.answer AND r.tenant = a.tenant AND r.id = a.source"
 
 
-class Named(NamedTuple):
+class NamedSystem(NamedTuple):
     """A system with its names. It is a row of a `fleet` or a `deployment`; `owner` is as lists show it."""
 
     id: str
@@ -36,9 +36,9 @@ class Named(NamedTuple):
     identity: ClusterIdentity
 
 
-def _load_systems(rows: Iterable[Iterable[str]]) -> Iterator[Named]:
+def _load_systems(rows: Iterable[Iterable[str]]) -> Iterator[NamedSystem]:
     for system, name, owner, fleet, deployment, names in rows:
-        yield Named(system, name, owner, fleet, deployment, identity_from_json(names))
+        yield NamedSystem(system, name, owner, fleet, deployment, identity_from_json(names))
 
 
 def _list_entries(identity: ClusterIdentity) -> set[tuple[str, str]]:
@@ -56,7 +56,7 @@ def index_names(database: Database, systems: Mapping[str, ClusterIdentity], *, r
     database.write_each("INSERT INTO system_names VALUES ('local', ?, ?, ?) ON CONFLICT DO NOTHING", entries)
 
 
-def with_id(database: Database, system: str) -> Named | None:
+def with_id(database: Database, system: str) -> NamedSystem | None:
     """Return a system by its id."""
     query = f"""
         SELECT {_COLUMNS} FROM systems s CROSS JOIN answers a CROSS JOIN sources r
@@ -64,17 +64,17 @@ def with_id(database: Database, system: str) -> Named | None:
     return next(_load_systems(database.rows(query, system)), None)
 
 
-def with_name(database: Database, name: str) -> list[Named]:
+def with_name(database: Database, name: str) -> list[NamedSystem]:
     """Return the systems that lists show under a name, ignoring case."""
     tables = "systems s CROSS JOIN answers a CROSS JOIN sources r"
     query = f"SELECT {_COLUMNS} FROM {tables} WHERE s.tenant = 'local' AND s.folded = ? AND {_WITH_SOURCE} ORDER BY s.id"
     return list(_load_systems(database.rows(query, name.casefold()[:NAME_MAX])))
 
 
-def having(database: Database, kind: str, names: Collection[str], *, owner: str = "") -> list[Named]:
+def find_systems(database: Database, kind: str, names: Collection[str], *, owner: str = "") -> list[NamedSystem]:
     """Return the systems, of all owners or of one, that have a node or a cluster with one of these names."""
     folded_names = sorted({name.casefold()[:NAME_MAX] for name in names})
-    systems_by_id: dict[str, Named] = {}
+    systems_by_id: dict[str, NamedSystem] = {}
     for start in range(0, len(folded_names), _NAMES_PER_QUERY):
         batch = folded_names[start : start + _NAMES_PER_QUERY]
         query = f"""
@@ -85,7 +85,7 @@ def having(database: Database, kind: str, names: Collection[str], *, owner: str 
     return [systems_by_id[system] for system in sorted(systems_by_id)]
 
 
-def sharing_a_name(database: Database) -> list[Named]:
+def sharing_a_name(database: Database) -> list[NamedSystem]:
     """Return the listed systems that have a name, a node or a cluster name in common with a listed system of another source."""
     query = f"""
         WITH listed AS (
@@ -113,9 +113,9 @@ def by_fleet(database: Database) -> dict[str, set[str]]:
     return names
 
 
-def certain_pairs(systems: Iterable[Named], others: Iterable[Named]) -> Iterator[tuple[Named, Named]]:
+def certain_pairs(systems: Iterable[NamedSystem], others: Iterable[NamedSystem]) -> Iterator[tuple[NamedSystem, NamedSystem]]:
     """Yield each system with each of the others that has its owner and is certainly the same cluster."""
-    by_node: dict[tuple[str, str], list[Named]] = {}
+    by_node: dict[tuple[str, str], list[NamedSystem]] = {}
     for other in others:
         for node in other.identity.nodes:
             by_node.setdefault((other.owner, node), []).append(other)

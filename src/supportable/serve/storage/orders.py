@@ -20,7 +20,7 @@ _LAST_SEEN = "coalesce(nullif(r.seen_at, ''), '~')"
 """When the last report or export arrived. A source that expects none has no time, and `~` sorts it last."""
 
 
-class Order(NamedTuple):
+class SortOrder(NamedTuple):
     """The columns to sort by, and the tables in the order whose indexes deliver the rows sorted."""
 
     columns: tuple[str, ...]
@@ -32,7 +32,7 @@ class Order(NamedTuple):
         return "ORDER BY " + ", ".join(f"{column} DESC" if self.descending else column for column in self.columns)
 
     @property
-    def without_index(self) -> Order:
+    def without_index(self) -> SortOrder:
         """The same order in a form that no index delivers. SQLite would otherwise scan an index of all systems to list a few."""
         return self._replace(columns=tuple(f"{column} || ''" for column in self.columns))
 
@@ -44,11 +44,11 @@ class Order(NamedTuple):
 
 
 _ASCENDING = {
-    "status": Order(("a.id", "s.folded", "s.id"), _ANSWERS_FIRST),
-    "name": Order(("s.folded", "s.answer", "s.owner", "s.id"), _SYSTEMS_FIRST),
-    "owner": Order(("s.owner", "s.answer", "s.folded", "s.id"), _SYSTEMS_FIRST),
-    "ends": Order((NEXT_END, "a.id", "s.folded", "s.id"), _ANSWERS_FIRST),
-    "seen": Order((_LAST_SEEN, "r.id", "a.id", "s.folded", "s.id"), f"sources r CROSS JOIN {_ANSWERS_FIRST}"),
+    "status": SortOrder(("a.id", "s.folded", "s.id"), _ANSWERS_FIRST),
+    "name": SortOrder(("s.folded", "s.answer", "s.owner", "s.id"), _SYSTEMS_FIRST),
+    "owner": SortOrder(("s.owner", "s.answer", "s.folded", "s.id"), _SYSTEMS_FIRST),
+    "ends": SortOrder((NEXT_END, "a.id", "s.folded", "s.id"), _ANSWERS_FIRST),
+    "seen": SortOrder((_LAST_SEEN, "r.id", "a.id", "s.folded", "s.id"), f"sources r CROSS JOIN {_ANSWERS_FIRST}"),
 }
 ORDERS = _ASCENDING | {f"-{name}": order._replace(descending=True) for name, order in _ASCENDING.items()}
 """By the value of `sort`."""

@@ -22,7 +22,7 @@ from psycopg.pq import TransactionStatus
 
 from supportable.errors import StoreError
 from supportable.files.postgresql import configure_session, connect, describe_server, is_read_only, parameters_of_url, safe_reason
-from supportable.serve.storage.schema import STEPS, Table, for_postgresql
+from supportable.serve.storage.schema import SCHEMA_STEPS, SqlTable, for_postgresql
 
 if TYPE_CHECKING:
     from supportable.files.postgresql_pool import Pool
@@ -87,7 +87,7 @@ def _number_placeholders(statement: str) -> bytes:
 def _row_maker(names: tuple[str, ...]) -> Callable[[Sequence[Any]], sqlite3.Row]:
     """Return a maker of `sqlite3.Row`, so that both databases return one type. A row takes its column names from a SQLite cursor."""
     with closing(sqlite3.connect(":memory:")) as connection:
-        cursor = connection.execute(f"SELECT {Table('', names).column_list('NULL AS ')}")
+        cursor = connection.execute(f"SELECT {SqlTable('', names).column_list('NULL AS ')}")
         cursor.fetchall()
     return lambda values: sqlite3.Row(cursor, tuple(values))
 
@@ -247,7 +247,7 @@ class PostgresqlSession:
             if self.rows("SELECT to_regnamespace(?) IS NULL", (SCHEMA,))[0][0]:
                 self._execute(f"CREATE SCHEMA {SCHEMA}")
             self._execute("CREATE TABLE schema_version (version integer NOT NULL); INSERT INTO schema_version VALUES (0)")
-        for step in STEPS[version:to]:
+        for step in SCHEMA_STEPS[version:to]:
             self._execute(for_postgresql(step))
         self._execute("UPDATE schema_version SET version = ?", (to,))
 
@@ -255,12 +255,12 @@ class PostgresqlSession:
         """Read the data as it is now until `roll_back`; writers are not held up."""
         self._execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1")
 
-    def dump(self, table: Table) -> Iterator[Sequence[Any]]:
+    def dump(self, table: SqlTable) -> Iterator[Sequence[Any]]:
         """Yield the rows of a table one by one, however large they are; no other statement can run meanwhile."""
         with self.connection() as connection, connection.cursor() as cursor:
             yield from cursor.stream(table.query.encode())
 
-    def load(self, table: Table, rows: Iterable[Sequence[object]]) -> None:
+    def load(self, table: SqlTable, rows: Iterable[Sequence[object]]) -> None:
         """Fill an empty table."""
         with self.connection() as connection, connection.cursor() as cursor:
             with cursor.copy(f"COPY {table.sql_name} ({table.column_list()}) FROM STDIN".encode()) as copy:

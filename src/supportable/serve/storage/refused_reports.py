@@ -14,27 +14,27 @@ from supportable.serve import clock
 from supportable.serve.identifying.identity import ClusterIdentity
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.reports import Report
+from supportable.serve.storage.reports import StoredReport
 
 KEPT_FOR = timedelta(days=7)
 _KIND = "refused reports"
 
 
-class Refused(NamedTuple):
+class RefusedReport(NamedTuple):
     """A refusal, with the token that was used.
 
     The `report` is kept only if it waits for its node to be moved to another cluster. `identity` has that cluster's names.
     """
 
-    token: keys.Key
+    token: keys.AccessKey
     node: str
     at: str
     reason: str
     identity: ClusterIdentity = ClusterIdentity()
-    report: Report | None = None
+    report: StoredReport | None = None
 
 
-def current(database: Database) -> list[Refused]:
+def list_recent(database: Database) -> list[RefusedReport]:
     """Return the recent refusals whose tokens are still valid."""
     query = "SELECT value FROM outbox_marks WHERE tenant = 'local' AND kind = ? AND value > ? ORDER BY subject"
     refusals = []
@@ -42,11 +42,11 @@ def current(database: Database) -> list[Refused]:
         at, _, text = value.partition(" ")
         token_id, node, reason, identity, report = json.loads(text)
         if token := keys.token_with_id(database, token_id):
-            refusals.append(Refused(token, node, at, reason, ClusterIdentity(*identity), Report(*report) if report else None))
+            refusals.append(RefusedReport(token, node, at, reason, ClusterIdentity(*identity), StoredReport(*report) if report else None))
     return refusals
 
 
-def put(database: Database, refused: Refused) -> None:
+def put(database: Database, refused: RefusedReport) -> None:
     """Replace the refusal of a node, and delete all old ones. A stored value begins with its time."""
     token = refused.token
     database.write("DELETE FROM outbox_marks WHERE tenant = 'local' AND kind = ? AND value <= ?", _KIND, clock.now(-KEPT_FOR))
@@ -55,6 +55,6 @@ def put(database: Database, refused: Refused) -> None:
     database.write("INSERT INTO outbox_marks VALUES ('local', ?, ?, ?)", _KIND, f"{token.id} {refused.node}", f"{refused.at} {text}")
 
 
-def forget(database: Database, token: keys.Key, node: str) -> None:
+def forget(database: Database, token: keys.AccessKey, node: str) -> None:
     """Delete the refusal of a node, if it has one."""
     database.write("DELETE FROM outbox_marks WHERE tenant = 'local' AND kind = ? AND subject = ?", _KIND, f"{token.id} {node}")

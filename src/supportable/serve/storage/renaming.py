@@ -25,7 +25,7 @@ from supportable.serve.notify.events import Event
 from supportable.serve.storage.answers import system_id
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.names import NAME_MAX
-from supportable.serve.storage.sources import Source
+from supportable.serve.storage.sources import AnswerSource
 
 PRIMARY_KEYS = {
     "deployments": ("id",),
@@ -76,7 +76,7 @@ class _Replacements(NamedTuple):
     all_names: _Names
 
 
-def rename_rows(database: Database, fleet: Source, new_names: _Names) -> dict[str, str]:
+def rename_rows(database: Database, fleet: AnswerSource, new_names: _Names) -> dict[str, str]:
     """Rename rows in the caller's transaction. Return the new id for each old id of a system or a source."""
     replacements = _list_replacements(database, fleet, new_names)
     replaced_parents = []
@@ -96,7 +96,7 @@ def rename_rows(database: Database, fleet: Source, new_names: _Names) -> dict[st
     return replacements.references
 
 
-def _list_replacements(database: Database, fleet: Source, new_names: _Names) -> _Replacements:
+def _list_replacements(database: Database, fleet: AnswerSource, new_names: _Names) -> _Replacements:
     references: dict[str, str] = {}
     names: defaultdict[str, dict[str, str]] = defaultdict(dict)
     for old_name, new_name in new_names.items():
@@ -107,13 +107,13 @@ def _list_replacements(database: Database, fleet: Source, new_names: _Names) -> 
         joined = database.rows("SELECT deployment FROM joined_systems WHERE tenant = 'local' AND system = ?", system)
         # The name may be in any deployment that has this row's facts, but only one that was saved from the row has it as its id.
         for (deployment,) in (*saved, *joined):
-            source = Source(deployment=deployment)
+            source = AnswerSource(deployment=deployment)
             answers = database.rows("SELECT id FROM answers WHERE tenant = 'local' AND source = ?", source.id)
             for reference in (source.id, system_id(source, ""), *(answer for (answer,) in answers)):
                 names[reference].update(names[system])
         for number, (deployment,) in enumerate(saved, 1):
-            old = Source(deployment=deployment)
-            new = Source(deployment=f"hidden-{references[system][:12]}-{number}")
+            old = AnswerSource(deployment=deployment)
+            new = AnswerSource(deployment=f"hidden-{references[system][:12]}-{number}")
             references[old.id] = new.id
             references[system_id(old, "")] = system_id(new, "")
     return _Replacements(references, names, new_names)

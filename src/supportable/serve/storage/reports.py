@@ -13,7 +13,7 @@ from supportable.serve.storage.database import Database
 _SELECT = "SELECT node, heard_at, collected_at, digest, known, overdue FROM node_reports"
 
 
-class Report(NamedTuple):
+class StoredReport(NamedTuple):
     """`heard_at` is when the report arrived, and `collected_at` when the node made it.
 
     `known` has its facts as JSON. It is empty if they are stored only as part of the deployment's facts, as before schema 4.
@@ -27,13 +27,13 @@ class Report(NamedTuple):
     overdue: bool = False
 
 
-def of_deployment(database: Database, deployment: str) -> dict[str, Report]:
+def of_deployment(database: Database, deployment: str) -> dict[str, StoredReport]:
     """Return the reports of a deployment by node."""
     rows = database.rows(f"{_SELECT} WHERE tenant = 'local' AND deployment = ? ORDER BY node", deployment)
-    return {row["node"]: Report(*row)._replace(overdue=bool(row["overdue"])) for row in rows}
+    return {row["node"]: StoredReport(*row)._replace(overdue=bool(row["overdue"])) for row in rows}
 
 
-def put(database: Database, deployment: str, report: Report) -> None:
+def put(database: Database, deployment: str, report: StoredReport) -> None:
     """Replace the report of a node."""
     statement = """
         INSERT INTO node_reports (tenant, deployment, node, heard_at, collected_at, digest, known, overdue)
@@ -69,7 +69,7 @@ def move_tokens(database: Database, *, of: str, to: str) -> None:
     database.write("UPDATE keys SET deployment = ? WHERE tenant = 'local' AND deployment = ?", to, of)
 
 
-def wrongly_marked(database: Database, heard_before: str) -> list[str]:
+def list_wrongly_marked(database: Database, heard_before: str) -> list[str]:
     """Return the id of each deployment with a report that is overdue and not marked so, or the reverse."""
     query = "SELECT DISTINCT deployment FROM node_reports WHERE tenant = 'local' AND overdue != CAST(heard_at < ? AS INTEGER) ORDER BY 1"
     return [deployment for (deployment,) in database.rows(query, heard_before)]

@@ -36,7 +36,7 @@ _ENROLMENT = """
     ALTER TABLE keys ADD COLUMN bundle TEXT NOT NULL DEFAULT '';
 """
 
-STEPS: list[str] = [
+SCHEMA_STEPS: list[str] = [
     # Schema 1: what people have saved.
     #
     # keys         Sign-in links, browser sessions and tokens (`keys.py`).
@@ -180,12 +180,12 @@ def for_postgresql(step: str) -> str:
     return re.sub(r"'[^']*'|\b[A-Z]+\b", lambda word: _POSTGRESQL_TYPES.get(word[0], word[0]), step)
 
 
-def quoted(name: str) -> str:
+def quote_identifier(name: str) -> str:
     """Return a name as an SQL identifier."""
     return '"' + name.replace('"', '""') + '"'
 
 
-class Table(NamedTuple):
+class SqlTable(NamedTuple):
     """A table to copy; `schema` is its PostgreSQL schema if that is not the console's."""
 
     name: str
@@ -194,7 +194,7 @@ class Table(NamedTuple):
 
     @property
     def sql_name(self) -> str:
-        return ".".join(quoted(part) for part in (self.schema, self.name) if part)
+        return ".".join(quote_identifier(part) for part in (self.schema, self.name) if part)
 
     @property
     def query(self) -> str:
@@ -202,4 +202,4 @@ class Table(NamedTuple):
         return f"SELECT {self.column_list()} FROM {self.sql_name}"  # noqa: S608 - quoted names
 
     def column_list(self, prefix: str = "") -> str:
-        return ", ".join(prefix + quoted(column) for column in self.columns)
+        return ", ".join(prefix + quote_identifier(column) for column in self.columns)

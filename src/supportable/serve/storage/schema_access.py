@@ -4,7 +4,7 @@ people             Those who have signed in through an identity provider.
   account          The provider's permanent id of the person.
   member_of        Their groups, as a JSON list.
 keys
-  account          The person's account; empty for keys that the operator made on the command line. See also `Key.belongs_to_system`.
+  account          The person's account; empty for keys that the operator made on the command line. See also `AccessKey.belongs_to_system`.
   owner            The team or customer to whose systems a token is limited, if any.
   deployment       The id of the deployment that a `send` token reports to; empty until the first report creates it.
   new_deployment   The name with which that report creates it.

@@ -24,11 +24,21 @@ from supportable.answer.endings import Ending
 from supportable.answer.groups import Group
 from supportable.facts.item_names import item_key
 from supportable.serve.identifying.identity import identity_from_json
-from supportable.serve.storage.acceptances import is_accepted
+from supportable.serve.storage.acceptances import accepted_condition
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.groups import NEXT_END, Cutoffs, group_of, overdue
+from supportable.serve.storage.groups import NEXT_END, Cutoffs, group_expression, overdue_condition
 from supportable.serve.storage.orders import DEFAULT_SORT, ORDERS, WITHIN_GROUPS
-from supportable.serve.storage.summaries import END, PROBLEM, PRODUCT, QUESTION, RISK, STATUSES, Summary, summary_from_json, term
+from supportable.serve.storage.summaries import (
+    END,
+    PROBLEM,
+    PRODUCT,
+    QUESTION,
+    RISK,
+    STATUSES,
+    AnswerSummary,
+    summary_from_json,
+    to_filter_term,
+)
 
 _LAST = "\U0010ffff"
 """Sorts after any other character."""
@@ -81,19 +91,19 @@ class Selection(NamedTuple):
     """Whether the answer has a coming end of support; `None` for either. `_list_by_group` splits the group Act now by it."""
 
     @property
-    def includes_saved_rows(self) -> bool:
+    def includes_joined(self) -> bool:
         return self.every_row or bool(self.fleet)
 
-    def end_of(self, summary: Summary) -> Ending | None:
+    def end_of(self, summary: AnswerSummary) -> Ending | None:
         """Return the first end of support of a selected system that matches the filter."""
         first, last = self.days or ("", _LAST)
         for ending in summary.endings:
-            if first <= ending.day <= last and self.ending in ("", term(ending.text)):
+            if first <= ending.day <= last and self.ending in ("", to_filter_term(ending.text)):
                 return ending
         return None
 
 
-class System(NamedTuple):
+class AnsweredSystem(NamedTuple):
     """A row of a fleet or a saved deployment, with its answer for `day` under the policies with the digest `policy`."""
 
     id: str
@@ -104,7 +114,7 @@ class System(NamedTuple):
     deployment: str
     day: str
     policy: str
-    summary: Summary
+    summary: AnswerSummary
     facts: str
     seen_at: str
     seen_by: str
@@ -166,9 +176,9 @@ class Where:
             return self
         return self.add(f"{column} IN ({', '.join('?' * len(values))})" if values else "1 = 0", *values)
 
-    def without_saved_rows(self, column: str, selection: Selection) -> Where:
+    def without_joined(self, column: str, selection: Selection) -> Where:
         """Exclude systems that are joined into a deployment, unless the selection includes them; `column` has the system's id."""
-        if selection.includes_saved_rows:
+        if selection.includes_joined:
             return self
         return self.add(f"NOT EXISTS (SELECT 1 FROM joined_systems j WHERE j.tenant = 'local' AND j.system = {column})")
 
@@ -189,13 +199,13 @@ def _answer_conditions(selection: Selection) -> Where:
     if selection.kept:
         where.add("a.fleet = ''")
     if selection.group:
-        expression, values = group_of(selection.cutoffs)
+        expression, values = group_expression(selection.cutoffs)
         where.add(f"{expression} = ?", *values, str(selection.group))
     if selection.has_next_end is not None:
         comparison = "<" if selection.has_next_end else "="
         where.add(f"{NEXT_END} {comparison} '99999999'")
     if selection.seen in (OVERDUE, CURRENT):
-        expression, values = overdue(selection.cutoffs)
+        expression, values = overdue_condition(selection.cutoffs)
         where.add(f"NOT {expression}" if selection.seen == CURRENT else expression, *values)
     elif selection.seen:
         not_seen_since = "SELECT o.id FROM sources o WHERE o.tenant = 'local' AND o.seen_by != '' AND o.seen_at < ?"
@@ -289,7 +299,7 @@ def _select_systems(selection: Selection) -> tuple[str, Where]:
     """Return the tables and conditions of the systems `s` with their answers `a`."""
     where = _answer_conditions(selection).add("s.tenant = a.tenant AND s.answer = a.id")
     where.among("s.owner", selection.owners).among("s.id", selection.ids)
-    _add_name_condition(where, selection).without_saved_rows("s.id", selection)
+    _add_name_condition(where, selection).without_joined("s.id", selection)
     if _reads_systems_first(selection):
         # Always true. With a column that no index has, SQLite looks up the ids instead of scanning an index of all systems.
         where.add("s.name >= ''")
@@ -297,7 +307,7 @@ def _select_systems(selection: Selection) -> tuple[str, Where]:
         changes = Where("c.tenant = 'local'").equal(c_kind=selection.change, c_run=selection.run)
         where.add(f"s.id IN (SELECT c.system FROM changes c WHERE {changes})", *changes.values)
     if selection.accepted:
-        condition, *values = is_accepted()
+        condition, *values = accepted_condition()
         where.add(condition if selection.accepted == "yes" else f"NOT {condition}", *values)
     if selection.plan:
         members = "SELECT m.system FROM system_set_members m WHERE m.tenant = 'local' AND m.system_set = ?"
@@ -306,7 +316,7 @@ def _select_systems(selection: Selection) -> tuple[str, Where]:
     return tables, where
 
 
-def counted(selection: Selection, *, by_owner: bool = False) -> tuple[str, Where, str]:
+def tables_for_counting(selection: Selection, *, by_owner: bool = False) -> tuple[str, Where, str]:
     """Return the smallest tables that can count a selection, their conditions, and the number of systems that each row represents."""
     if selection.accepted:
         _, where = _select_systems(selection)
@@ -319,7 +329,7 @@ def counted(selection: Selection, *, by_owner: bool = False) -> tuple[str, Where
     else:
         where = _answer_conditions(selection).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", selection.owners)
         tables, table_with_counts = "answers a CROSS JOIN answer_owners s", "s"
-    if selection.includes_saved_rows:
+    if selection.includes_joined:
         return tables, where, f"{table_with_counts}.systems"
     # The column `kept` counts the systems that are joined into a deployment.
     where.add(f"{table_with_counts}.systems > {table_with_counts}.kept")
@@ -338,9 +348,9 @@ def _make_tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
     return sorted(tallies, key=lambda tally: (tally.day, -tally.total, tally.text))
 
 
-def statuses(database: Database, selection: Selection, *, maximum: int = 0) -> dict[str, int]:
+def count_statuses(database: Database, selection: Selection, *, maximum: int = 0) -> dict[str, int]:
     """Count the systems by status, worst first. Systems with a common name are counted individually, up to `maximum`."""
-    tables, where, weight = counted(selection)
+    tables, where, weight = tables_for_counting(selection)
     limit = f" LIMIT {maximum:d}" if maximum and selection.common_name else ""
     rows = f"SELECT a.status, {weight} AS systems FROM {tables} WHERE {where}{limit}"
     tallies = _make_tallies(database.rows(f"SELECT '', '', status, sum(systems) FROM ({rows}) counted GROUP BY status", *where.values))
@@ -349,7 +359,7 @@ def statuses(database: Database, selection: Selection, *, maximum: int = 0) -> d
 
 def by_term(database: Database, selection: Selection, kind: str) -> list[Tally]:
     """Count the systems by problem, question or product, most frequent first; or by selected end of support, earliest first."""
-    tables, where, weight = counted(selection)
+    tables, where, weight = tables_for_counting(selection)
     where.add("t.tenant = a.tenant AND t.answer = a.id AND t.kind = ?", kind)
     if kind == END:
         _add_end_conditions(where, selection)
@@ -359,24 +369,24 @@ def by_term(database: Database, selection: Selection, kind: str) -> list[Tally]:
 
 def by_owner(database: Database, selection: Selection) -> list[Tally]:
     """Count the systems by owner, largest first."""
-    tables, where, weight = counted(selection, by_owner=True)
+    tables, where, weight = tables_for_counting(selection, by_owner=True)
     query = f"SELECT '', s.owner, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3"
     return _make_tallies(database.rows(query, *where.values))
 
 
 def by_fleet(database: Database, selection: Selection) -> dict[str, dict[str, int]]:
     """Return the status counts of each fleet by its id; saved deployments are under the empty id."""
-    tables, where, weight = counted(selection._replace(every_row=True))
+    tables, where, weight = tables_for_counting(selection._replace(every_row=True))
     rows = database.rows(f"SELECT '', a.fleet, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values)
     return {tally.text: tally.statuses for tally in _make_tallies(rows)}
 
 
-def choices(database: Database, selection: Selection, kind: str, maximum: int) -> list[str]:
+def list_filter_values(database: Database, selection: Selection, kind: str, maximum: int) -> list[str]:
     """Return, sorted, up to `maximum` owners (kind `owner`), end-of-support dates, problems or products that the systems have.
 
     The query skips from one value to the next in an index, so its cost depends only on the number of values.
     """
-    tables, where, _ = counted(selection, by_owner=kind == "owner")
+    tables, where, _ = tables_for_counting(selection, by_owner=kind == "owner")
     if kind == "owner":
         table_of_owners = "answer_owners" if "answer_owners" in tables else "systems"
         column, tables = "s.owner", f"{table_of_owners} s CROSS JOIN answers a"
@@ -407,7 +417,9 @@ def _select_with_sources(selection: Selection) -> tuple[str, Where]:
     return tables, where
 
 
-def systems(database: Database, selection: Selection, *, after: Sequence[str] = (), limit: int = 0, skip: int = 0) -> Iterator[System]:
+def list_systems(
+    database: Database, selection: Selection, *, after: Sequence[str] = (), limit: int = 0, skip: int = 0
+) -> Iterator[AnsweredSystem]:
     """Yield systems in the selection's order: all of them, or `limit` of those `after` the `place` of a system."""
     if selection.sort in WITHIN_GROUPS:
         end = skip + limit if limit else None
@@ -429,14 +441,14 @@ def systems(database: Database, selection: Selection, *, after: Sequence[str] = 
             a.summary, s.facts, r.seen_at, r.seen_by, s.names, {", ".join(order.columns)}
         FROM {tables} LEFT JOIN fleets f ON f.tenant = r.tenant AND f.id = r.fleet WHERE {where} {order.clause}"""
     parse_summary = lru_cache(1)(summary_from_json)  # Neighbours in a list often share their answer.
-    place_at = System._fields.index("place")
+    place_at = AnsweredSystem._fields.index("place")
     fetch = database.rows if limit else database.each
     for row in fetch(query, *where.values):
         *about, text, facts, seen_at, seen_by, names = row[:place_at]
-        yield System._make((*about, parse_summary(text), facts, seen_at, seen_by, names, tuple(row[place_at:])))
+        yield AnsweredSystem._make((*about, parse_summary(text), facts, seen_at, seen_by, names, tuple(row[place_at:])))
 
 
-def _list_by_group(database: Database, selection: Selection, after: Sequence[str], limit: int) -> Iterator[System]:
+def _list_by_group(database: Database, selection: Selection, after: Sequence[str], limit: int) -> Iterator[AnsweredSystem]:
     """Yield the systems group by group, with one query for each part of the list. `limit` applies to each query.
 
     A `place` here, and so `after`, begins with the number of its part.
@@ -452,5 +464,5 @@ def _list_by_group(database: Database, selection: Selection, after: Sequence[str
         if rank < first_rank or selection.group not in ("", group):
             continue
         of_group = selection._replace(group=group, has_next_end=has_next_end, sort=sort)
-        for system in systems(database, of_group, after=position if rank == first_rank else (), limit=limit):
+        for system in list_systems(database, of_group, after=position if rank == first_rank else (), limit=limit):
             yield system._replace(place=(rank, *system.place))

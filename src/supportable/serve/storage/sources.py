@@ -2,10 +2,10 @@
 
 A source is a fleet (an uploaded inventory, with a *mapping* that says what its columns mean) or one saved deployment:
 
->>> Source(fleet="south").id, Source(deployment="moss").id
+>>> AnswerSource(fleet="south").id, AnswerSource(deployment="moss").id
 ('fleets/south', 'deployments/moss')
 
-Its answers are out of date when their `Basis` differs from today's. The column `due` has the first date on which they can change, and
+Its answers are out of date when their `AnswerBasis` differs from today's. The column `due` has the first date on which they can change, and
 is empty for at once. Until that date they are moved on to each new day without judging.
 """
 
@@ -26,7 +26,7 @@ _PARTIAL = "partial"
 CHANGES_RETENTION = timedelta(days=400)
 
 
-class Basis(NamedTuple):
+class AnswerBasis(NamedTuple):
     """The inputs of answers: the digests of facts, mapping and policies, and the date."""
 
     facts: str
@@ -35,7 +35,7 @@ class Basis(NamedTuple):
     policy: str
 
 
-class Source(NamedTuple):
+class AnswerSource(NamedTuple):
     """A fleet or a saved deployment; the other id is empty."""
 
     fleet: str = ""
@@ -56,17 +56,17 @@ class StoredFleet(NamedTuple):
     mapping: str
 
     @property
-    def source(self) -> Source:
-        return Source(fleet=self.id)
+    def source(self) -> AnswerSource:
+        return AnswerSource(fleet=self.id)
 
-    def basis(self, day: str, policy: str) -> Basis:
+    def basis(self, day: str, policy: str) -> AnswerBasis:
         """Return the inputs of its answers for a date."""
         files_digest = sha256(ascii(self.files).encode()).hexdigest()
         mapping_digest = sha256(ascii(self.mapping).encode()).hexdigest()
-        return Basis(files_digest, mapping_digest, day, policy)
+        return AnswerBasis(files_digest, mapping_digest, day, policy)
 
 
-class Notes(NamedTuple):
+class FleetNotes(NamedTuple):
     """Remarks from reading a fleet, such as skipped rows."""
 
     notes: Sequence[str] = ()
@@ -88,7 +88,7 @@ class StoredDeployment(NamedTuple):
     known: str
 
 
-def deployment(database: Database, name: str) -> StoredDeployment:
+def load_deployment(database: Database, name: str) -> StoredDeployment:
     """Return a deployment by its id."""
     query = """
         SELECT d.name, d.owner, r.digest, r.known FROM deployments d
@@ -103,7 +103,7 @@ def set_owner(database: Database, name: str, owner: str) -> None:
     database.write("UPDATE deployments SET owner = ? WHERE tenant = 'local' AND id = ?", owner, name)
 
 
-def fleets(database: Database, address: Path | str) -> list[StoredFleet]:
+def load_fleets(database: Database, address: Path | str) -> list[StoredFleet]:
     """Return all fleets; `address` is that of the database."""
     query = """
         SELECT f.id, f.mapping, u.role, u.name, u.digest FROM fleets f
@@ -118,18 +118,18 @@ def fleets(database: Database, address: Path | str) -> list[StoredFleet]:
     return stored
 
 
-def basis_of(database: Database, source: Source) -> Basis | None:
+def basis_of(database: Database, source: AnswerSource) -> AnswerBasis | None:
     """Return the inputs of the stored answers of a source, `None` if it has none yet."""
     row = database.row("SELECT facts, mapping, day, policy FROM sources WHERE tenant = 'local' AND id = ?", source.id)
-    return None if row is None else Basis(*row)
+    return None if row is None else AnswerBasis(*row)
 
 
-def notes_of(database: Database, source: Source) -> Notes:
+def notes_of(database: Database, source: AnswerSource) -> FleetNotes:
     """Return the remarks from reading a source."""
     row = database.row("SELECT notes FROM sources WHERE tenant = 'local' AND id = ?", source.id)
     # Schema 2 stored a further value before the remarks.
     stored = json.loads(row[0]) if row else [()]
-    return Notes(stored[-1], is_partial=stored[0] == _PARTIAL)
+    return FleetNotes(stored[-1], is_partial=stored[0] == _PARTIAL)
 
 
 def has_partial_fleet(database: Database, fleet: str = "") -> bool:
@@ -146,9 +146,9 @@ def advance_unchanged(database: Database, day: str, policy: str) -> None:
         database.write("DELETE FROM changes WHERE at < ?", clock.now(-CHANGES_RETENTION))
 
 
-def deployments_due(database: Database, day: str, policy: str) -> list[Source]:
+def deployments_due(database: Database, day: str, policy: str) -> list[AnswerSource]:
     """Return the deployments that have no current answer for this date and these policies."""
     query = """
         SELECT d.id FROM deployments d LEFT JOIN sources s ON s.tenant = d.tenant AND s.deployment = d.id
         WHERE d.tenant = 'local' AND (s.id IS NULL OR s.day != ? OR s.policy != ? OR s.due = '') ORDER BY d.id"""
-    return [Source(deployment=name) for (name,) in database.rows(query, day, policy)]
+    return [AnswerSource(deployment=name) for (name,) in database.rows(query, day, policy)]

@@ -13,7 +13,7 @@ from graphlib import TopologicalSorter
 from pathlib import Path
 
 from supportable.errors import StoreError
-from supportable.serve.storage.schema import STEPS, Table, quoted
+from supportable.serve.storage.schema import SCHEMA_STEPS, SqlTable, quote_identifier
 
 APPLICATION = 0x53555043
 """Marks the file as a console database (sqlite.org/pragma.html#pragma_application_id)."""
@@ -91,7 +91,7 @@ class SqliteSession:
     def migrate(self, version: int, to: int) -> None:
         """Apply the schema steps between two versions in one transaction."""
         marks = f"PRAGMA application_id = {APPLICATION}; PRAGMA user_version = {to};"
-        self._connection.executescript(f"BEGIN EXCLUSIVE; {''.join(STEPS[version:to])} {marks} COMMIT;")
+        self._connection.executescript(f"BEGIN EXCLUSIVE; {''.join(SCHEMA_STEPS[version:to])} {marks} COMMIT;")
 
     def snapshot(self) -> None:
         """Read the data as it is now until `roll_back`; writers cannot commit meanwhile."""
@@ -102,12 +102,14 @@ class SqliteSession:
         """Copy the whole file as it is at one moment (sqlite.org/backup.html)."""
         self._connection.backup(target._connection)
 
-    def tables(self) -> list[Table]:
+    def tables(self) -> list[SqlTable]:
         """Return all tables, each after those that it refers to."""
         names = [name for (name,) in self.rows("SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*'")]
-        parents = {name: {row["table"] for row in self.rows(f"PRAGMA foreign_key_list({quoted(name)})")} - {name} for name in names}
+        parents = {
+            name: {row["table"] for row in self.rows(f"PRAGMA foreign_key_list({quote_identifier(name)})")} - {name} for name in names
+        }
         return [
-            Table(name, tuple(row["name"] for row in self.rows(f"PRAGMA table_info({quoted(name)})")))
+            SqlTable(name, tuple(row["name"] for row in self.rows(f"PRAGMA table_info({quote_identifier(name)})")))
             for name in TopologicalSorter(parents).static_order()
         ]
 

@@ -3,7 +3,7 @@
 An *answer* says whether one system is supported, with its problems and open questions. Lists sort systems into four *groups*: Act now,
 Ends soon, Unknown and Fine. The group is not stored, because it depends on the day. A *term* is a value by which a filter finds an answer:
 
->>> summary = Summary(SUPPORTED, "Supported.", (), (), (), (), (Ending("2030-06-30", "RHEL ends"),), "", "RHEL", ("RHEL",), nodes=2)
+>>> summary = AnswerSummary(SUPPORTED, "Supported.", (), (), (), (), (Ending("2030-06-30", "RHEL ends"),), "", "RHEL", ("RHEL",), nodes=2)
 >>> sorted(summary.terms())
 [('end', '2030-06-30', 'RHEL ends'), ('product', '', 'RHEL')]
 >>> summary.group(soon="2030-01-01").label, summary.group(soon="2030-07-01").label
@@ -63,7 +63,7 @@ PROBLEM, QUESTION, PRODUCT, END = "problem", "question", "product", "end"
 ALL_RELEASES = "all releases"
 """The kind of the term that marks a machine whose every release is known to be in support."""
 WARNING = "warning"
-"""The kind of the term that keeps a supported system from being fine: see `Summary.has_doubt`."""
+"""The kind of the term that keeps a supported system from being fine: see `AnswerSummary.has_doubt`."""
 RISK = "risk"
 """The kind of term by which somebody accepts a problem as a known risk: see `StoredProblem.listed_risk`."""
 CHANGED = "changed"
@@ -75,7 +75,7 @@ _STORED_KEYS = (
     *("status", "headline", "conditions", "problems", "questions", "not_covered", "endings", "product", "system", "products"),
     *("nodes", "known", "has_doubt", "causes", "blind_spots", "may_lack_fixes", "asked_fields", "programs", "program_names"),
 )
-"""The keys in the JSON of a `Summary`, in the order of its fields."""
+"""The keys in the JSON of a `AnswerSummary`, in the order of its fields."""
 
 
 class StoredProblem(NamedTuple):
@@ -106,7 +106,7 @@ class StoredProblem(NamedTuple):
     @property
     def risk(self) -> str:
         """The words without the names of nodes, as a term. They are the same for a row of a fleet and for a deployment."""
-        return term(self._replace(text=self.without_nodes or self.text).words)
+        return to_filter_term(self._replace(text=self.without_nodes or self.text).words)
 
     @property
     def listed_risk(self) -> str:
@@ -121,7 +121,7 @@ class StoredProblem(NamedTuple):
         return problem._replace(fields=self.fields, cause=self.cause, node_count=self.node_count)
 
 
-class Summary(NamedTuple):
+class AnswerSummary(NamedTuple):
     """`status` is a key of `STATUSES`. `product` and `system` are for display; `products` has every name by which a filter finds it."""
 
     status: str
@@ -198,7 +198,7 @@ class Summary(NamedTuple):
         assumed = tuple(Assumption(text, (), None, True, "", condition=text) for text in self.conditions)
         answer = Answer(Status(self.plain_status), self.headline, findings=findings, questions=questions, assumed=assumed)
         certainty = Certainty(has_doubt=self.has_doubt, may_lack_fixes=self.may_lack_fixes, blind_spots=self.blind_spots)
-        # Whether an end is soon depends on the day, which `change_of` adds.
+        # Whether an end is soon depends on the day, which `classify_change` adds.
         return answer._replace(certainty=certainty, not_covered=self.not_covered, decided_group=self.group(soon=""))
 
     def terms(self) -> set[tuple[str, str, str]]:
@@ -210,16 +210,16 @@ class Summary(NamedTuple):
             QUESTION: (*first_question, *self.not_covered),
             PRODUCT: (*self.products, *self.program_names),
         }
-        undated = {(kind, "", term(text)) for kind, texts in texts_by_kind.items() for text in texts}
+        undated = {(kind, "", to_filter_term(text)) for kind, texts in texts_by_kind.items() for text in texts}
         # These two have no text: they only let SQL tell the group (`groups.py`).
         if self.status in (SUPPORTED, CONDITIONAL) and self.has_doubt:
             undated.add((WARNING, "", ""))
         if self.status == IN_SUPPORT and not self.has_doubt:
             undated.add((ALL_RELEASES, "", ""))
-        return undated | {(END, ending.day, term(ending.text)) for ending in self.endings}
+        return undated | {(END, ending.day, to_filter_term(ending.text)) for ending in self.endings}
 
 
-def term(text: str) -> str:
+def to_filter_term(text: str) -> str:
     """Return text in the normalised form that survives a round trip through a filter in a URL."""
     return " ".join(text.replace("\0", " ").split())[:TERM_MAX].strip()
 
@@ -246,7 +246,7 @@ def summarise_problem(problem: Problem, among: Iterable[Problem] = ()) -> Stored
     )
 
 
-def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]) -> Summary:
+def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]) -> AnswerSummary:
     """Return the summary of an answer. `deployment` includes its derived facts, and `endings` are its releases' ends of support."""
     other_releases = [f"{release.name} {name}" for release in release_fields() for name in _list_names(deployment, release.field)]
     products = _list_names(deployment, "workload.product")
@@ -264,7 +264,7 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
         # The main application counts too, because the answer may have chosen it among the programs.
         program_rows = [row for row in answer.stack if row.program or row.layer is Layer.APPLICATION]
     running = [_list_filter_names(row)[-1] for row in program_rows if row.program is None or row.program.presence is Presence.RUNNING]
-    return Summary(
+    return AnswerSummary(
         status=listed_status(answer),
         headline=answer.headline,
         conditions=answer.conditions,
@@ -329,23 +329,23 @@ def _list_names(deployment: Deployment, field: str) -> list[str]:
     return sorted(name_of(field, value) for value in distinct)
 
 
-def plain_summary(summary: Summary) -> dict[str, Any]:
+def plain_summary(summary: AnswerSummary) -> dict[str, Any]:
     """Return the values of a summary under their stored keys."""
     return dict(zip(_STORED_KEYS, summary, strict=True))
 
 
-def summary_to_json(summary: Summary) -> str:
+def summary_to_json(summary: AnswerSummary) -> str:
     """Return the stored form of a summary."""
     return json.dumps(plain_summary(summary), separators=(",", ":"))
 
 
-def summary_from_json(text: str) -> Summary:
+def summary_from_json(text: str) -> AnswerSummary:
     """Parse the stored form of a summary."""
     plain: dict[str, Any] = {name: _with_tuples(value) for name, value in json.loads(text).items()}
     problems = tuple(StoredProblem(*fields) for fields in plain["problems"])
     endings = tuple(Ending(*fields) for fields in plain["endings"])
-    field_by_key = zip(_STORED_KEYS, Summary._fields, strict=True)
-    summary = Summary(**{field: plain[key] for key, field in field_by_key if key in plain})
+    field_by_key = zip(_STORED_KEYS, AnswerSummary._fields, strict=True)
+    summary = AnswerSummary(**{field: plain[key] for key, field in field_by_key if key in plain})
     summary = summary._replace(problems=problems, endings=endings, known=KnownFields(*plain.get("known", ())))
     if "causes" not in plain:
         # An earlier version stored it. The headline stands in until the answer is renewed, which an upgrade starts.
@@ -359,14 +359,14 @@ def _with_tuples(value: Any) -> Any:
     return tuple(map(_with_tuples, value)) if isinstance(value, list) else value
 
 
-def under_later_policy(before: Summary, after: Summary) -> Summary:
+def under_later_policy(before: AnswerSummary, after: AnswerSummary) -> AnswerSummary:
     """Return the earlier summary without the date and nodes of each rule that fails in both. A corrected rule is no news."""
     rules = {problem.clause for problem in after.problems}
     problems = (problem._replace(last_day="", node_count=0) if problem.clause in rules else problem for problem in before.problems)
     return before._replace(problems=tuple(problems))
 
 
-def list_reworded(before: Summary, after: Summary) -> Iterator[tuple[str, str]]:
+def list_reworded(before: AnswerSummary, after: AnswerSummary) -> Iterator[tuple[str, str]]:
     """Yield the old and the new `risk` of each problem that the same facts have in other words under a later policy."""
 
     def meaning_of(problem: StoredProblem) -> tuple[object, ...]:
@@ -378,7 +378,7 @@ def list_reworded(before: Summary, after: Summary) -> Iterator[tuple[str, str]]:
             yield problem.risk, risk
 
 
-def with_node_names(before: Summary, after: Summary) -> Summary:
+def with_node_names(before: AnswerSummary, after: AnswerSummary) -> AnswerSummary:
     """Return the earlier summary with the later wording of the problems that differ only in the nodes that they name."""
     earlier_risks = {problem.risk for problem in before.problems}
     later_risks = {problem.risk for problem in after.problems}
@@ -387,7 +387,7 @@ def with_node_names(before: Summary, after: Summary) -> Summary:
     return before._replace(problems=(*lasting, *gone))
 
 
-def _with_rules_of(before: Summary, after: Summary) -> Summary:
+def _with_rules_of(before: AnswerSummary, after: AnswerSummary) -> AnswerSummary:
     """Give each earlier problem the rule under which the later summary stores it.
 
     A summary has one problem for all vendors' rules with one text, and the first versions stored no rule.
@@ -397,7 +397,9 @@ def _with_rules_of(before: Summary, after: Summary) -> Summary:
     return before._replace(problems=tuple(problems))
 
 
-def change_of(before: Summary | None, after: Summary | None, days: tuple[str, str] | None = None) -> tuple[str, str] | None:
+def classify_change(
+    before: AnswerSummary | None, after: AnswerSummary | None, days: tuple[str, str] | None = None
+) -> tuple[str, str] | None:
     """Return the kind of a change (new, gone, worse, open or better) and why; `None` if nothing changed that counts.
 
     Each step may overrule the one before:
@@ -420,7 +422,7 @@ def change_of(before: Summary | None, after: Summary | None, days: tuple[str, st
         is_doubt_older = has_only_older_doubts(before.as_answer(), after.as_answer())
         change = _with_groups(change, before.row_on(earlier_day).group, after.row_on(later_day), is_doubt_older=is_doubt_older)
     if change is not None and change[0] == "better":
-        lost = lost_information(before, after)
+        lost = describe_lost_facts(before, after)
         if lost:
             return "open", lost
     return change
@@ -435,7 +437,7 @@ def _with_groups(change: tuple[str, str] | None, before: Group, row: SystemRow, 
     return kind, f"{before.label} to {row.group.label}: {row.text}"
 
 
-def describe_other_releases(before: Summary, after: Summary) -> str:
+def describe_other_releases(before: AnswerSummary, after: AnswerSummary) -> str:
     """Return a sentence such as "From SQL Server 2017 to SQL Server 2022.", or "" if both have the same products."""
     earlier, later = _list_releases(before), _list_releases(after)
     removed = joined([name for name in earlier if name not in later])
@@ -447,36 +449,36 @@ def describe_other_releases(before: Summary, after: Summary) -> str:
     return f"Now listed: {added}." if added else ""
 
 
-def _list_releases(summary: Summary) -> list[str]:
+def _list_releases(summary: AnswerSummary) -> list[str]:
     """Return what a system runs, without "SQL Server" beside "SQL Server 2022"."""
     names = dict.fromkeys((*summary.products, *summary.program_names))
     return [name for name in names if not any(other.startswith(f"{name} ") for other in names)]
 
 
-def list_new_problems(before: Summary, after: Summary) -> list[StoredProblem]:
-    """Return the problems that are new, more severe, or on more nodes. The reason of `change_of` names at most the first."""
+def list_new_problems(before: AnswerSummary, after: AnswerSummary) -> list[StoredProblem]:
+    """Return the problems that are new, more severe, or on more nodes. The reason of `classify_change` names at most the first."""
     new_or_worse = find_new_or_worse(_with_rules_of(before, after).as_answer().findings, after.as_answer().findings)
     return [problem for problem in after.problems if problem.as_problem() in new_or_worse]
 
 
-def list_lost_fields(before: Summary, after: Summary) -> list[str]:
+def list_lost_fields(before: AnswerSummary, after: AnswerSummary) -> list[str]:
     """Return the fields and lists of which less is known than before."""
     return [field for field in lost_fields(before.known, after.known) if not _is_of_replaced_release(field, before, after)]
 
 
-def list_gone_problems(before: Summary, after: Summary) -> list[StoredProblem]:
+def list_gone_problems(before: AnswerSummary, after: AnswerSummary) -> list[StoredProblem]:
     """Return the problems that the later answer does not have, whether they were fixed or their facts went missing."""
     gone = subtract_problems(before.as_answer().findings, after.as_answer().findings)
     return [problem for problem in before.problems if problem.as_problem() in gone]
 
 
-def lost_information(before: Summary, after: Summary) -> str:
+def describe_lost_facts(before: AnswerSummary, after: AnswerSummary) -> str:
     """Return which facts went missing, if that can explain why an answer has fewer problems or a better status; else an empty string."""
     gone = {problem.words: problem.fields for problem in list_gone_problems(before, after)}
     return describe_loss(list_lost_fields(before, after), gone)
 
 
-def _is_of_replaced_release(field: str, before: Summary, after: Summary) -> bool:
+def _is_of_replaced_release(field: str, before: AnswerSummary, after: AnswerSummary) -> bool:
     """Whether a field described an application or an operating system that has given way to another, such as its service pack."""
     if field.startswith("workload."):
         return field_names.WORKLOAD_PRODUCT in dict(after.known.counts) and after.product not in (before.product, *before.products)

@@ -40,7 +40,7 @@ from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import joined, reports, sources
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Row
-from supportable.serve.storage.knowledge import PROGRAMS_MAX, StoredEvidence, renamed
+from supportable.serve.storage.knowledge import PROGRAMS_MAX, StoredEvidence, with_deployment_name
 from supportable.serve.storage.summaries import with_end_of_answer
 from supportable.serve.use_cases import intake, merging
 from supportable.serve.use_cases.chosen_facts import join_chosen, read_chosen
@@ -126,7 +126,7 @@ def advice_for(call: Call, evidence: StoredEvidence, *, as_of: str = "") -> Advi
     return store_for(call).advice_for(evidence, as_of=as_of)
 
 
-def todays_advice(call: Call, evidence: StoredEvidence, source: sources.Source) -> Advice:
+def todays_advice(call: Call, evidence: StoredEvidence, source: sources.AnswerSource) -> Advice:
     """Return the answer for the page of a system. As in lists, it is not Fine while its fleet or deployment is overdue."""
     advice = advice_for(call, evidence)
     return advice._replace(answer=advice.answer.with_overdue(describe_overdue(call.database, call.console.settings, source)))
@@ -265,7 +265,7 @@ def save_changed(call: Call, old: SavedDeployment, new: SavedDeployment, *, how:
     if how == "edited" and live_sources.has_live_sources(store_for(call), old.id):
         new = new._replace(known=combining.mark_deleted_as_unknown(old.known, new.known))
     new = with_live_sources(call, new)
-    evidence = renamed(new.known, new.name)
+    evidence = with_deployment_name(new.known, new.name)
     same = is_same_state(old.known, evidence) if how in ("uploaded", "sent") else not changes_between(old.known, evidence)
     return old if same else save(call, new, how=how)
 
@@ -286,7 +286,7 @@ def step_in_words(stored: SavedDeployment, how: str) -> str:
 
 def owner_of(call: Call, deployment: str) -> str:
     """Return the owner of a deployment, or an empty string."""
-    return sources.deployment(call.database, deployment).owner
+    return sources.load_deployment(call.database, deployment).owner
 
 
 def set_owner(call: Call, deployment: str, owner: str) -> None:

@@ -25,7 +25,7 @@ RESERVED_FOR = timedelta(days=3)
 def enrol(call: Call) -> tuple[ReportReceipt, str]:
     """Add a node's first bundle, and return the receipt and the node's token."""
     receipt = node_reports.receive(call)
-    scope = keys.Scope(deployment=receipt.deployment, node=receipt.node, bundle=call[BUNDLE.name].digest)
+    scope = keys.TokenScope(deployment=receipt.deployment, node=receipt.node, bundle=call[BUNDLE.name].digest)
     for earlier in keys.tokens_of_node(call.database, scope):
         # Each report renews the token, so its end tells when the node last reported.
         is_in_use = earlier.ends_at > clock.now(keys.NODE_TOKEN_LASTS - RESERVED_FOR)

@@ -13,7 +13,7 @@ from pathlib import Path
 from supportable.errors import ErrorDetail
 from supportable.pages.numbers import many, number
 from supportable.serve.refusals import Refusal
-from supportable.serve.storage.held import Reason
+from supportable.serve.storage.held import HoldReason
 from supportable.serve.storage.sources import StoredFleet
 from supportable.serve.web.calls import Call
 from supportable.serve.work import fleet_tasks
@@ -27,8 +27,8 @@ _PROBLEMS_SHOWN = 3
 class SuspectExport(Refusal):
     """An export that is not imported unless somebody confirms it."""
 
-    def __init__(self, reason: Reason, problems: Iterable[ErrorDetail]) -> None:
-        super().__init__(409 if reason in (Reason.EMPTY, Reason.SMALLER, Reason.EMPTIED_COLUMN) else 422, "")
+    def __init__(self, reason: HoldReason, problems: Iterable[ErrorDetail]) -> None:
+        super().__init__(409 if reason in (HoldReason.EMPTY, HoldReason.SMALLER, HoldReason.EMPTIED_COLUMN) else 422, "")
         self.reason, self.problems = reason, tuple(problems)
 
     @property
@@ -64,7 +64,7 @@ def emptied_columns(before: ExportSize, after: ExportSize) -> list[str]:
 
 
 @contextmanager
-def suspect_if_refused(reason: Reason) -> Iterator[None]:
+def suspect_if_refused(reason: HoldReason) -> Iterator[None]:
     """Blame the export for a refusal in the block, unless the console itself failed or was busy."""
     try:
         yield
@@ -76,19 +76,19 @@ def suspect_if_refused(reason: Reason) -> Iterator[None]:
 
 def check_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path], *, current: StoredFleet) -> None:
     """Read the new files of a fleet, and raise `SuspectExport` if they hold far less than the `current` ones. `uploads` are files by digest."""
-    with suspect_if_refused(Reason.UNREADABLE):
+    with suspect_if_refused(HoldReason.UNREADABLE):
         size = _measure_export(call, fleet, uploads)
     count = size.systems
     query = "SELECT coalesce(sum(systems), 0) FROM answers WHERE tenant = 'local' AND source = ?"
     before = int(call.database.rows(query, fleet.source.id)[0][0])
     if not count:
-        raise SuspectExport(Reason.EMPTY, [ErrorDetail(f"the export has no systems, and the fleet has {number(before)}")])
+        raise SuspectExport(HoldReason.EMPTY, [ErrorDetail(f"the export has no systems, and the fleet has {number(before)}")])
     if is_much_smaller(before, count):
         raise SuspectExport(
-            Reason.SMALLER, [ErrorDetail(f"the export has only {many(count, 'system')}, and the fleet has {number(before)}")]
+            HoldReason.SMALLER, [ErrorDetail(f"the export has only {many(count, 'system')}, and the fleet has {number(before)}")]
         )
     try:
-        with suspect_if_refused(Reason.UNREADABLE):
+        with suspect_if_refused(HoldReason.UNREADABLE):
             earlier = _measure_export(call, current, {})
     except SuspectExport:
         return  # the new export repairs a fleet that could not be read
@@ -97,7 +97,7 @@ def check_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path], *,
         for column in emptied_columns(earlier, size)
     ]
     if problems:
-        raise SuspectExport(Reason.EMPTIED_COLUMN, problems)
+        raise SuspectExport(HoldReason.EMPTIED_COLUMN, problems)
 
 
 def _measure_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path]) -> ExportSize:

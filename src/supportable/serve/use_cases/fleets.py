@@ -27,9 +27,9 @@ from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import acceptances, held, joined
 from supportable.serve.storage.database import Row
 from supportable.serve.storage.fleet_secrets import hide_in_mapping, hide_in_profile
-from supportable.serve.storage.held import HeldExport, Reason
+from supportable.serve.storage.held import HeldExport, HoldReason
 from supportable.serve.storage.selection import Selection
-from supportable.serve.storage.sources import Source, StoredFleet
+from supportable.serve.storage.sources import AnswerSource, StoredFleet
 from supportable.serve.use_cases.export_checks import SuspectExport, check_export, suspect_if_refused
 from supportable.serve.use_cases.plan_options import read_until
 from supportable.serve.web.calls import MB, Call
@@ -123,7 +123,7 @@ def create(call: Call) -> Fleet:
     mapping = call.given.get("mapping", "")
     inspection = prepare_uploads(call, call["sheet"] or _find_sheet_name(mapping), mapping)
     name = call["name"] or PurePath(call["export"].path.name).stem
-    new = call.database.free_id("fleets", name=name)
+    new = call.database.find_free_id("fleets", name=name)
     values = (new, name, clock.now(), call.who.person, inspection["proposed"], json.dumps(inspection))
     call.database.write("INSERT INTO fleets VALUES ('local', ?, ?, ?, ?, ?, ?)", *values)
     _store_uploads(call, new)
@@ -173,7 +173,7 @@ def _inspect_or_hold(call: Call, fleet: Fleet, mapping: str) -> dict[str, Any]:
     _check_files(_files_after(call, fleet), mapping)
     candidate = fleet._replace(mapping=mapping or fleet.mapping)
     try:
-        with suspect_if_refused(Reason.NO_ROWS):
+        with suspect_if_refused(HoldReason.NO_ROWS):
             inspection = prepare_uploads(call, _find_sheet_name(candidate.mapping), candidate.mapping)
         if call.given.get("held") != CONFIRM:
             candidate = candidate._replace(files=_files_after(call, fleet))
@@ -211,7 +211,7 @@ def _confirm(call: Call, fleet: Fleet, mapping: str) -> Fleet:
         raise Refusal(409, "this fleet has no held export that could be imported", "send the export")
     roles = held.release(call.database, fleet.id)
     call.audit(audit.CHANGE, f"Fleet “{fleet.name}”: confirmed the held export {export.name}: {export.message}")
-    return _finish_change(call, fleet.id, mapping=mapping or export.mapping, roles=roles, inspection=json.loads(export.looks))
+    return _finish_change(call, fleet.id, mapping=mapping or export.mapping, roles=roles, inspection=json.loads(export.inspection))
 
 
 def _store_uploads(call: Call, fleet: str) -> None:
@@ -251,7 +251,7 @@ def delete(call: Call) -> None:
     """Delete the requested fleet with its files."""
     call.database.begin()
     if call.console.settings.notifications:
-        removals.record_deletion(call.database, Source(fleet=call.part("fleet")), f"{call.who.person} deleted its fleet")
+        removals.record_deletion(call.database, AnswerSource(fleet=call.part("fleet")), f"{call.who.person} deleted its fleet")
     if not call.database.write("DELETE FROM fleets WHERE tenant = 'local' AND id = ?", call.part("fleet")):
         raise not_found("fleet")
     call.audit(audit.DELETION, f"Deleted the fleet {call.part('fleet')} with its files")
@@ -260,7 +260,7 @@ def delete(call: Call) -> None:
 
 def _recheck(call: Call, fleet: str) -> None:
     """Cancel the reports on the previous state of a fleet, and schedule a new check."""
-    source = Source(fleet=fleet)
+    source = AnswerSource(fleet=fleet)
     # `about` is the key of a report. Its second element is what the report is on: a fleet, or a selection of systems.
     call.console.end_reports(lambda about: isinstance(about[1], StoredFleet) and about[1].source == source)
     call.console.end_reports(lambda about: isinstance(about[1], Selection) and about[1].fleet == source.fleet)
@@ -280,14 +280,14 @@ def begin_report(call: Call, fleet: Fleet, *, kind: str) -> Progress:
 def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], Report]]:
     """Return the key under which a report is cached, and the function that computes it."""
     until = read_until(call.given, "forecast") or clock.add_days(clock.today(), FORECAST_DAYS)
-    overdue = describe_overdue(call.database, call.console.settings, Source(fleet=fleet.id))
+    overdue = describe_overdue(call.database, call.console.settings, AnswerSource(fleet=fleet.id))
     if kind == "check" and call.given.get("save") == "json":
         kind = "summary"
     elif kind in ("check", "plan") and call.given.get("save") == "xlsx":
         kind = f"{kind} workbook"
     stored = _describe_for_worker(call, fleet)
     task = partial(fleet_tasks.report, stored, call.console.question(), kind=kind, until=until, overdue=overdue)
-    return (kind, stored, until, overdue, tuple(acceptances.listed(call.database))), task
+    return (kind, stored, until, overdue, tuple(acceptances.list_all(call.database))), task
 
 
 def _describe_for_worker(call: Call, fleet: Fleet) -> StoredFleet:

@@ -30,10 +30,10 @@ from supportable.serve.sources.membership import Membership, Placement, decide_m
 from supportable.serve.sources.older_reports import current_facts_of_report, without_outdated_programs
 from supportable.serve.sources.readings import NAME_MAX, SavedDeployment, SourceStep
 from supportable.serve.storage import joined, keys, refused_reports, reports
-from supportable.serve.storage.answers import listed_owner
+from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.knowledge import ITEMS_MAX, StoredEvidence, evidence_from_json
-from supportable.serve.storage.refused_reports import Refused
-from supportable.serve.storage.reports import Report
+from supportable.serve.storage.refused_reports import RefusedReport
+from supportable.serve.storage.reports import StoredReport
 from supportable.serve.use_cases import deployments, intake
 from supportable.serve.use_cases.report_refusals import UnconfirmedMove, WrongNode
 from supportable.serve.web.calls import MB, Call
@@ -72,7 +72,7 @@ def receive(call: Call) -> ReportReceipt:
     before = _deployment_for(call, token.scope, node, sent)
     last = reports.of_deployment(call.database, before.id).get(node)
     # A clock that runs ahead must not make all later reports look outdated.
-    report = Report(node, clock.now(), min(collected_at, clock.now()), upload.digest, text)
+    report = StoredReport(node, clock.now(), min(collected_at, clock.now()), upload.digest, text)
     if last is not None and (last.digest == report.digest or report.collected_at < last.collected_at):
         return ReportReceipt(before.id, node, "unchanged" if last.digest == report.digest else "outdated")
     if not any(record.use.is_current for record in current_facts_of_report(report, before.known).collected):
@@ -86,14 +86,14 @@ def receive(call: Call) -> ReportReceipt:
     return ReportReceipt(stored.id, node, "changed" if is_changed else "unchanged")
 
 
-def _deployment_for(call: Call, scope: keys.Scope, node: str, sent: StoredEvidence) -> SavedDeployment:
+def _deployment_for(call: Call, scope: keys.TokenScope, node: str, sent: StoredEvidence) -> SavedDeployment:
     """Return the deployment that a report is for. A new one has no reading yet."""
     if scope.deployment or scope.new_deployment:
         deployment = scope.deployment or _find_created_deployment(call, scope)
         if deployment:
             return deployments.load(call, deployment)
         return deployments.add_new(call, sent, name=scope.new_deployment, owner=scope.owner)
-    owner = listed_owner(visibility.owner_to_assign(call.who, scope.owner))
+    owner = owner_label(visibility.owner_to_assign(call.who, scope.owner))
     system = matching.system_of_report(call.database, owner, node, identity_of(sent.reading.deployment))
     if system is None:
         return deployments.add_new(call, sent, name="", owner=scope.owner)
@@ -102,14 +102,14 @@ def _deployment_for(call: Call, scope: keys.Scope, node: str, sent: StoredEviden
     return joining.save_row(deployments.store_for(call)._replace(person=""), system)
 
 
-def _find_created_deployment(call: Call, scope: keys.Scope) -> str:
+def _find_created_deployment(call: Call, scope: keys.TokenScope) -> str:
     """Return the deployment that a token was to create, if somebody has created it for the same owner since."""
     name = deployments.make_name_unique(call, scope.new_deployment, scope.owner)
     query = "SELECT id FROM deployments WHERE tenant = 'local' AND name = ? AND owner = ?"
     return next((str(row[0]) for row in call.database.rows(query, name, scope.owner)), "")
 
 
-def _decide_placement(call: Call, token: keys.Key, stored: SavedDeployment, report: Report, sent: StoredEvidence) -> Placement:
+def _decide_placement(call: Call, token: keys.AccessKey, stored: SavedDeployment, report: StoredReport, sent: StoredEvidence) -> Placement:
     """Return where a report goes, or refuse it. Only an enrolled node can move; a token for a deployment stays bound to it."""
     scope, node = token.scope, report.node
     if not (stored.number and (scope.deployment or scope.new_deployment)):
@@ -129,7 +129,9 @@ def _decide_placement(call: Call, token: keys.Key, stored: SavedDeployment, repo
     return Placement(Membership.STAYS)
 
 
-def _store_or_move(call: Call, token: keys.Key, stored: SavedDeployment, report: Report, placement: Placement) -> SavedDeployment:
+def _store_or_move(
+    call: Call, token: keys.AccessKey, stored: SavedDeployment, report: StoredReport, placement: Placement
+) -> SavedDeployment:
     """Add a report to the deployment of its token, or move its node with the token. Return the deployment that has it."""
     sent, readings = evidence_from_json(report.known), deployments.store_for(call)
     refused_reports.forget(call.database, token, report.node)
@@ -168,7 +170,7 @@ def _name_after_cluster(call: Call, stored: SavedDeployment, sent: StoredEvidenc
     return stored
 
 
-def confirm_move(call: Call, refused: Refused) -> None:
+def confirm_move(call: Call, refused: RefusedReport) -> None:
     """Accept a waiting report on a person's word."""
     stored = deployments.load(call, refused.token.scope.deployment)
     _accept(call, refused, stored, is_confirmed=True)
@@ -180,12 +182,12 @@ def _accept_confirmed_moves(call: Call, owner: str) -> None:
     has_accepted = True
     while has_accepted:
         has_accepted = False
-        for refused in refused_reports.current(call.database):
+        for refused in refused_reports.list_recent(call.database):
             if refused.report and deployments.owner_of(call, refused.token.scope.deployment) == owner:
                 has_accepted |= _accept(call, refused, deployments.load(call, refused.token.scope.deployment), is_confirmed=False)
 
 
-def _accept(call: Call, refused: Refused, stored: SavedDeployment, *, is_confirmed: bool) -> bool:
+def _accept(call: Call, refused: RefusedReport, stored: SavedDeployment, *, is_confirmed: bool) -> bool:
     """Store a report that waited for a move, if a person (`is_confirmed`) or another node confirms it. Return whether it did."""
     assert refused.report is not None
     readings = deployments.store_for(call)
@@ -196,7 +198,7 @@ def _accept(call: Call, refused: Refused, stored: SavedDeployment, *, is_confirm
     return True
 
 
-def _add_report(call: Call, stored: SavedDeployment, report: Report, sent: StoredEvidence) -> SavedDeployment:
+def _add_report(call: Call, stored: SavedDeployment, report: StoredReport, sent: StoredEvidence) -> SavedDeployment:
     """Store a report, and combine the sources again. It replaces what people had added about the facts that it states."""
     key, readings = (call.database, stored.id), deployments.store_for(call)
     earlier, reported = reports.of_deployment(*key), current_facts_of_report(report, stored.known)
@@ -222,7 +224,7 @@ def _add_report(call: Call, stored: SavedDeployment, report: Report, sent: Store
     return joining.join_waiting_rows(readings, saved)
 
 
-def _find_departed(earlier: Mapping[str, Report], node: str, sent: StoredEvidence) -> set[str]:
+def _find_departed(earlier: Mapping[str, StoredReport], node: str, sent: StoredEvidence) -> set[str]:
     """Return the nodes that have left the cluster: this node no longer lists them, or never did and they no longer report.
 
     Any other node that this one does not list may only have another configuration, and then the two disagree.

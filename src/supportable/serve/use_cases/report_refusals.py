@@ -15,9 +15,9 @@ from supportable.serve.notify import events
 from supportable.serve.refusals import Refusal
 from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import keys, refused_reports, reports, sources
-from supportable.serve.storage.answers import listed_owner
-from supportable.serve.storage.refused_reports import Refused
-from supportable.serve.storage.reports import Report
+from supportable.serve.storage.answers import owner_label
+from supportable.serve.storage.refused_reports import RefusedReport
+from supportable.serve.storage.reports import StoredReport
 from supportable.serve.use_cases import deployments
 from supportable.serve.web.calls import Call
 
@@ -42,7 +42,7 @@ class WrongNode(Refusal):
 class UnconfirmedMove(Refusal):
     """A report that waits until its node is known to have moved."""
 
-    def __init__(self, report: Report, identity: ClusterIdentity) -> None:
+    def __init__(self, report: StoredReport, identity: ClusterIdentity) -> None:
         others = ", ".join(sorted(identity.nodes.keys() - {report.node})[:_NODES_NAMED])
         cluster = f"the cluster {identity.cluster}" if identity.cluster else "another cluster"
         place = f"in {cluster}, with {others}" if others else "on its own"
@@ -72,15 +72,15 @@ def explain_and_record(call: Call, refusal: Refusal) -> Refusal:
     return refusal
 
 
-def _record(call: Call, token: keys.Key, refusal: Refusal) -> None:
+def _record(call: Call, token: keys.AccessKey, refusal: Refusal) -> None:
     """Store a refusal, announce it if it is new, and commit."""
     database = call.database
     # The node is unknown (empty) if several share the token, and the bundle was not read.
     node = refusal.node if isinstance(refusal, WrongNode) else token.scope.node
-    earlier = {refused.node: refused for refused in refused_reports.current(database) if refused.token.id == token.id}
+    earlier = {refused.node: refused for refused in refused_reports.list_recent(database) if refused.token.id == token.id}
     if node not in earlier and len(earlier) >= _KEPT_PER_TOKEN:
         return
-    refused, last = Refused(token, node, clock.now(), refusal.message), earlier.get(node)
+    refused, last = RefusedReport(token, node, clock.now(), refusal.message), earlier.get(node)
     if isinstance(refusal, UnconfirmedMove):
         # The node's newest report is kept, so that it can be accepted once the move is confirmed.
         if last and last.report and refusal.report.collected_at < last.report.collected_at:
@@ -95,10 +95,10 @@ def _record(call: Call, token: keys.Key, refusal: Refusal) -> None:
     call.console.notifier.wake()
 
 
-def of_deployment(call: Call, deployment: str) -> list[Refused]:
+def of_deployment(call: Call, deployment: str) -> list[RefusedReport]:
     """Return the refused reports of a deployment's nodes. The caller checks that the sender may see it."""
     readings = deployments.store_for(call)
-    refusals = refused_reports.current(call.database)
+    refusals = refused_reports.list_recent(call.database)
     own_refusals = [refused for refused in refusals if readings.follow_join(refused.token.scope.deployment) == deployment]
     if all(refused.node for refused in own_refusals):
         return own_refusals
@@ -107,15 +107,15 @@ def of_deployment(call: Call, deployment: str) -> list[Refused]:
     return [refused for refused in own_refusals if refused.node or refused.at >= min(heard, default="")]
 
 
-def _make_event(call: Call, refused: Refused, hint: str | None) -> events.Event:
+def _make_event(call: Call, refused: RefusedReport, hint: str | None) -> events.Event:
     deployment = deployments.store_for(call).follow_join(refused.token.scope.deployment)
-    stored = sources.deployment(call.database, deployment)
+    stored = sources.load_deployment(call.database, deployment)
     advice = [f"{sentence(hint)}."] if hint else []
     sender = f"the node {refused.node}" if refused.node else "a node"
     return events.Event(
         kind=events.NODE_REFUSED,
         name=stored.name,
-        owner=listed_owner(stored.owner),
+        owner=owner_label(stored.owner),
         summary=f"a report of {sender} was refused",
         lines=(f"Reason: {refused.reason}.", *advice),
         path=events.system_path("", deployment),

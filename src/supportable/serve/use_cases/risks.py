@@ -19,8 +19,8 @@ from supportable.serve.refusals import Refusal, not_found, with_problems
 from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import acceptances, joined, selection
 from supportable.serve.storage.acceptances import Acceptance
-from supportable.serve.storage.selection import System
-from supportable.serve.storage.summaries import TERM_MAX, StoredProblem, summarise_problem, term
+from supportable.serve.storage.selection import AnsweredSystem
+from supportable.serve.storage.summaries import TERM_MAX, StoredProblem, summarise_problem, to_filter_term
 from supportable.serve.use_cases import systems
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
@@ -59,12 +59,12 @@ class SystemRisks(NamedTuple):
     accepted: dict[str, Acceptance]
 
 
-def find_system(call: Call, system: str) -> System:
+def find_system(call: Call, system: str) -> AnsweredSystem:
     """Return a system by an id from a form or a body. For one that is joined into a deployment, return the deployment's."""
     visibility.check_visible(call.database, call.who, "system", system)
     if part := joined.of_system(call.database, system):
         system = system_id_of(part.deployment)
-    rows = list(selection.systems(call.database, systems.make_selection(call, {})._replace(ids=(system,)), limit=1))
+    rows = list(selection.list_systems(call.database, systems.make_selection(call, {})._replace(ids=(system,)), limit=1))
     if not rows:
         raise not_found("system")
     return rows[0]
@@ -97,19 +97,19 @@ def accept(call: Call, *, problem: str, system: str, owner: str) -> AcceptedRisk
     return risk
 
 
-def find_problem(call: Call, text: str, *, system: System | None, owner: str = "") -> StoredProblem | None:
+def find_problem(call: Call, text: str, *, system: AnsweredSystem | None, owner: str = "") -> StoredProblem | None:
     """Return the problem that a text names, with or without its nodes: of one system, or else of any that the sender may see."""
-    text = term(text)
+    text = to_filter_term(text)
     if not text:
         return None
     # The filter `risk` takes a text without the names of nodes, and `problem` one with them.
     for key in ("risk", "problem"):
         with_problem = systems.make_selection(call, {key: text, "owner": owner})
-        candidates = [system] if system else list(selection.systems(call.database, with_problem, limit=1))
+        candidates = [system] if system else list(selection.list_systems(call.database, with_problem, limit=1))
         for candidate in candidates:
             by_risk = {problem.risk: problem for problem in candidate.summary.problems}
             for problem in candidate.summary.problems:
-                if text in (problem.risk, term(problem.words), term(problem.text)):
+                if text in (problem.risk, to_filter_term(problem.words), to_filter_term(problem.text)):
                     return by_risk.get(problem.final_phase, problem)
     return None
 
@@ -117,7 +117,7 @@ def find_problem(call: Call, text: str, *, system: System | None, owner: str = "
 def list_visible(call: Call) -> list[AcceptedRisk]:
     """Return the accepted risks that concern the sender's systems, those that end first at the top."""
     visible = call.who.owners
-    entries = acceptances.listed(call.database)
+    entries = acceptances.list_all(call.database)
     if visible is None:
         return [_build_risk(call, entry) for entry in entries]
     risks = [_build_risk(call, entry) for entry in entries if entry.owner in ("", *visible)]
@@ -142,14 +142,14 @@ def of_answer(call: Call, system: str, answer: Answer) -> SystemRisks:
     """Return which problems of a system's answer are accepted today."""
     findings = [summarise_problem(problem, answer.findings) for problem in answer.findings]
     risks = {finding.text: finding.listed_risk for finding in findings}
-    return SystemRisks(system, risks, acceptances.match(acceptances.of_system(call.database, system), findings))
+    return SystemRisks(system, risks, acceptances.match_to_problems(acceptances.of_system(call.database, system), findings))
 
 
 def _build_risk(call: Call, acceptance: Acceptance) -> AcceptedRisk:
     affected = systems.make_selection(call, {"risk": acceptance.problem, "owner": acceptance.owner})
     if acceptance.system:
         affected = affected._replace(ids=(acceptance.system,))
-    count = sum(selection.statuses(call.database, affected).values())
+    count = sum(selection.count_statuses(call.database, affected).values())
     query = "SELECT name FROM systems WHERE tenant = 'local' AND id = ? AND owner = ?"
     name_row = call.database.row(query, acceptance.system, acceptance.owner) if acceptance.system else None
     return AcceptedRisk(acceptance, count, name_row[0] if name_row else "")

@@ -45,7 +45,7 @@ def _make_event(call: Call, end: Tally, chosen: Selection) -> CalendarEntry:
     """Return an end of support with its first systems, the link to all of them, and reminders."""
     query = {**systems.filter_of(call), "ends": end.day, "ending": end.text}
     link = own_origin(call.request, call.console.settings) + address("systems", **query)
-    named_systems = selection.systems(call.database, affected_by(chosen, end), limit=SYSTEMS_NAMED)
+    named_systems = selection.list_systems(call.database, affected_by(chosen, end), limit=SYSTEMS_NAMED)
     lines = [printable(f"{system.name}: {system.summary.label}") for system in named_systems]
     if end.total > SYSTEMS_NAMED:
         lines.append(f"and {number(end.total - SYSTEMS_NAMED)} more")

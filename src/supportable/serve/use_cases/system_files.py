@@ -17,7 +17,7 @@ from supportable.serve.storage import acceptances, selection
 from supportable.serve.storage.acceptances import AcceptedRisks
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.groups import Cutoffs
-from supportable.serve.storage.selection import Selection, System
+from supportable.serve.storage.selection import AnsweredSystem, Selection
 from supportable.serve.use_cases import plans
 from supportable.serve.web.calls import Call, download
 from supportable.serve.work import tasks
@@ -42,7 +42,7 @@ def csv_file(call: Call, chosen: Selection, name: str) -> Response:
     def lines() -> Iterator[str]:
         writer = csv.writer(_LineEcho())
         yield "\ufeff" + writer.writerow(COLUMNS)
-        for system in selection.systems(call.database, chosen):
+        for system in selection.list_systems(call.database, chosen):
             yield writer.writerow(map(escape_formula, _cells(system, cutoffs, risks)))
 
     return _spool(call, lines(), f"{name}.csv")
@@ -50,12 +50,12 @@ def csv_file(call: Call, chosen: Selection, name: str) -> Response:
 
 def write_in_background(call: Call, chosen: Selection, *, kind: str, notes: Sequence[str]) -> tuple[bytes | None, str]:
     """Return a file of `work/selection_files.py`, `None` while it is being written, and the progress in words."""
-    cache_key = (kind, *plans.make_cache_key(call, chosen), tuple(notes), tuple(acceptances.listed(call.database)))
+    cache_key = (kind, *plans.make_cache_key(call, chosen), tuple(notes), tuple(acceptances.list_all(call.database)))
     task = partial(tasks.write_selection, call.console.folder.database, chosen, call.console.question(), kind=kind, notes=notes)
     return call.console.report(cache_key, task), call.console.begin_report(cache_key, task)[1].text
 
 
-def _cells(system: System, cutoffs: Cutoffs, risks: AcceptedRisks) -> tuple[str, ...]:
+def _cells(system: AnsweredSystem, cutoffs: Cutoffs, risks: AcceptedRisks) -> tuple[str, ...]:
     """Return a system's cells, in the order of `COLUMNS`."""
     summary = system.summary
     row = summary.row(cutoffs.soon, overdue=cutoffs.describe_overdue(system.seen_by, system.seen_at))

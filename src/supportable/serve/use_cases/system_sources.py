@@ -29,8 +29,8 @@ from supportable.serve.sources.program_changes import identify_program
 from supportable.serve.sources.readings import SavedDeployment, SourceStep, system_id_of
 from supportable.serve.storage import joined, names, reports
 from supportable.serve.storage.answers import NO_OWNER
-from supportable.serve.storage.names import Named
-from supportable.serve.storage.selection import System
+from supportable.serve.storage.names import NamedSystem
+from supportable.serve.storage.selection import AnsweredSystem
 from supportable.serve.use_cases import deployments, node_reports, report_refusals
 from supportable.serve.use_cases.fact_rows import FactRow
 from supportable.serve.use_cases.program_rows import ProgramRow
@@ -77,7 +77,7 @@ class SystemSource(NamedTuple):
     origin: Origin = Origin()
 
 
-def find_visible_system(call: Call, system: str) -> Named:
+def find_visible_system(call: Call, system: str) -> NamedSystem:
     """Return a system that the sender may act on, or the deployment that it is joined into."""
     visibility.check_visible(call.database, call.who, "system", system)
     requested = names.with_id(call.database, system)
@@ -87,14 +87,14 @@ def find_visible_system(call: Call, system: str) -> Named:
     return listed if visibility.sees_owner(call.who, listed.owner) else requested
 
 
-def sources_of_row(call: Call, row: Named | System) -> list[SystemSource]:
+def sources_of_row(call: Call, row: NamedSystem | AnsweredSystem) -> list[SystemSource]:
     """Return the one source of a row."""
     readings = deployments.store_for(call)
-    part = live_sources.load_current_row(readings, joined.Joined(row.id, "", row.fleet, row.name, row.owner))
+    part = live_sources.load_current_row(readings, joined.JoinedPart(row.id, "", row.fleet, row.name, row.owner))
     return [] if part is None else [_describe_row(call, part)]
 
 
-def _describe_row(call: Call, part: joined.Joined) -> SystemSource:
+def _describe_row(call: Call, part: joined.JoinedPart) -> SystemSource:
     origin = origin_of(row_source(part.export, part.name, fleet=part.fleet))
     fleet = live_sources.fleet_name(deployments.store_for(call), part.fleet)
     return SystemSource(EXPORT, part.system, fleet, part.seen_at, part.missing, part.name, origin)
@@ -205,7 +205,7 @@ def offers_for(call: Call, system: str) -> list[JoinOffer]:
     return list(islice(matching.list_join_offers(call.database, requested, partial(visibility.sees_owner, call.who)), OFFERS_MAX))
 
 
-def kept_apart(call: Call, system: str) -> list[Named]:
+def kept_apart(call: Call, system: str) -> list[NamedSystem]:
     """Return the listed systems that somebody has split from one, or declined to join with it."""
     database = call.database
     listed = []
@@ -216,7 +216,7 @@ def kept_apart(call: Call, system: str) -> list[Named]:
     return listed
 
 
-def duplicates(call: Call) -> Iterator[tuple[Named, JoinOffer]]:
+def duplicates(call: Call) -> Iterator[tuple[NamedSystem, JoinOffer]]:
     """Yield the pairs of systems that are probably one cluster."""
     return matching.list_duplicates(call.database, partial(visibility.sees_owner, call.who))
 
@@ -245,7 +245,7 @@ def join(call: Call) -> SavedDeployment:
     return joining.join_row(readings, deployment, part)
 
 
-def split(call: Call) -> Named:
+def split(call: Call) -> NamedSystem:
     """Carry out a request to split the requested system, and return that system. The input `other` says what is meant:
 
     - `REPORTS`: move the reports of all nodes into a new deployment;

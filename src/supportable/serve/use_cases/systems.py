@@ -29,7 +29,7 @@ from supportable.serve.storage import held, joined, names, selection
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.storage.orders import count_columns
-from supportable.serve.storage.selection import CURRENT, OVERDUE, Selection, System
+from supportable.serve.storage.selection import CURRENT, OVERDUE, AnsweredSystem, Selection
 from supportable.serve.storage.summaries import CHANGE_KINDS, OPEN_STATUSES, STATUSES
 from supportable.serve.use_cases import deployments, fleets
 from supportable.serve.use_cases.plan_options import read_plan_options, read_targets
@@ -138,7 +138,7 @@ def list_pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pend
     """Return the running and failed checks, for everything or one fleet. Waits a few seconds for work that has just started."""
     checks = call.console.renewal.pending(wait_s=WAIT_S if wait else 0, database=call.database)
     for export in held.by_fleet(call.database).values():
-        if export.reason == held.Reason.OFFERED and call.who.owners is not None:
+        if export.reason == held.HoldReason.OFFERED and call.who.owners is not None:
             continue  # Nothing has failed, and they cannot decide on it.
         problem = ErrorDetail(f"{export.name} was not imported: {export.message}", None, "confirm or discard it, or send another export")
         checks.append(Pending(export.fleet, "", (problem,), is_held=True))
@@ -153,10 +153,10 @@ def list_pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pend
     return running + [Pending(name, "", (problem,)) for name in visible]
 
 
-def page_of(call: Call, chosen: Selection, limit: int) -> tuple[list[System], str]:
+def page_of(call: Call, chosen: Selection, limit: int) -> tuple[list[AnsweredSystem], str]:
     """Return the systems after the request's cursor, and the cursor of the next page, if any."""
     after = from_cursor(call["after"], count_columns(chosen.sort))
-    rows = list(selection.systems(call.database, chosen, after=after, limit=limit + 1))
+    rows = list(selection.list_systems(call.database, chosen, after=after, limit=limit + 1))
     return rows[:limit], encode_texts(*rows[limit - 1].place) if rows[limit:] else ""
 
 
@@ -168,22 +168,22 @@ def from_cursor(text: str, length: int) -> list[str]:
     return place
 
 
-def path_of(system: System) -> str:
+def path_of(system: AnsweredSystem) -> str:
     """Return the path of a system's page."""
     return address("deployments", system.deployment) if system.deployment else address("systems", system.id)
 
 
-def load(call: Call) -> System:
+def load(call: Call) -> AnsweredSystem:
     """Return the requested system; for a deployment that is joined into another, that one."""
     part = joined.of_system(call.database, call.part("system"))
     system = system_id_of(part.deployment) if part and not part.fleet else call.part("system")
-    rows = list(selection.systems(call.database, make_selection(call, {})._replace(ids=(system,), every_row=True), limit=1))
+    rows = list(selection.list_systems(call.database, make_selection(call, {})._replace(ids=(system,), every_row=True), limit=1))
     if not rows:
         raise not_found("system")
     return rows[0]
 
 
-def load_evidence(call: Call, system: System) -> StoredEvidence:
+def load_evidence(call: Call, system: AnsweredSystem) -> StoredEvidence:
     """Return the facts of a system. For a fleet row, their source is the export."""
     if system.deployment:
         return deployments.load(call, system.deployment).known
@@ -191,7 +191,7 @@ def load_evidence(call: Call, system: System) -> StoredEvidence:
     return live_sources.evidence_of_row(system.facts, row_source(export, system.name))
 
 
-def plan(call: Call, system: System) -> tasks.Report | None:
+def plan(call: Call, system: AnsweredSystem) -> tasks.Report | None:
     """Return the plan for a system, or `None` while it is being computed."""
     options = read_plan_options(call.given)
     reading, question = load_evidence(call, system).reading, call.console.question()
@@ -200,14 +200,14 @@ def plan(call: Call, system: System) -> tasks.Report | None:
     return call.console.report(("plan", system.id, system.facts, *options.values(), *want.items()), task)
 
 
-def find_deployment_id(call: Call, system: System) -> str:
+def find_deployment_id(call: Call, system: AnsweredSystem) -> str:
     """Return the id of the system's own deployment or of the one that it is joined into, or an empty string."""
     part = joined.of_system(call.database, system.id)
     deployment = part.deployment if part else system.deployment
     return deployment if sees_deployment(call.database, call.who, deployment) else ""
 
 
-def save_as_deployment(call: Call, system: System) -> str:
+def save_as_deployment(call: Call, system: AnsweredSystem) -> str:
     """Make a fleet row the source of a deployment, unless it already is, and return the deployment's id."""
     call.database.begin()
     if deployment := find_deployment_id(call, system):

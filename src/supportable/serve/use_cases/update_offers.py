@@ -17,7 +17,7 @@ from supportable.pages.numbers import many, number
 from supportable.serve import clock
 from supportable.serve.access import audit
 from supportable.serve.storage import held
-from supportable.serve.storage.held import HeldExport, Reason
+from supportable.serve.storage.held import HeldExport, HoldReason
 from supportable.serve.use_cases import fleets
 from supportable.serve.use_cases.fleets import Fleet
 from supportable.serve.web.calls import Call
@@ -40,7 +40,7 @@ def make_offer(call: Call) -> str:
     upload = call["export"]
     message = f"{number(similar.shared)} of its {many(similar.names, 'name')} {'is' if similar.shared == 1 else 'are'} in this fleet"
     form = json.dumps({"name": call["name"], "sheet": call["sheet"]})
-    export = HeldExport(fleet.id, token_hex(8), clock.now(), call.who.person, upload.path.name, Reason.OFFERED, message, "", form)
+    export = HeldExport(fleet.id, token_hex(8), clock.now(), call.who.person, upload.path.name, HoldReason.OFFERED, message, "", form)
     call.database.begin()
     fleets.load(call, fleet.id)  # It may have been deleted meanwhile.
     held.store(call.database, export, [("export", upload.path, upload.digest)])
@@ -55,7 +55,7 @@ def take_offer(call: Call, export: HeldExport, *, as_new_fleet: bool) -> Fleet:
     with TemporaryDirectory(dir=call.console.folder.scratch) as folder:
         path = Path(folder) / export.name
         path.write_bytes(content)
-        call.given = {**json.loads(export.looks), "export": Upload(export.name, path, sha256(content).hexdigest())}
+        call.given = {**json.loads(export.inspection), "export": Upload(export.name, path, sha256(content).hexdigest())}
         if not as_new_fleet:
             return fleets.update(call, "")
         fleet = fleets.create(call)

@@ -28,7 +28,7 @@ from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import joined
 from supportable.serve.storage.database import Row
 from supportable.serve.storage.knowledge import with_programs
-from supportable.serve.storage.sources import Source
+from supportable.serve.storage.sources import AnswerSource
 from supportable.serve.use_cases import (
     cases,
     deployments,
@@ -121,7 +121,9 @@ def in_frame(call: Call, stored: SavedDeployment) -> dict[str, Any]:
         group = Group.UNKNOWN if current.group is Group.FINE else current.group
         bad_news = "" if group is Group.UNKNOWN else f". By its last facts: {current.headline}"
         current = current._replace(headline=f"Current state unknown{bad_news}", group=group)
-    elif current.group is Group.FINE and (overdue := describe_overdue(call.database, call.console.settings, Source(deployment=stored.id))):
+    elif current.group is Group.FINE and (
+        overdue := describe_overdue(call.database, call.console.settings, AnswerSource(deployment=stored.id))
+    ):
         current = current._replace(headline=f"{overdue}. By its last facts: {current.headline}", group=Group.UNKNOWN)
     # The template tells three cases apart: `None` after no form, `False` if a form changed nothing, and else the new step.
     saved: object = False if call.sent.get("saved") == _NOTHING else None
@@ -145,7 +147,7 @@ def _deployment_page(call: Call, deployment: str = "") -> Response:
     stored = deployments.load(call, deployment)
     history = deployments.history(call, stored.id)
     related_cases = _cases_about(call, stored, history)
-    advice = deployments.todays_advice(call, stored.known, Source(deployment=stored.id))
+    advice = deployments.todays_advice(call, stored.known, AnswerSource(deployment=stored.id))
     values = answer_values(call.console.advisor, advice, _form_target(stored))
     answers = list(steps.active_answers(call, stored, history))
     # Two kinds of probable duplicates: deployments to merge with (`matches`), and other systems to join (`offers`).
@@ -347,7 +349,7 @@ def _timeline_tab(call: Call) -> Response:
 def _report_tab(call: Call) -> Response:
     stored = deployments.load(call)
     reading, full = stored.known.reading, bool(call.given.get("full"))
-    overdue = describe_overdue(call.database, call.console.settings, Source(deployment=stored.id))
+    overdue = describe_overdue(call.database, call.console.settings, AnswerSource(deployment=stored.id))
     key = ("verdicts", stored.digest, reading.deployment.collected, full, overdue)
     report = call.console.report(key, partial(tasks.verdicts, reading, call.console.question(), full=full, overdue=overdue))
     return show_report(call, report, template="deployment_frame", name=stored.id, options=(_FULL,), **in_frame(call, stored))

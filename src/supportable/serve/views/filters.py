@@ -72,7 +72,7 @@ def choices(call: Call, filters: Mapping[str, str], fleet_names: Mapping[str, st
     visible = systems.make_selection(call, {})._replace(every_row="fleet" in filters)
 
     def values_in_use(kind: str) -> Iterable[str]:
-        return selection.choices(call.database, visible, kind, CHOICES_MAX)
+        return selection.list_filter_values(call.database, visible, kind, CHOICES_MAX)
 
     def options(name: str, values: Iterable[str], label: Callable[[str], str] = str) -> dict[str, str]:
         selected = [filters[name]] if filters.get(name) else []

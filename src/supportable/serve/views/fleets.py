@@ -21,7 +21,7 @@ from supportable.serve import clock, standing
 from supportable.serve.refusals import Refusal, changed_meanwhile, with_problems
 from supportable.serve.renewing.renewal import Pending
 from supportable.serve.storage import group_counts, selection, sources
-from supportable.serve.storage.held import HeldExport, Reason
+from supportable.serve.storage.held import HeldExport, HoldReason
 from supportable.serve.storage.summaries import QUESTION
 from supportable.serve.use_cases import fleets, plans, systems, update_offers
 from supportable.serve.use_cases.export_checks import SuspectExport
@@ -122,7 +122,7 @@ def _load_held_export(call: Call) -> HeldExport:
 
 def _take_offer(call: Call) -> Response:
     export, as_new_fleet = _load_held_export(call), call["use"] == NEW_FLEET
-    if export.reason != Reason.OFFERED:
+    if export.reason != HoldReason.OFFERED:
         raise changed_meanwhile("held export")
     try:
         fleet = update_offers.take_offer(call, export, as_new_fleet=as_new_fleet)
@@ -133,7 +133,7 @@ def _take_offer(call: Call) -> Response:
 
 def _decide_on_held_export(call: Call) -> Response:
     export = _load_held_export(call)
-    needs_mapping = call["held"] == CONFIRM and export.reason == Reason.UNREADABLE
+    needs_mapping = call["held"] == CONFIRM and export.reason == HoldReason.UNREADABLE
     fleet = fleets.update(call, "")
     return go_to("fleets", fleet.id, "mapping") if needs_mapping else go_to("fleets", fleet.id)
 
@@ -158,7 +158,7 @@ def _answer_tab(call: Call) -> Response:
     fleet = fleets.load(call)
     values = overview.progress(call, fleet.id) | overview.status_summary(call, {"fleet": fleet.id}, ends=5)
     chosen, database = systems.make_selection(call, values["filters"]), call.database
-    reading = sources.notes_of(database, sources.Source(fleet=fleet.id))
+    reading = sources.notes_of(database, sources.AnswerSource(fleet=fleet.id))
     values["notes"] = reading.notes
     values["problems"] = overview.problems(call, chosen)
     values["owners"] = group_counts.by_owner(database, chosen)
@@ -191,7 +191,7 @@ def _plan_tab(call: Call) -> Response:
     if call.sent.get("save"):
         return _full_report(call, kind="plan")
     fleet = fleets.load(call)
-    reading = sources.notes_of(call.database, sources.Source(fleet=fleet.id))
+    reading = sources.notes_of(call.database, sources.AnswerSource(fleet=fleet.id))
     return plan_page(call, {"fleet": fleet.id}, fleet=fleet, notes=reading.notes)
 
 

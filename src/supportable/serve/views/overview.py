@@ -19,7 +19,7 @@ from supportable.serve import clock, standing
 from supportable.serve.access import owner_names
 from supportable.serve.standing import Standing
 from supportable.serve.storage import changes, group_counts, selection, trend
-from supportable.serve.storage.selection import Selection, System, Tally
+from supportable.serve.storage.selection import AnsweredSystem, Selection, Tally
 from supportable.serve.storage.summaries import END, RISK, STATUSES
 from supportable.serve.storage.trend import Counts
 from supportable.serve.use_cases import cases, fleets, systems
@@ -45,7 +45,7 @@ class End(NamedTuple):
     tally: Tally
     days: int
     share: float
-    systems: Sequence[System]
+    systems: Sequence[AnsweredSystem]
     owners: Sequence[Tally]
 
 
@@ -108,11 +108,11 @@ def chart(call: Call, chosen: Selection, *, maximum: int = 0, detailed: int = 0)
     ends = []
     for place, tally in enumerate(shown_tallies):
         affected = affected_by(chosen, tally)
-        named_systems: Sequence[System] = []
+        named_systems: Sequence[AnsweredSystem] = []
         owners: Sequence[Tally] = []
         if not detailed or place < detailed:
             if tally.total <= _NAMED_MAX:
-                named_systems = list(selection.systems(call.database, affected, limit=_NAMED_MAX))
+                named_systems = list(selection.list_systems(call.database, affected, limit=_NAMED_MAX))
             elif place < _ENDS_WITH_OWNERS:
                 owners = selection.by_owner(call.database, affected)
         days = (date.fromisoformat(tally.day) - today).days
@@ -150,13 +150,13 @@ def progress(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any
 def status_summary(call: Call, filters: Mapping[str, str], *, ends: int) -> dict[str, Any]:
     """Return the statuses, end-of-support dates and recent changes of the systems that match a filter."""
     chosen = systems.make_selection(call, filters)
-    soon = selection.statuses(call.database, systems.make_selection(call, {**filters, "ends": f"{SOON_DAYS}d"}))
+    soon = selection.count_statuses(call.database, systems.make_selection(call, {**filters, "ends": f"{SOON_DAYS}d"}))
     return {
         "filters": filters,
-        "counts": selection.statuses(call.database, chosen),
+        "counts": selection.count_statuses(call.database, chosen),
         "soon": sum(soon.values()),
         "chart": chart(call, chosen, maximum=ends, detailed=2),
-        "runs": changes.runs(call.database, chosen, limit=SHOWN),
+        "runs": changes.list_runs(call.database, chosen, limit=SHOWN),
     }
 
 

@@ -24,7 +24,7 @@ def plan_page(call: Call, filters: Mapping[str, Any], **about: Any) -> Response:
     chosen = systems.make_selection(call, filters)
     values = overview.progress(call, filters.get("fleet", ""))
     is_checking = any(not work.problems for work in values["pending"])  # Work with problems has failed.
-    has_systems = bool(selection.statuses(call.database, chosen))
+    has_systems = bool(selection.count_statuses(call.database, chosen))
     can_plan = has_systems and not is_checking
     lines = plans.plan_of(call, chosen) if can_plan else None
     is_planning = can_plan and lines is None

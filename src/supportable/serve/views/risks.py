@@ -11,8 +11,8 @@ from starlette.responses import Response
 from supportable.pages.numbers import number
 from supportable.serve.storage import selection
 from supportable.serve.storage.answers import NO_OWNER
-from supportable.serve.storage.selection import System
-from supportable.serve.storage.summaries import term
+from supportable.serve.storage.selection import AnsweredSystem
+from supportable.serve.storage.summaries import to_filter_term
 from supportable.serve.use_cases import risks, systems
 from supportable.serve.use_cases.risks import DECISION_INPUTS, OWNER, PROBLEM, SYSTEM_ID
 from supportable.serve.views.frame import PAGE, go_to, show
@@ -30,7 +30,7 @@ def _list_page(call: Call) -> Response:
 
 
 def _form_page(call: Call) -> Response:
-    problem, system_id, owner = (term(str(call.sent.get(name, ""))) for name in ("problem", "system", "owner"))
+    problem, system_id, owner = (to_filter_term(str(call.sent.get(name, ""))) for name in ("problem", "system", "owner"))
     system = risks.find_system(call, system_id) if system_id else None
     finding = risks.find_problem(call, problem, system=system)
     problem = finding.risk if finding else ""
@@ -48,7 +48,7 @@ def _form_page(call: Call) -> Response:
     return show(call, "risk_new", problem=problem, system=system, fields=fields if scopes else ())
 
 
-def _scopes(call: Call, problem: str, system: System | None) -> dict[str, str]:
+def _scopes(call: Call, problem: str, system: AnsweredSystem | None) -> dict[str, str]:
     """Return the choices of `scope` with their labels, the narrowest first."""
     writer = call.who.acting("write")
     affected_by_owner = selection.by_owner(call.database, systems.make_selection(call, {"risk": problem}))

@@ -18,7 +18,7 @@ from supportable.serve import clock
 from supportable.serve.storage import acceptances, changes, group_counts, selection
 from supportable.serve.storage.orders import BY_GROUP, ORDERS, WITHIN_GROUPS
 from supportable.serve.storage.selection import Selection
-from supportable.serve.storage.sources import Source
+from supportable.serve.storage.sources import AnswerSource
 from supportable.serve.storage.summaries import STATUSES
 from supportable.serve.use_cases import deployments, risks, support_calendar, system_files, system_sources, systems
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS, list_plan_options
@@ -69,7 +69,7 @@ def _count_matches(call: Call, chosen: Selection) -> dict[str, Any]:
         return {"total": total, "more_than": 0, "counts": counts}
     # The groups' numbers are incomplete, so the tabs show none, and the chosen group is counted alone.
     if chosen.group:
-        total = sum(selection.statuses(call.database, chosen, maximum=COUNTED_MAX + 1).values())
+        total = sum(selection.count_statuses(call.database, chosen, maximum=COUNTED_MAX + 1).values())
     return {"total": total, "more_than": COUNTED_MAX if total > COUNTED_MAX else 0, "counts": {}}
 
 
@@ -101,9 +101,9 @@ def download_selection(call: Call, *, kind: str, file_format: str) -> Response:
 def _deployments_page(call: Call) -> Response:
     values = overview.progress(call)
     chosen = systems.select_deployments(call)._replace(sort=BY_GROUP)
-    rows = list(selection.systems(call.database, chosen, limit=ROWS, skip=(call["page"] - 1) * ROWS))
-    total = sum(selection.statuses(call.database, chosen).values())
-    counts = selection.statuses(call.database, systems.make_selection(call, {"kept": True}))
+    rows = list(selection.list_systems(call.database, chosen, limit=ROWS, skip=(call["page"] - 1) * ROWS))
+    total = sum(selection.count_statuses(call.database, chosen).values())
+    counts = selection.count_statuses(call.database, systems.make_selection(call, {"kept": True}))
     return show(
         call, "deployments", rows=rows, found=total, counts=counts, chosen=chosen, narrow=_DEPLOYMENT_FILTER, given=call.given, **values
     )
@@ -114,10 +114,10 @@ def _system_page(call: Call) -> Response:
     if system.deployment:
         return go_to("deployments", system.deployment)
     known = systems.load_evidence(call, system)
-    values = answer_values(call.console.advisor, deployments.todays_advice(call, known, Source(fleet=system.fleet)))
+    values = answer_values(call.console.advisor, deployments.todays_advice(call, known, AnswerSource(fleet=system.fleet)))
     values["risks"] = risks.of_answer(call, system.id, values["advice"].answer)
     chosen = systems.make_selection(call, {"fleet": system.fleet})._replace(ids=(system.id,))
-    history = changes.changes(call.database, chosen, limit=overview.SHOWN)
+    history = changes.list_changes(call.database, chosen, limit=overview.SHOWN)
     export_name, _reader = known.reading.read[0]
     about: dict[str, Any] = {
         "export": export_name,
@@ -157,7 +157,7 @@ def _changes_page(call: Call) -> Response:
     values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
     chosen = systems.make_selection(call)
     last_id = "".join(systems.from_cursor(call["after"], 1))
-    rows = changes.changes(call.database, chosen, after=last_id, limit=ROWS + 1)
+    rows = changes.list_changes(call.database, chosen, after=last_id, limit=ROWS + 1)
     following = encode_texts(rows[ROWS - 1].id) if len(rows) > ROWS else ""
     filter_labels = in_words(filters, values["fleet_names"])
     return show(

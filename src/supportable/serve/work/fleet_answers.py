@@ -75,14 +75,14 @@ def renew_fleet(fleet: sources.StoredFleet, question: PolicyQuery, policy: str, 
         secret_keys = _restore_keys(systems, opened) if isinstance(opened, MappedRows) else {}
         report = opened.report()
         remarks = [*filter(None, [describe_no_release(report)]), *report.omissions, *data_caveats(report)]
-        notes = sources.Notes(remarks, is_partial=bool(report.left_out))
+        notes = sources.FleetNotes(remarks, is_partial=bool(report.left_out))
     summaries = [summary_of(answer, *examples[number]) for number, answer in enumerate(answering.answers(report_progress))]
     how = how._replace(due=min(how.due, find_due_of_routes(answering.answers(), question.as_of)))
     report_progress(f"saving the answers of {many(len(systems), 'system')}")
     with open_database(fleet.database) as database:
         database.buffer_large_write()
         database.begin()
-        if fleet in sources.fleets(database, fleet.database):
+        if fleet in sources.load_fleets(database, fleet.database):
             hide_keys(database, fleet.source, secret_keys, fleet_question.pseudonym_key)
             store_answers(database, fleet.source, fleet.basis(question.as_of, policy), summaries, systems, notes, how)
             joined.record_export(database, fleet.id)

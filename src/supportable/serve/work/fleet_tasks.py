@@ -199,7 +199,7 @@ def _load_accepted(fleet: StoredFleet, day: str) -> dict[str, dict[str, str]]:
     """Return the notes on accepted risks by the name of each row that needs action."""
     with open_database(fleet.database) as database:
         risks = AcceptedRisks(database, day)
-        systems = selection.systems(database, Selection(fleet=fleet.id, statuses=ACTION_STATUSES))
+        systems = selection.list_systems(database, Selection(fleet=fleet.id, statuses=ACTION_STATUSES))
         return {system.name: risks.describe(system.id, system.owner, system.summary.problems) for system in systems}
 
 

@@ -32,7 +32,7 @@ from supportable.serve.standing import Standing, groups_of
 from supportable.serve.storage import selection, sources
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.knowledge import evidence_from_json
-from supportable.serve.storage.selection import Selection, System
+from supportable.serve.storage.selection import AnsweredSystem, Selection
 from supportable.serve.storage.system_sets import set_id, store_sets
 from supportable.serve.work.fleet_tasks import report_progress
 
@@ -56,7 +56,7 @@ Line = tuple[str, ...]
 class Member(NamedTuple):
     """A selected system. For a deployment, `known` has its facts as JSON; a row of a fleet has its own."""
 
-    system: System
+    system: AnsweredSystem
     known: str
 
     @property
@@ -120,8 +120,8 @@ def load_members(address: Path | str, system_filter: Selection) -> list[Member]:
     """Return the selected systems with their facts."""
     with open_database(address) as database:
         members = []
-        for system in list(selection.systems(database, system_filter)):
-            known = sources.deployment(database, system.deployment).known if system.deployment else ""
+        for system in list(selection.list_systems(database, system_filter)):
+            known = sources.load_deployment(database, system.deployment).known if system.deployment else ""
             members.append(Member(system, known))
         return members
 
