@@ -142,9 +142,9 @@ def test_workers_end_quietly_with_the_command(question, tmp_path, sent, code, me
 def test_a_task_of_the_server_can_start_workers(question, tmp_path):
     """Its process has another working folder, and its standard input belongs to the server."""
     pytest.importorskip("psutil")
-    from supportable.serve.work.workers import Limits, Workers
+    from supportable.serve.work.workers import TaskLimits, Workers
 
-    pool = Workers(tmp_path, Limits(time_s=120, memory_mb=2_000))
+    pool = Workers(tmp_path, TaskLimits(time_s=120, memory_mb=2_000))
     try:
         assert pool.start(partial(statuses_by_two_workers, question)).result() == (2, STATUSES)
     finally:

@@ -15,7 +15,7 @@ from supportable.answer.groups import Group
 from supportable.serve import clock, standing
 from supportable.serve.config import Settings
 from supportable.serve.notify import content, routing, scans
-from supportable.serve.notify.settings import MAIL, Notifications, Recipient
+from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
 from supportable.serve.storage import group_counts, selection, trend
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
 from supportable.serve.storage.database import open_database, upgrade
@@ -79,11 +79,11 @@ def estate():
 
 
 def chosen(**more):
-    return Selection(cutoffs=standing.cutoffs(Settings()), **more)
+    return Selection(cutoffs=standing.current_cutoffs(Settings()), **more)
 
 
 def now(database, owners=None):
-    return standing.standing_of(database, owners, standing.cutoffs(Settings()))
+    return standing.standing_of(database, owners, standing.current_cutoffs(Settings()))
 
 
 def expected_group(sample):
@@ -219,7 +219,7 @@ def test_the_trend_compares_with_last_week_within_an_owners_reach(database, time
 def test_the_digest_begins_as_the_overview_of_its_recipient(database, time):
     """It has the counts, their change and the next dates also in a week without events, and nothing of other owners."""
     weekly = [Recipient(MAIL, "all", weekly=True), Recipient(MAIL, "red", ("Red",), weekly=True)]
-    settings = Settings(notifications=Notifications((*weekly, Recipient(MAIL, "cases", kinds=("case.late",), weekly=True))))
+    settings = Settings(notifications=NotificationSettings((*weekly, Recipient(MAIL, "cases", kinds=("case.late",), weekly=True))))
     scans.enable(database)
     blue = Sample("b", "Blue", "not-supported", 20)
     store(database, [Sample("r", "Red", "open"), blue])

@@ -17,7 +17,7 @@ from supportable.serve import clock
 from supportable.serve.config import Settings
 from supportable.serve.notify import imports
 from supportable.serve.notify.settings import read_notifications
-from supportable.serve.standing import cutoffs
+from supportable.serve.standing import current_cutoffs
 from supportable.serve.storage.database import open_database
 
 HEADER = "Hostname,Operating system,Software,Owner\n"
@@ -165,7 +165,7 @@ def test_an_export_is_overdue_everywhere_on_the_same_day(team, time, way, days):
         wait(team, time, waited)
         groups, texts = groups_of_a07(team)
         with open_database(team.address) as database:
-            imports.scan_exports(database, cutoffs(Settings()))
+            imports.scan_exports(database, current_cutoffs(Settings()))
             database.commit()
 
         assert set(groups.values()) == {group}, groups
@@ -186,7 +186,7 @@ def test_a_deployment_that_follows_an_upload_is_overdue_with_it(team, time):
 
 def test_a_stated_limit_holds_for_uploads_too():
     section = "{recipients: [{mail: a@example.com}], mail: {host: localhost, from: b@example.com}, export_overdue_days: 8}"
-    limits = cutoffs(Settings(notifications=read_notifications(parse_yaml_tree(section, "")[0], Problems())))
+    limits = current_cutoffs(Settings(notifications=read_notifications(parse_yaml_tree(section, "")[0], Problems())))
 
     assert limits.describe_overdue("upload", clock.now(-timedelta(days=9)))
 

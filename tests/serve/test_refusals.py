@@ -17,7 +17,7 @@ import pytest
 from running_console import FENCING_OFF, INVENTORY, Console
 from supportable.serve.refusals import Refusal
 from supportable.serve.running.application import ROUTES
-from supportable.serve.work.workers import AT_ONCE, WAITING, Limits, Workers
+from supportable.serve.work.workers import QUEUED_MAX, RUNNING_MAX, TaskLimits, Workers
 
 pytestmark = pytest.mark.system("long sessions with a console")
 
@@ -211,9 +211,9 @@ def test_no_input_causes_a_server_error(console):
 @pytest.mark.parametrize(
     ("task", "limits", "said"),
     [
-        (partial(time.sleep, 60), Limits(0.2, 500), "longer than 0.2 seconds"),
-        (partial(mul, b"x", 10**9), Limits(60, 100), "more than 100 MB of memory"),
-        (partial(exec, "open('a', 'w').truncate(10**9); import time; time.sleep(60)"), Limits(60, 100), "unpacks to more than 100 MB"),
+        (partial(time.sleep, 60), TaskLimits(0.2, 500), "longer than 0.2 seconds"),
+        (partial(mul, b"x", 10**9), TaskLimits(60, 100), "more than 100 MB of memory"),
+        (partial(exec, "open('a', 'w').truncate(10**9); import time; time.sleep(60)"), TaskLimits(60, 100), "unpacks to more than 100 MB"),
     ],
 )
 def test_a_worker_is_stopped_at_its_limits(tmp_path, task, limits, said):
@@ -228,14 +228,14 @@ def test_long_plans_do_not_block_questions(tmp_path):
     endless = "import time, functools, supportable.serve.console as c; c.WAIT_S = 0; report = c.Console.report\n"
     endless += "c.Console.report = lambda self, about, task: report(self, about, functools.partial(time.sleep, 500))"
     with Console(tmp_path / "data", before=endless) as busy:
-        kept, room = busy.keep("slow"), AT_ONCE + WAITING
+        kept, room = busy.keep("slow"), RUNNING_MAX + QUEUED_MAX
         plans = [busy.api.get(f"/deployments/{kept}/plan?until={2030 + number}-01-01").status_code for number in range(room + 1)]
 
         assert plans == [202] * room + [503]
         assert busy.pages.get(f"/deployments/{kept}/plan?until=2030-01-01").headers["refresh"] == "1"
         assert busy.api.post("/judgements", json={"words": "RHEL 9"}).is_success and busy.keep("another")
         workers = psutil.Process(busy.process.pid).children()
-    assert busy.process.returncode == 0 and len(workers) == AT_ONCE + 1 and not any(worker.is_running() for worker in workers)
+    assert busy.process.returncode == 0 and len(workers) == RUNNING_MAX + 1 and not any(worker.is_running() for worker in workers)
 
 
 def test_a_proxy_that_sends_a_whole_oversized_body_gets_the_refusal(console):

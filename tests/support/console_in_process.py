@@ -24,7 +24,7 @@ from supportable.serve import clock, console
 from supportable.serve.access.roles import Who
 from supportable.serve.config import Settings
 from supportable.serve.notify import routing
-from supportable.serve.notify.settings import MAIL, Notifications, Recipient
+from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
 from supportable.serve.renewing import renewal
 from supportable.serve.running.application import application
 from supportable.serve.storage import keys
@@ -33,7 +33,7 @@ from supportable.serve.storage.folder import Folder
 from supportable.serve.work.workers import Workers
 
 ORIGIN, API = "http://127.0.0.1:8000", "/api/v1/local"
-SETTINGS = Settings(notifications=Notifications((Recipient(MAIL, "all@example.com"),)))
+SETTINGS = Settings(notifications=NotificationSettings((Recipient(MAIL, "all@example.com"),)))
 
 
 class RememberingAdvisor(Advisor):

@@ -138,7 +138,7 @@ def _without_partial_form(row: FactRow) -> FactRow:
     return row._replace(form=None) if row.items and row.sources else row
 
 
-def plan_report(request: Step) -> tasks.Report:
+def plan_report(request: Step) -> tasks.ReportTexts:
     """Return the plan in each format. Without evidence, the words may also say what the plan should achieve."""
     question, until = request.question, request.given["until"]
     requested = None if request.subject.evidence else read_request(request.subject.words, question)

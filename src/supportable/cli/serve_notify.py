@@ -19,10 +19,10 @@ def _run(options: argparse.Namespace) -> int:
     if find_spec("httpx2") is None:
         raise SupportableError("notifications need the package `httpx2`", hint=f"install it: {install_command('serve')}")
     from supportable.serve.config import read_config
-    from supportable.serve.notify.content import trial_payload
+    from supportable.serve.notify.content import payload_for_test
     from supportable.serve.notify.notifier import deliver
     from supportable.serve.notify.outbox import Audience, LoginRefused, Undelivered, new_message
-    from supportable.serve.notify.settings import MAIL, Format
+    from supportable.serve.notify.settings import MAIL, WebhookFormat
 
     notifications = read_config(Path(options.config)).notifications
     if notifications is None or not notifications.recipients:
@@ -35,7 +35,7 @@ def _run(options: argparse.Namespace) -> int:
             print_report(f"{target}: not tried, because the login was refused\n")
             continue
         try:
-            deliver(new_message(recipient.channel, target, Audience(), trial_payload()), recipient, notifications)
+            deliver(new_message(recipient.channel, target, Audience(), payload_for_test()), recipient, notifications)
         except Undelivered as error:
             print_report(f"{target}: not sent: {error}\n")
             code = FAILED
@@ -43,7 +43,7 @@ def _run(options: argparse.Namespace) -> int:
                 is_login_refused = True
         else:
             accepted = "accepted; Teams runs its workflow afterwards, so check that the message is in the channel"
-            print_report(f"{target}: {accepted if recipient.format == Format.TEAMS else 'sent'}\n")
+            print_report(f"{target}: {accepted if recipient.format == WebhookFormat.TEAMS else 'sent'}\n")
     return code
 
 

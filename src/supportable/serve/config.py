@@ -19,7 +19,7 @@ from supportable.files.yaml_checks import Problems, one_of, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, as_list
 from supportable.serve import config_values as values
 from supportable.serve.access.roles import ADMINISTRATOR, ROLES, Grant
-from supportable.serve.notify.settings import Notifications, read_notifications
+from supportable.serve.notify.settings import NotificationSettings, read_notifications
 
 PROXY_SECRET_MIN = 32
 _DEFAULT_HEADERS = {
@@ -62,7 +62,7 @@ class Settings:
     url: str = ""
     sign_in: OpenId | Proxy | None = None
     grants: tuple[Grant, ...] = ()
-    notifications: Notifications | None = None
+    notifications: NotificationSettings | None = None
 
 
 def read_config(file: Path) -> Settings:

@@ -26,14 +26,14 @@ from supportable.serve.policies import Policies, policies_of
 from supportable.serve.renewing.renewal import Renewal
 from supportable.serve.standing import record_today
 from supportable.serve.storage.folder import Folder
-from supportable.serve.work.workers import Limits, Progress, Workers
+from supportable.serve.work.workers import Progress, TaskLimits, Workers
 
 if TYPE_CHECKING:
     from supportable.mcp.server import Server
     from supportable.serve.access.oidc import Provider
 
 _Report = TypeVar("_Report")
-READING, REPORTING = Limits(time_s=60, memory_mb=1_000), Limits(time_s=600, memory_mb=2_000)
+READING_LIMITS, REPORTING_LIMITS = TaskLimits(time_s=60, memory_mb=1_000), TaskLimits(time_s=600, memory_mb=2_000)
 WAIT_S = 5
 """How long a request waits for a report before it gets status 202."""
 STATUSES_CACHED = 2_000
@@ -49,7 +49,7 @@ class Console:
         self.folder, self._question, self.settings = folder, question, settings or Settings()
         self.advisor = Advisor(packs=question.packs)
         # Two pools, so that plans cannot delay uploads.
-        self.readers, self._reporters = Workers(folder.scratch, READING), Workers(folder.scratch, REPORTING)
+        self.readers, self._reporters = Workers(folder.scratch, READING_LIMITS), Workers(folder.scratch, REPORTING_LIMITS)
         notifications = self.settings.notifications
         overdue_after = timedelta(hours=notifications.silent_after_hours if notifications else SILENT_AFTER_HOURS)
         notify = notifications is not None

@@ -59,20 +59,20 @@ class BackgroundLock:
             self._stack.close()
 
 
-class Agreed(NamedTuple):
+class AgreedBasis(NamedTuple):
     """The digest of the policies and the date by which answers are stored."""
 
     policy: str
     day: str
 
 
-def _read_agreement(database: Database) -> tuple[Agreed, str]:
+def _read_agreement(database: Database) -> tuple[AgreedBasis, str]:
     """Return what is agreed, and the heartbeat: a random text that each write changes."""
     policy, day, heartbeat = json.loads(database.setting(_AGREED) or '["", "", ""]')
-    return Agreed(policy, day), heartbeat
+    return AgreedBasis(policy, day), heartbeat
 
 
-def is_agreed(database: Database, own: Agreed) -> bool:
+def is_agreed(database: Database, own: AgreedBasis) -> bool:
     """Whether an answer by these policies and for this date may replace a stored one."""
     if not database.is_shared:
         return True
@@ -91,25 +91,25 @@ class Agreement:
         if database.is_shared:
             database.begin()
             agreed, _ = _read_agreement(database)
-            self._write(database, Agreed(self._policy, max(today, agreed.day)))
+            self._write(database, AgreedBasis(self._policy, max(today, agreed.day)))
 
-    def current(self, database: Database, today: str) -> tuple[Agreed, bool]:
+    def current(self, database: Database, today: str) -> tuple[AgreedBasis, bool]:
         """Return the agreed policies and date, and whether this server may judge by them.
 
         When it is time, this also moves the date forward, renews the heartbeat or takes over, and commits.
         """
         if not database.is_shared:
-            return Agreed(self._policy, today), True
+            return AgreedBasis(self._policy, today), True
         agreed, heartbeat = _read_agreement(database)
         if heartbeat != self._heartbeat:
             self._heartbeat, self._heard_at = heartbeat, time.monotonic()
         quiet_s = time.monotonic() - self._heard_at
         may_judge = agreed.policy == self._policy and agreed.day <= clock.add_days(today, 1)
         if may_judge:
-            proposal = Agreed(self._policy, max(today, agreed.day))
+            proposal = AgreedBasis(self._policy, max(today, agreed.day))
             must_write = proposal != agreed or quiet_s >= HEARTBEAT_S
         else:
-            proposal = Agreed(self._policy, today)
+            proposal = AgreedBasis(self._policy, today)
             must_write = quiet_s >= TAKE_OVER_S
         if not must_write:
             return agreed, may_judge
@@ -121,7 +121,7 @@ class Agreement:
         self._write(database, proposal)
         return proposal, True
 
-    def _write(self, database: Database, agreed: Agreed) -> None:
+    def _write(self, database: Database, agreed: AgreedBasis) -> None:
         self._heartbeat, self._heard_at = token_hex(8), time.monotonic()
         database.set_setting(_AGREED, json.dumps([*agreed, self._heartbeat]))
         database.commit()
@@ -147,7 +147,7 @@ def share_failures(database: Database, failures: Failures, bases: Mapping[Answer
         database.commit()
 
 
-def shared_failures(database: Database, due: Mapping[AnswerSource, AnswerBasis | None]) -> dict[AnswerSource, tuple[ErrorDetail, ...]]:
+def load_shared_failures(database: Database, due: Mapping[AnswerSource, AnswerBasis | None]) -> dict[AnswerSource, tuple[ErrorDetail, ...]]:
     """Return the stored failures of the sources that are due; that of a fleet only if its inputs have not changed since.
 
     `due` has the present inputs of each fleet, and `None` for each deployment.

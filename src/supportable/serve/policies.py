@@ -138,7 +138,7 @@ def _has_all_terms(terms: Sequence[set[str]], phrases: Sequence[str]) -> bool:
     return all(any(term.issubset(phrase.split()) for phrase in phrases) for term in terms)
 
 
-def rows_found(policies: Policies, words: str) -> list[dict[str, Any]]:
+def search_table_rows(policies: Policies, words: str) -> list[dict[str, Any]]:
     """Return the tables, except life cycles, reduced to the rows that match a search. An empty search matches all."""
     terms = _search_terms(words)
     matching = []
@@ -161,7 +161,7 @@ def phrases_of(cycle: ProductLifeCycle) -> dict[str, list[str]]:
     return phrases
 
 
-def releases_found(policies: Policies, words: str) -> list[tuple[ProductLifeCycle, list[ReleaseDates]]]:
+def search_releases(policies: Policies, words: str) -> list[tuple[ProductLifeCycle, list[ReleaseDates]]]:
     """Return the life cycles, each with the releases that match a search. An empty search matches all."""
     terms, matching = _search_terms(words), []
     for cycle in policies.life_cycles:

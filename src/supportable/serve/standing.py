@@ -16,7 +16,7 @@ from supportable.pages.words import day_in_words, joined
 from supportable.report.system_rows import write_headline
 from supportable.serve import clock
 from supportable.serve.config import Settings
-from supportable.serve.notify.settings import Notifications
+from supportable.serve.notify.settings import NotificationSettings
 from supportable.serve.storage import acceptances, group_counts, sources, trend
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.groups import Cutoffs, needs_action
@@ -81,12 +81,12 @@ class Standing(NamedTuple):
         return f"Change {since}: {joined(movements)}." if movements else f"The counts have not changed {since}."
 
 
-def cutoffs(settings: Settings) -> Cutoffs:
+def current_cutoffs(settings: Settings) -> Cutoffs:
     """Return the last date that counts as "soon", and the times before which a node's report or a fleet's export is overdue.
 
     A server without notifications uses their default limits.
     """
-    limits = settings.notifications or Notifications()
+    limits = settings.notifications or NotificationSettings()
     return Cutoffs(
         soon=clock.add_days(clock.today(), SOON_DAYS),
         report=clock.now(-timedelta(hours=limits.silent_after_hours)),
@@ -98,7 +98,7 @@ def cutoffs(settings: Settings) -> Cutoffs:
 def describe_overdue(database: Database, settings: Settings, source: sources.AnswerSource) -> str:
     """Return why a fleet or deployment is overdue, or "" if it is not."""
     seen_row = database.row("SELECT seen_by, seen_at FROM sources WHERE tenant = 'local' AND id = ?", source.id)
-    return cutoffs(settings).describe_overdue(*seen_row) if seen_row else ""
+    return current_cutoffs(settings).describe_overdue(*seen_row) if seen_row else ""
 
 
 def groups_of(database: Database, chosen: Selection) -> Standing:
@@ -114,18 +114,18 @@ def standing_of(database: Database, owners: tuple[str, ...] | None, limits: Cuto
     accepted = acceptances.accepted_counts(database, owners)
     accepted_urgent = sum(count for (_, answer), count in accepted.items() if needs_action(answer))
     recorded = trend.counts_by_day(database, owners)
-    earlier = {day: recorded[day] for day in weekly(list(recorded), clock.today())}
+    earlier = {day: recorded[day] for day in choose_weekly_days(list(recorded), clock.today())}
     return today._replace(accepted=accepted_urgent, earlier=earlier)
 
 
-def weekly(days: Sequence[str], today: str) -> list[str]:
+def choose_weekly_days(days: Sequence[str], today: str) -> list[str]:
     """Choose from sorted days the last one that is at least one week old, the last that is at least two weeks old, and so on.
 
     If none is a week old, choose the first day, unless that is today.
 
-    >>> weekly(["2027-01-01", "2027-01-02", "2027-01-09", "2027-01-15"], "2027-01-16")
+    >>> choose_weekly_days(["2027-01-01", "2027-01-02", "2027-01-09", "2027-01-15"], "2027-01-16")
     ['2027-01-02', '2027-01-09']
-    >>> weekly(["2027-01-13", "2027-01-14"], "2027-01-16"), weekly(["2027-01-16"], "2027-01-16")
+    >>> choose_weekly_days(["2027-01-13", "2027-01-14"], "2027-01-16"), choose_weekly_days(["2027-01-16"], "2027-01-16")
     (['2027-01-13'], [])
     """
     chosen = set()
@@ -142,6 +142,6 @@ def weekly(days: Sequence[str], today: str) -> list[str]:
 def record_today(database: Database, settings: Settings) -> None:
     """Store today's counts for the trend, and commit."""
     if database.row("SELECT 1 FROM sources UNION ALL SELECT 1 FROM group_counts WHERE owner = '' LIMIT 1"):
-        by_owner = group_counts.by_owner(database, Selection(cutoffs=cutoffs(settings)))
+        by_owner = group_counts.by_owner(database, Selection(cutoffs=current_cutoffs(settings)))
         trend.store_day(database, clock.today(), by_owner)
     database.commit()

@@ -67,7 +67,7 @@ def add_event(folder):
 
 def listed(folder):
     with open_database(folder.database) as database:
-        return {message.target: message for message in outbox.recent(database)}
+        return {message.target: message for message in outbox.list_recent(database)}
 
 
 @contextmanager
@@ -241,19 +241,19 @@ def test_retries_back_off_and_stop_after_about_five_days(tmp_path):
     """The message then stays in the outbox with its last error."""
     upgrade(address := database_for(tmp_path) or tmp_path / "console.sqlite")
     with open_database(address) as database, time_machine.travel(1_800_000_000, tick=False) as traveller:
-        outbox.add(database, "mail", "a@example.com", Audience(), content.trial_payload())
+        outbox.add(database, "mail", "a@example.com", Audience(), content.payload_for_test())
         delays = []
-        while waiting := outbox.due(database):
+        while waiting := outbox.list_due(database):
             outbox.record_attempt(database, outbox.load_due(database, waiting[0].id), Undelivered("down"))
-            assert not outbox.due(database)
-            next_at = outbox.recent(database)[0].next_at
+            assert not outbox.list_due(database)
+            next_at = outbox.list_recent(database)[0].next_at
             delays.append(datetime.fromisoformat(next_at).timestamp() - time.time())
             traveller.shift(delays[-1])
         traveller.shift(timedelta(days=400))
         outbox.remove_old(database)
 
         assert delays[:8] == [5, 15, 45, 135, 405, 1215, 3600, 3600] and 4.5 < sum(delays) / 86400 < 5.5
-        assert [(message.state, message.last_error) for message in outbox.recent(database, state="failed")] == [("failed", "down")]
+        assert [(message.state, message.last_error) for message in outbox.list_recent(database, state="failed")] == [("failed", "down")]
 
 
 KILLED_AT_EVERY_COMMIT = """

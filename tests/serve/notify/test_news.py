@@ -16,8 +16,8 @@ from supportable.serve.identifying.identity import ClusterIdentity
 from supportable.serve.notify import imports, routing, scans
 from supportable.serve.notify.reminders import finish_pass
 from supportable.serve.notify.returned_risks import scan_acceptances
-from supportable.serve.notify.settings import MAIL, SETTLE_HOURS, Notifications, Recipient
-from supportable.serve.standing import cutoffs
+from supportable.serve.notify.settings import MAIL, SETTLE_HOURS, NotificationSettings, Recipient
+from supportable.serve.standing import current_cutoffs
 from supportable.serve.storage import acceptances, joined, selection
 from supportable.serve.storage.acceptances import Acceptance
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers, system_id
@@ -71,7 +71,7 @@ def step(database, summary, how="reported", by="n1", nodes=()):
 def items(database, recipient=EVERYBODY):
     """Return the items of a recipient's new messages, each with the `type` and the `message` number."""
     finish_pass(database, clock.today())
-    routing.route(database, Settings(notifications=Notifications((recipient,))), "")
+    routing.route(database, Settings(notifications=NotificationSettings((recipient,))), "")
     payloads = [json.loads(payload) for (payload,) in database.rows("SELECT payload FROM outbox ORDER BY id")]
     database.write("DELETE FROM outbox")
     return [{"type": own["type"], "message": number, **item} for number, own in enumerate(payloads) for item in own["data"]["items"]]
@@ -202,7 +202,7 @@ def test_an_overdue_export_and_a_failed_check_are_announced_once(database, time,
     export(database, {"a": ("Red", GOOD), "b": ("Blue", GOOD)})
     fleet, sent = StoredFleet("", "f", "", (), ""), {}
     for day in range(12):
-        imports.scan_exports(database, cutoffs(Settings()))
+        imports.scan_exports(database, current_cutoffs(Settings()))
         stale = {fleet: fleet.basis(clock.today(), "")} if day > 9 else {}
         imports.record_failures(database, stale, {FLEET: (ErrorDetail("no column `Blue`"),)})
         for item in items(database, recipient):

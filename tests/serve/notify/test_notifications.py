@@ -21,7 +21,7 @@ from supportable.serve.access.roles import TOKEN_RIGHTS, Grant
 from supportable.serve.config import Settings
 from supportable.serve.notify import content, outbox, routing, scans
 from supportable.serve.notify.reminders import finish_pass
-from supportable.serve.notify.settings import MAIL, Notifications, Recipient
+from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
 from supportable.serve.storage import acceptances, sources
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
 from supportable.serve.storage.database import open_database, upgrade
@@ -59,7 +59,7 @@ def store(database, systems, *, notify=True, facts="", policy=""):
 
 def settings_of(*recipients, **more):
     grants = (Grant("red", "engineer", ("Red",)), Grant("blue", "engineer", ("Blue",)))
-    return Settings(grants=grants, notifications=Notifications(recipients, **more))
+    return Settings(grants=grants, notifications=NotificationSettings(recipients, **more))
 
 
 def messages(database, *recipients, **more):
@@ -327,7 +327,7 @@ def test_a_waiting_message_is_not_sent_to_a_recipient_who_lost_the_owner(databas
     for summary in (GOOD, BAD):
         store(database, {"a": ("Red", summary)})
     routing.route(database, settings_of(RED), ORIGIN)
-    message = outbox.load_due(database, outbox.due(database)[0].id)
+    message = outbox.load_due(database, outbox.list_due(database)[0].id)
 
     assert routing.recipient_of(database, settings_of(Recipient(MAIL, "red")), message).target == "red"
     for changed in (Recipient(MAIL, "red", ("Blue",)), EVERYBODY):

@@ -44,7 +44,7 @@ def settings_in(folder, section):
 
 def send(settings, payload=None):
     recipient = settings.notifications.recipients[0]
-    message = outbox.new_message(recipient.channel, recipient.target, Audience(), payload or content.trial_payload())
+    message = outbox.new_message(recipient.channel, recipient.target, Audience(), payload or content.payload_for_test())
     notifier.deliver(message, recipient, settings.notifications)
 
 
@@ -226,10 +226,10 @@ def test_a_refused_password_is_sent_once_an_hour_however_many_mails_wait(tmp_pat
         """Add one for each recipient, and wait until none is due."""
         with open_database(folder.database) as database:
             for recipient in settings.notifications.recipients:
-                outbox.add(database, recipient.channel, recipient.target, Audience(), content.trial_payload())
+                outbox.add(database, recipient.channel, recipient.target, Audience(), content.payload_for_test())
             database.commit()
-            eventually(lambda: not outbox.due(database))
-            return {message.last_error for message in outbox.recent(database, state="pending")}
+            eventually(lambda: not outbox.list_due(database))
+            return {message.last_error for message in outbox.list_recent(database, state="pending")}
 
     with Microsoft365(tls, []) as server, Chat() as chat, time_machine.travel(datetime.now(UTC)) as clock:
         recipients = f"{{mail: a@example.com}}, {{mail: b@example.com}}, {{webhook: '{chat.url}/slack', format: slack}}"
@@ -242,7 +242,7 @@ def test_a_refused_password_is_sent_once_an_hour_however_many_mails_wait(tmp_pat
                 assert len(server.logins) == logins
             server.accepted.append("open sesame")
             with open_database(folder.database) as database:
-                outbox.retry(database, outbox.recent(database, state="pending")[0].id)
+                outbox.retry(database, outbox.list_recent(database, state="pending")[0].id)
                 database.commit()
             server.wait_for(6)
             assert add_messages() == set()

@@ -11,7 +11,7 @@ from supportable import Advisor, read_files
 from supportable.answer.endings import Ending
 from supportable.serve.config import Settings
 from supportable.serve.notify import routing
-from supportable.serve.notify.settings import MAIL, Notifications, Recipient
+from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
 from supportable.serve.renewing import deployment_answers
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.folder import Folder
@@ -19,7 +19,7 @@ from supportable.serve.storage.summaries import CONDITIONAL, summary_of
 
 pytestmark = pytest.mark.system("long sessions with a console")
 
-SETTINGS = Settings(notifications=Notifications((Recipient(MAIL, "all"),)))
+SETTINGS = Settings(notifications=NotificationSettings((Recipient(MAIL, "all"),)))
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ from supportable.facts.fact import NameList, Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.report.fact_words import fact_label
 from supportable.serve.notify.answer_changes import Transition, change_event, count_further_problems
-from supportable.serve.notify.causes import Cause
+from supportable.serve.notify.causes import ChangeCause
 from supportable.serve.notify.disagreements import list_disagreements
 from supportable.serve.notify.removals import removal_event
 from supportable.serve.storage.database import open_database
@@ -43,7 +43,7 @@ def test_every_new_problem_is_named_or_counted():
     for earlier, later, owner in product([None, *states], states, ("Red", "Blue")):
         before, after = None if earlier is None else summary_with(earlier), summary_with(later)
         new = [problem for problem in later if problem not in (earlier or ())]
-        transition = Transition("db", "db", "", before, after, "Red", owner, (Cause("evidence", "a test"),), "", "2027-01-05")
+        transition = Transition("db", "db", "", before, after, "Red", owner, (ChangeCause("evidence", "a test"),), "", "2027-01-05")
         if new:
             text = "\n".join(change_event(None, transition).lines)
             expected = new if owner == "Red" else later

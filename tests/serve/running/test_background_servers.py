@@ -16,7 +16,7 @@ from supportable.serve import cooperation
 from supportable.serve.config import Settings
 from supportable.serve.cooperation import BackgroundLock
 from supportable.serve.notify import events, notifier, outbox
-from supportable.serve.notify.settings import MAIL, Notifications, Recipient
+from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
 from supportable.serve.notify.settings import MailServer as MailSettings
 from supportable.serve.renewing import renewal
 from supportable.serve.storage import selection
@@ -120,7 +120,7 @@ def test_a_delegating_server_shows_the_progress_and_failure_of_a_fleet(database,
     database.write("INSERT INTO fleet_files VALUES ('local', 'f', 'export', 'f.csv', 'digest', ?)", b"name\na\n")
     database.commit()
     old.check()
-    assert old.pending() == [renewal.Pending("f", "on another server")]
+    assert old.pending() == [renewal.PendingCheck("f", "on another server")]
 
     new.check()
     eventually(new._finished_jobs)
@@ -143,7 +143,7 @@ def test_only_one_server_sends_and_the_other_takes_over_when_it_stops(folder, da
     with MailServer() as smtp:
         recipients = tuple(Recipient(MAIL, f"{name}@example.com") for name in "abcd")
         settings = Settings(
-            notifications=Notifications(recipients, MailSettings("127.0.0.1", smtp.port, "none", "s@example.com"), settle_hours=0)
+            notifications=NotificationSettings(recipients, MailSettings("127.0.0.1", smtp.port, "none", "s@example.com"), settle_hours=0)
         )
         first, second = notifier.Notifier(folder, settings), notifier.Notifier(folder, settings)
         try:

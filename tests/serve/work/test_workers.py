@@ -11,14 +11,14 @@ import pytest
 
 from supportable.serve.refusals import Refusal
 from supportable.serve.work import workers as pool
-from supportable.serve.work.workers import Limits, Workers
+from supportable.serve.work.workers import TaskLimits, Workers
 
 pytestmark = pytest.mark.system("starts slow processes")
 
 
 @pytest.fixture
 def workers(tmp_path):
-    started = Workers(tmp_path, Limits(60, 500))
+    started = Workers(tmp_path, TaskLimits(60, 500))
     yield started
     started.stop()
 
@@ -55,7 +55,7 @@ def test_a_process_is_replaced_unless_its_task_allowed_reuse_and_left_it_sound(w
 
 def test_a_task_that_only_waited_was_not_too_large(tmp_path):
     """The sender is told to try again, and not to send less."""
-    workers = Workers(tmp_path, Limits(2, 500))
+    workers = Workers(tmp_path, TaskLimits(2, 500))
     with pytest.raises(Refusal) as refused:
         workers.start(partial(time.sleep, 60)).result()
     workers.stop()

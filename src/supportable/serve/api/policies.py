@@ -14,7 +14,7 @@ from supportable.answer.output.json import rule_to_json
 from supportable.reference.life_cycles import ReleaseDates
 from supportable.serve import clock
 from supportable.serve.api.replies import AT, PAGING, page, reply
-from supportable.serve.policies import releases_found, rows_found
+from supportable.serve.policies import search_releases, search_table_rows
 from supportable.serve.refusals import not_found
 from supportable.serve.use_cases.questions import AS_OF, SEARCH
 from supportable.serve.web.calls import Call, Route
@@ -54,7 +54,7 @@ def search_rules(call: Call) -> Response:
 
 def search_tables(call: Call) -> Response:
     """Find the rows of the vendors' tables that mention some products and releases."""
-    tables = rows_found(call.console.policies, call["words"])
+    tables = search_table_rows(call.console.policies, call["words"])
     return reply({"tables": [_table_json(table) for table in tables]})
 
 
@@ -78,7 +78,7 @@ def list_life_cycles(call: Call) -> Response:
             "documents": cycle.documents,
             "releases": _releases_json(releases, day),
         }
-        for cycle, releases in releases_found(call.console.policies, call["words"])
+        for cycle, releases in search_releases(call.console.policies, call["words"])
     ]
     return reply({"as_of": day, "life_cycles": cycles})
 

@@ -19,7 +19,7 @@ from supportable.serve.refusals import Refusal
 from supportable.serve.storage.schema import TENANT
 from supportable.serve.web.calls import API, MEDIA, Call, address
 from supportable.serve.web.inputs import Input
-from supportable.serve.work.tasks import Report
+from supportable.serve.work.tasks import ReportTexts
 
 AT = API + "/{tenant}"
 """The beginning of most paths. `{tenant}` must be `local`."""
@@ -80,7 +80,7 @@ def page_reply(call: Call, items: Iterable[object], cursor: str, **more: object)
     return reply({"items": list(items), "next": next_page, **more}, headers=headers)
 
 
-def when_ready(report: Report | None, form: str = "json") -> Response:
+def when_ready(report: ReportTexts | None, form: str = "json") -> Response:
     """Return a report, or status 202 while it is being computed."""
     if report is None:
         return reply({"state": "working", "hint": "repeat the request"}, 202, headers={"retry-after": "1"})

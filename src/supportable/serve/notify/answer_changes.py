@@ -16,7 +16,7 @@ from supportable.answer.groups import Group
 from supportable.fleet.answers_compared import ANSWER_CHANGE_KINDS
 from supportable.fleet.known_fields import describe_loss
 from supportable.pages.words import counted, day_in_words
-from supportable.serve.notify.causes import Cause
+from supportable.serve.notify.causes import ChangeCause
 from supportable.serve.notify.disagreements import Disagreement, find_disagreements
 from supportable.serve.notify.events import ANSWER_CHANGED, SUPPORT_MOVED, Event, system_path
 from supportable.serve.storage.database import Database
@@ -47,7 +47,7 @@ class Transition(NamedTuple):
     after: AnswerSummary
     earlier_owner: str
     owner: str
-    causes: tuple[Cause, ...]
+    causes: tuple[ChangeCause, ...]
     run: str
     day: str
 
@@ -152,14 +152,14 @@ def _loss_lines(before: AnswerSummary, after: AnswerSummary, disagreements: Sequ
     """Return the earlier problems that may only be hidden now, and the facts that went missing beside the disputed ones."""
     lost = list_lost_fields(before, after)
     hidden = [problem for problem in list_gone_problems(before, after) if set(problem.fields).intersection(lost)]
-    lines = [f"Not known to be fixed: {name_first(hidden)}"] if hidden else []
+    lines = [f"Not known to be fixed: {describe_first_problem(hidden)}"] if hidden else []
     disputed = {disagreement.field for disagreement in disagreements}
     if missing := [field for field in lost if field not in disputed]:
         lines.append(describe_loss(missing, gone={}))
     return lines
 
 
-def name_first(problems: Sequence[StoredProblem]) -> str:
+def describe_first_problem(problems: Sequence[StoredProblem]) -> str:
     """Return the first of some problems and the number of the others, in one line."""
     first, *others = problems
     return f"{first.words} And {counted(len(others), 'more problem')}." if others else first.words

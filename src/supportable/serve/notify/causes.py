@@ -16,22 +16,22 @@ FACTS, MAPPING, POLICY, DAY = "facts", "mapping", "policy", "day"
 """The causes in the record of changes."""
 
 
-class Cause(NamedTuple):
+class ChangeCause(NamedTuple):
     """`kind` is its value in webhooks, `words` its wording in mail.
 
-    `may_pass` is true if more steps may follow, as when nodes report one after the other. The news then waits (`settling.py`).
+    `more_may_follow` is true if more steps may follow, as when nodes report one after the other. The news then waits (`settling.py`).
     """
 
     kind: str
     words: str
-    may_pass: bool = False
+    more_may_follow: bool = False
 
 
 _CAUSES = {
-    FACTS: Cause("evidence", "a new export of the fleet"),
-    MAPPING: Cause("mapping", "a changed mapping of the fleet"),
-    POLICY: Cause("policy", "a policy update"),
-    DAY: Cause("date", "a date has passed"),
+    FACTS: ChangeCause("evidence", "a new export of the fleet"),
+    MAPPING: ChangeCause("mapping", "a changed mapping of the fleet"),
+    POLICY: ChangeCause("policy", "a policy update"),
+    DAY: ChangeCause("date", "a date has passed"),
 }
 _STEPS = {
     "imported": "a new export of the fleet {}",
@@ -70,10 +70,10 @@ def cause_of(before: AnswerBasis, after: AnswerBasis, was: AnswerSummary | None,
     return DAY if before.day != after.day else FACTS
 
 
-def described(database: Database, source: AnswerSource, cause: str) -> Cause:
+def describe_cause(database: Database, source: AnswerSource, cause: str) -> ChangeCause:
     """Return a cause from the record of changes as people read it. For a deployment's facts, that is its latest step."""
     if cause != FACTS or source.fleet:
         return _CAUSES[cause]
     query = "SELECT how, person FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC LIMIT 1"
     how, person = database.rows(query, source.deployment)[0]
-    return Cause("evidence", _STEPS.get(how, "new evidence from {}").format(person), may_pass=how != "imported")
+    return ChangeCause("evidence", _STEPS.get(how, "new evidence from {}").format(person), more_may_follow=how != "imported")

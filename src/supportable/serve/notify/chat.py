@@ -13,7 +13,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 from supportable.serve.notify.content import DIGEST, ITEMS_MAX, TEST, TEST_TEXT, Payload, details_of, one_line
-from supportable.serve.notify.settings import Format
+from supportable.serve.notify.settings import WebhookFormat
 
 BODY_MAX = 20_000
 """Teams refuses a message above about 28 KB, in which it also counts what it adds."""
@@ -29,9 +29,9 @@ class Paragraph(NamedTuple):
     lines: Sequence[str] = ()
 
 
-def chat_body(payload: Payload, form: Format) -> bytes:
+def chat_body(payload: Payload, form: WebhookFormat) -> bytes:
     """Return the JSON of a message, with as many of its items as fit. The rest are counted, with a link to the list."""
-    write = _for_slack if form == Format.SLACK else _for_teams
+    write = _for_slack if form == WebhookFormat.SLACK else _for_teams
     for items_max in range(ITEMS_MAX, -1, -1):
         body = json.dumps(write(list(_paragraphs(payload, items_max))), separators=(",", ":")).encode()
         if len(body) <= BODY_MAX:

@@ -61,7 +61,7 @@ def one_line(text: str, maximum: int = LINE_MAX) -> str:
     return line if len(line) <= maximum else f"{line[: maximum - 1]}…"
 
 
-def _item(stored: StoredEvent, origin: str) -> dict[str, Any]:
+def _make_item(stored: StoredEvent, origin: str) -> dict[str, Any]:
     event = stored.event
     details = {key: one_line(value) if isinstance(value, str) else value for key, value in event.details.items()}
     return {
@@ -96,7 +96,7 @@ def _list_path(kind: str, stored_events: Sequence[StoredEvent]) -> str:
     return f"{path}?{urlencode(filters)}" if filters else path
 
 
-def _section(kind: str, stored_events: Sequence[StoredEvent], origin: str) -> dict[str, Any]:
+def _make_section(kind: str, stored_events: Sequence[StoredEvent], origin: str) -> dict[str, Any]:
     """Return the count and the first events: the most urgent system first, and the events of one system in the order of time."""
     ranks: dict[tuple[str, str], int] = {}
     for _, event, _ in stored_events:
@@ -114,13 +114,13 @@ def _section(kind: str, stored_events: Sequence[StoredEvent], origin: str) -> di
         "subject": title.format(f"{len(stored_events):,}"),
         "count": len(stored_events),
         "url": origin + _list_path(kind, stored_events),
-        "items": [_item(stored, origin) for stored in by_urgency[:ITEMS_MAX]],
+        "items": [_make_item(stored, origin) for stored in by_urgency[:ITEMS_MAX]],
     }
 
 
 def payload_of(kind: str, stored_events: Sequence[StoredEvent], origin: str) -> Payload:
     """Return the message about events of one kind."""
-    data = _section(kind, stored_events, origin)
+    data = _make_section(kind, stored_events, origin)
     worse = sum(stored.event.is_bad_news for stored in stored_events)
     if len(stored_events) == 1:
         data["subject"] = "{name}: {summary}".format_map(data["items"][0])
@@ -135,7 +135,7 @@ def digest_of(stored_events: Sequence[StoredEvent], origin: str, beginning: Payl
     for kind in events.KINDS:
         of_kind = [stored for stored in stored_events if stored.event.kind == kind]
         if of_kind:
-            sections.append({"type": kind, **_section(kind, of_kind, origin)})
+            sections.append({"type": kind, **_make_section(kind, of_kind, origin)})
     summary = beginning["headline"].rstrip(".") if beginning else ", ".join(section["subject"] for section in sections)
     return {
         "type": DIGEST,
@@ -144,7 +144,7 @@ def digest_of(stored_events: Sequence[StoredEvent], origin: str, beginning: Payl
     }
 
 
-def trial_payload() -> Payload:
+def payload_for_test() -> Payload:
     """Return the message of `serve notify-test`."""
     return {"type": TEST, "timestamp": clock.now(), "data": {"subject": "Test message from supportable"}}
 

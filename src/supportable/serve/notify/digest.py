@@ -17,7 +17,7 @@ from supportable.serve.config import Settings
 from supportable.serve.notify import events
 from supportable.serve.notify.content import one_line
 from supportable.serve.notify.settings import Recipient
-from supportable.serve.standing import Standing, cutoffs, standing_of
+from supportable.serve.standing import Standing, current_cutoffs, standing_of
 from supportable.serve.storage import selection
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.selection import Selection, Tally
@@ -26,30 +26,30 @@ from supportable.serve.storage.summaries import END
 NEXT_ENDS = 3
 
 
-class Beginning(NamedTuple):
+class DigestOpening(NamedTuple):
     """The keys that the beginning adds to a digest's data, and the owners whose systems it tells of."""
 
     data: dict[str, Any]
     owners: tuple[str, ...]
 
 
-def beginning_for(database: Database, settings: Settings, entries: Sequence[Recipient]) -> Beginning | None:
+def write_opening(database: Database, settings: Settings, entries: Sequence[Recipient]) -> DigestOpening | None:
     """Return the beginning for one address, which the configuration may list in several `entries`.
 
     It is `None` if they have no systems, or want no news about their status.
     """
     interested = [entry for entry in entries if {events.ANSWER_CHANGED, events.SUPPORT_ENDING} & set(entry.kinds)]
     owners = _owners_covered(interested)
-    standing = standing_of(database, owners, cutoffs(settings))
+    standing = standing_of(database, owners, current_cutoffs(settings))
     if not standing.total:
         return None
     chosen = Selection(owners=owners)
     data = {
         "headline": standing.headline,
-        "lines": _lines(standing, selection.by_term(database, chosen, END)[:NEXT_ENDS]),
+        "lines": _write_lines(standing, selection.by_term(database, chosen, END)[:NEXT_ENDS]),
         "groups": {group.value: count for group, count in standing.counts.items()},
     }
-    return Beginning(data, owners or tuple(tally.text for tally in selection.by_owner(database, chosen)))
+    return DigestOpening(data, owners or tuple(tally.text for tally in selection.by_owner(database, chosen)))
 
 
 def _owners_covered(entries: Sequence[Recipient]) -> tuple[str, ...] | None:
@@ -62,7 +62,7 @@ def _owners_covered(entries: Sequence[Recipient]) -> tuple[str, ...] | None:
     return tuple(sorted(owners))
 
 
-def _lines(standing: Standing, ends: Sequence[Tally]) -> list[str]:
+def _write_lines(standing: Standing, ends: Sequence[Tally]) -> list[str]:
     lines = [" ".join(f"{group.label}: {number(count)}." for group, count in standing.counts.items())]
     lines += age_warnings(clock.today())
     if standing.trend:

@@ -67,21 +67,21 @@ def _list_differences(whole: Deployment, reported: _Reported, fields: Collection
                 values_by_field[field][node] = _in_words(field, fact)
     for field, values in values_by_field.items():
         if len(set(values.values())) > 1:
-            yield _on_values(field, fact_label(field), values)
+            yield _describe_values(field, fact_label(field), values)
 
 
 def list_disagreements(whole: Deployment, reported: _Reported) -> Iterator[Disagreement]:
     """Yield a disagreement for each disputed fact and list of a deployment. The `whole` combines the reports with any other sources."""
     for field, reason in _disputed_facts(whole.facts):
         facts = {node: node_facts.fact(field) for node, node_facts in reported.items()}
-        yield _on_fact(field, fact_label(field), facts, reason)
+        yield _describe_fact(field, fact_label(field), facts, reason)
     for name, listing in whole.listings.items():
         if listing.disputed:
-            yield _on_list(name, reported, listing.reason)
+            yield _describe_list(name, reported, listing.reason)
         for item in listing.items:
             for field, reason in _disputed_facts(item.facts):
                 facts = _facts_of_item(reported, field, listing=name, item=item.name)
-                yield _on_fact(field, f"{fact_label(field)} of {item.name}", facts, reason)
+                yield _describe_fact(field, f"{fact_label(field)} of {item.name}", facts, reason)
 
 
 def _disputed_facts(facts: Mapping[str, Fact]) -> list[tuple[str, str]]:
@@ -100,11 +100,11 @@ def _facts_of_item(reported: _Reported, field: str, *, listing: str, item: str) 
     return facts
 
 
-def _on_fact(field: str, subject: str, facts: Mapping[str, Fact], reason: str) -> Disagreement:
+def _describe_fact(field: str, subject: str, facts: Mapping[str, Fact], reason: str) -> Disagreement:
     values = {node: _in_words(field, fact) for node, fact in facts.items() if not isinstance(fact, Unknown)}
     if len(set(values.values())) < 2:
-        return _by_files(field, subject, reason)
-    return _on_values(field, subject, values)
+        return _between_files(field, subject, reason)
+    return _describe_values(field, subject, values)
 
 
 def _in_words(field: str, fact: Fact) -> str:
@@ -113,36 +113,36 @@ def _in_words(field: str, fact: Fact) -> str:
     return "no" if is_switched_off else value_in_words(field, fact)
 
 
-def _on_values(field: str, subject: str, values: Mapping[str, str]) -> Disagreement:
+def _describe_values(field: str, subject: str, values: Mapping[str, str]) -> Disagreement:
     if field.endswith("_enabled"):
         states = {node: _STATES.get(value, value) for node, value in values.items()}
-        return _by_nodes(field, states, before_first=f"that {subject} is ", before_others="it ")
+        return _between_nodes(field, states, before_first=f"that {subject} is ", before_others="it ")
     # A label may be a plural or a statement ("nodes in different sites"), so it is not made the subject of a sentence.
-    return _by_nodes(field, {node: f"“{value}”" for node, value in values.items()}, after_first=f" for {subject}")
+    return _between_nodes(field, {node: f"“{value}”" for node, value in values.items()}, after_first=f" for {subject}")
 
 
-def _on_list(listing: str, reported: _Reported, reason: str) -> Disagreement:
+def _describe_list(listing: str, reported: _Reported, reason: str) -> Disagreement:
     """Word each node's list by its length and the items that another lacks, because a list may be long."""
     items_by_node = {}
     for node, node_facts in reported.items():
         if node_facts.listing(listing).complete:
             items_by_node[node] = frozenset(item_key(listing, item.name) for item in node_facts.listing(listing).items)
     if len(set(items_by_node.values())) < 2:
-        return _by_files(listing, label(listing), reason)
+        return _between_files(listing, label(listing), reason)
     in_all = frozenset.intersection(*items_by_node.values())
     values = {}
     for node, items in items_by_node.items():
         own_items = sorted(items - in_all)
         values[node] = f"{len(items)}, including {_join_names(own_items)}" if own_items else str(len(items))
-    return _by_nodes(listing, values, before_first=f"that the number of {label(listing)} is ")
+    return _between_nodes(listing, values, before_first=f"that the number of {label(listing)} is ")
 
 
-def _by_files(field: str, subject: str, reason: str) -> Disagreement:
+def _between_files(field: str, subject: str, reason: str) -> Disagreement:
     """The reason cites the files that disagree."""
     return Disagreement(field, f"{capitalised(subject)}: {reason}.", between_nodes=False)
 
 
-def _by_nodes(
+def _between_nodes(
     field: str, values: Mapping[str, str], *, before_first: str = "", after_first: str = "", before_others: str = ""
 ) -> Disagreement:
     """Return the sentence with each value and its nodes. The keywords give the words around the values."""

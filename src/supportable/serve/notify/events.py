@@ -119,14 +119,14 @@ def advance(database: Database, stage: str, to: str | None) -> None:
         database.write("UPDATE outbox_events SET stage = ? WHERE tenant = 'local' AND stage = ?", to, stage)
 
 
-def marks(database: Database, kind: str) -> dict[str, str]:
+def load_marks(database: Database, kind: str) -> dict[str, str]:
     """Return the marks of a kind by their subjects."""
     return {row[0]: row[1] for row in database.rows("SELECT subject, value FROM outbox_marks WHERE tenant = 'local' AND kind = ?", kind)}
 
 
 def set_marks(database: Database, kind: str, wanted: Mapping[str, str]) -> None:
     """Replace the marks of a kind. Only differences are written."""
-    stored = marks(database, kind)
+    stored = load_marks(database, kind)
     if stored != wanted:
         gone = ((kind, subject) for subject, value in stored.items() if wanted.get(subject) != value)
         database.write_each("DELETE FROM outbox_marks WHERE tenant = 'local' AND kind = ? AND subject = ?", gone)
@@ -134,9 +134,9 @@ def set_marks(database: Database, kind: str, wanted: Mapping[str, str]) -> None:
         database.write_each("INSERT INTO outbox_marks VALUES ('local', ?, ?, ?)", new)
 
 
-def mark(database: Database, kind: str) -> str:
+def load_mark(database: Database, kind: str) -> str:
     """Return the mark of a kind that has only one, or an empty string."""
-    return marks(database, kind).get("", "")
+    return load_marks(database, kind).get("", "")
 
 
 def set_mark(database: Database, kind: str, value: str) -> None:

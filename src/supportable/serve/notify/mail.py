@@ -20,8 +20,8 @@ from urllib.parse import urlencode
 
 from supportable.serve.notify.content import one_line, text_of
 from supportable.serve.notify.outbox import LoginRefused, Message, Undelivered
-from supportable.serve.notify.posting import FAILURES, connection_problem, post
-from supportable.serve.notify.settings import MailServer, Notifications, OAuthClient
+from supportable.serve.notify.posting import POST_ERRORS, connection_problem, post
+from supportable.serve.notify.settings import MailServer, NotificationSettings, OAuthClient
 
 TIMEOUT_S = 30
 SUBJECT_MAX = 200
@@ -53,7 +53,7 @@ def mail_bytes(message: Message, sender: str) -> bytes:
     return f"{head}\r\n".encode("ascii") + b2a_qp(text_of(payload).encode()).replace(b"\n", b"\r\n")
 
 
-def send_mail(message: Message, notifications: Notifications) -> None:
+def send_mail(message: Message, notifications: NotificationSettings) -> None:
     """Deliver a mail, or raise `Undelivered`.
 
     Only a 5xx reply to the recipient or to the content is permanent. Other refusals are about the settings, which can be corrected.
@@ -79,7 +79,7 @@ def send_mail(message: Message, notifications: Notifications) -> None:
         raise Undelivered(f"cannot use the mail server {server.host}:{server.port}: {connection_problem(error)}") from None
 
 
-def _connect(server: MailServer, notifications: Notifications) -> smtplib.SMTP:
+def _connect(server: MailServer, notifications: NotificationSettings) -> smtplib.SMTP:
     # Without a name of its own, smtplib would look this machine's name up in DNS.
     name = server.sender.rpartition("@")[2]
     if server.security == "tls":
@@ -95,7 +95,7 @@ class _Token(NamedTuple):
 _tokens: dict[OAuthClient, _Token] = {}
 
 
-def _log_in(client: smtplib.SMTP, server: MailServer, notifications: Notifications) -> None:
+def _log_in(client: smtplib.SMTP, server: MailServer, notifications: NotificationSettings) -> None:
     """Log in, or raise `LoginRefused` if the credentials are refused. A refusal that the server calls temporary is an SMTP error."""
     client.ehlo_or_helo_if_needed()
     offered = client.esmtp_features.get("auth", "").upper().split()
@@ -143,7 +143,7 @@ def _log_in_with_token(client: smtplib.SMTP, user: str, token: str) -> None:
         raise smtplib.SMTPAuthenticationError(code, reply)
 
 
-def _access_token(oauth: OAuthClient, notifications: Notifications) -> str:
+def _access_token(oauth: OAuthClient, notifications: NotificationSettings) -> str:
     """Return a token, which is used until shortly before it expires."""
     cached = _tokens.get(oauth)
     if cached and time.time() < cached.renew_at:
@@ -152,7 +152,7 @@ def _access_token(oauth: OAuthClient, notifications: Notifications) -> str:
     headers = {"content-type": "application/x-www-form-urlencoded", "user-agent": "supportable"}
     try:
         reply = post(oauth.token_url, urlencode(form).encode(), headers, notifications.tls_context(), is_public=True, needs_body=True)
-    except FAILURES as error:
+    except POST_ERRORS as error:
         raise Undelivered(f"cannot reach `token_url`: {connection_problem(error)}") from None
     answer = _parse_json_object(reply.body)
     if reply.status in (400, 401) and "error" in answer:  # RFC 6749, 5.2

@@ -22,10 +22,10 @@ from supportable.serve.notify.imports import scan_exports
 from supportable.serve.notify.mail import send_mail
 from supportable.serve.notify.outbox import LoginRefused, Message, Undelivered
 from supportable.serve.notify.returned_risks import scan_acceptances
-from supportable.serve.notify.settings import MAIL, Notifications, Recipient
+from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
 from supportable.serve.notify.webhook import post_webhook
 from supportable.serve.refusals import refusal_of
-from supportable.serve.standing import cutoffs
+from supportable.serve.standing import current_cutoffs
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.folder import Folder
 from supportable.serve.storage.serving import open_cases
@@ -35,7 +35,7 @@ _STOP_S = 5
 _log = logging.getLogger("supportable.serve")
 
 
-def deliver(message: Message, recipient: Recipient, notifications: Notifications) -> None:
+def deliver(message: Message, recipient: Recipient, notifications: NotificationSettings) -> None:
     """Make one attempt to deliver a message; raise `Undelivered` if it fails."""
     if recipient.channel == MAIL:
         send_mail(message, notifications)
@@ -94,7 +94,7 @@ class Notifier:
             with self._logging_errors(task), open_database(self._folder.database) as database:
                 scans.scan_nodes(database, timedelta(hours=notifications.silent_after_hours))
                 scans.scan_tokens(database)
-                scan_exports(database, cutoffs(self._settings))
+                scan_exports(database, current_cutoffs(self._settings))
                 scan_acceptances(database)
                 outbox.remove_old(database)
                 database.commit()
@@ -109,7 +109,7 @@ class Notifier:
     def _start_lanes(self, database: Database) -> None:
         self._lanes = {lane: thread for lane, thread in self._lanes.items() if thread.is_alive()}
         waiting: dict[str, list[str]] = {}
-        for message in outbox.due(database):
+        for message in outbox.list_due(database):
             lane = MAIL if message.channel == MAIL else message.target
             waiting.setdefault(lane, []).append(message.id)
         for lane in waiting.keys() - self._lanes.keys():

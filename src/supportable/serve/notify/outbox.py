@@ -47,7 +47,7 @@ class Message(NamedTuple):
     attempts: int = 0
 
 
-class Listed(NamedTuple):
+class MessageRow(NamedTuple):
     """A message as administrators see it. `next_at` is the next attempt while it is pending, and otherwise the last one."""
 
     id: str
@@ -91,7 +91,7 @@ def add(database: Database, channel: str, target: str, audience: Audience, paylo
     database.write("INSERT INTO outbox VALUES ('local', ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?)", *values, next_at, last_error)
 
 
-def due(database: Database) -> list[Listed]:
+def list_due(database: Database) -> list[MessageRow]:
     """Return the messages whose next attempt is due, oldest first."""
     return _select_messages(database, "AND state = ? AND next_at <= ? ORDER BY id", PENDING, clock.now())
 
@@ -153,13 +153,13 @@ def remove_old(database: Database) -> None:
     database.write("DELETE FROM outbox WHERE tenant = 'local' AND state = ? AND next_at < ?", SENT, clock.now(-SENT_RETENTION))
 
 
-def _select_messages(database: Database, rest: str, *values: object) -> list[Listed]:
+def _select_messages(database: Database, rest: str, *values: object) -> list[MessageRow]:
     columns = "id, at, channel, target, subject, state, attempts, next_at, last_error"
     query = f"SELECT {columns} FROM outbox WHERE tenant = 'local' {rest}"  # noqa: S608 - our own pieces
-    return [Listed(*row) for row in database.rows(query, *values)]
+    return [MessageRow(*row) for row in database.rows(query, *values)]
 
 
-def recent(database: Database, *, state: str = "", before: str = "", limit: int = 100) -> list[Listed]:
+def list_recent(database: Database, *, state: str = "", before: str = "", limit: int = 100) -> list[MessageRow]:
     """Return the newest messages, of one state or of all, that are older than the id `before`. They are about all owners."""
     filters = {name: value for name, value in (("state = ?", state), ("id < ?", before)) if value}
     conditions = "".join(f"AND {name} " for name in filters)

@@ -17,12 +17,12 @@ import httpx2
 from supportable.errors import reason_of
 
 TIMEOUT_S: float = 20
-FAILURES = (OSError, UnicodeError, httpx2.TransportError, httpx2.InvalidURL)
+POST_ERRORS = (OSError, UnicodeError, httpx2.TransportError, httpx2.InvalidURL)
 """What `post` raises."""
 _BODY_MAX = 64_000
 
 
-class Reply(NamedTuple):
+class PostReply(NamedTuple):
     """`body` is the beginning of the body, as far as it could be read."""
 
     status: int
@@ -30,7 +30,7 @@ class Reply(NamedTuple):
     body: bytes
 
 
-def post(url: str, body: bytes, headers: Mapping[str, str], tls: ssl.SSLContext, *, is_public: bool, needs_body: bool = False) -> Reply:
+def post(url: str, body: bytes, headers: Mapping[str, str], tls: ssl.SSLContext, *, is_public: bool, needs_body: bool = False) -> PostReply:
     """Send a request, and return the reply. Its body is read only with `needs_body`, or if the status is 400 or more.
 
     A service that `is_public`, such as Slack, is reached through the environment's HTTPS proxy.
@@ -43,7 +43,7 @@ def post(url: str, body: bytes, headers: Mapping[str, str], tls: ssl.SSLContext,
         try:
             with closing(transport.handle_request(request)) as reply:
                 content = _read_beginning(reply) if needs_body or reply.status_code >= 400 else b""
-                return Reply(reply.status_code, reply.headers.get("retry-after", ""), content)
+                return PostReply(reply.status_code, reply.headers.get("retry-after", ""), content)
         except httpx2.TransportError:
             if time.monotonic() - started >= TIMEOUT_S:
                 raise TimeoutError(f"no reply within {TIMEOUT_S:g} seconds") from None

@@ -70,7 +70,7 @@ def record_reminders(database: Database, today: str, stage: str, source: str = "
 
 def finish_pass(database: Database, today: str) -> None:
     """Once all answers are current: record the day's reminders, release the events that were held, and commit."""
-    if events.mark(database, _LAST_DATE) != today or events.oldest(database, events.HELD):
+    if events.load_mark(database, _LAST_DATE) != today or events.oldest(database, events.HELD):
         database.begin()
         record_reminders(database, today, events.READY)
         database.write("DELETE FROM outbox_reminders WHERE tenant = 'local' AND day < ?", clock.add_days(today, -max(REMINDER_DAYS)))

@@ -9,7 +9,7 @@ from functools import cache
 from urllib.parse import urlencode
 
 from supportable.serve.notify import events
-from supportable.serve.notify.answer_changes import name_first
+from supportable.serve.notify.answer_changes import describe_first_problem
 from supportable.serve.notify.events import SYSTEM_REMOVED, Event
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.sources import AnswerSource
@@ -23,7 +23,11 @@ def removal_event(name: str, owner: str, last: AnswerSummary, cause: str) -> Eve
         name=name,
         owner=owner,
         summary=f"no longer listed (was: {last.label})",
-        lines=(f"Not known to be fixed: {name_first(last.problems)}", f"Cause: {cause}.", "If the system still runs, add it again."),
+        lines=(
+            f"Not known to be fixed: {describe_first_problem(last.problems)}",
+            f"Cause: {cause}.",
+            "If the system still runs, add it again.",
+        ),
         path=f"/systems?{urlencode({'owner': owner})}",
         details={"previous_status": last.status},
         rank=list(STATUSES).index(last.status),

@@ -22,7 +22,7 @@ from supportable.serve.config import Settings
 from supportable.serve.notify import content, digest, events, outbox, settling
 from supportable.serve.notify.events import FOR_DIGEST, HELD, READY, StoredEvent
 from supportable.serve.notify.outbox import Audience, Message, Undelivered
-from supportable.serve.notify.settings import MAIL, Notifications, Recipient
+from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
 from supportable.serve.storage.acceptances import accepted_until
 from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.database import Database
@@ -56,7 +56,7 @@ def route(database: Database, settings: Settings, origin: str) -> None:
     settling_time = timedelta(hours=notifications.settle_hours)
     has_settled_answers = settling.any_settled(database, settling_time)
     has_news = is_held_too_long or has_settled_answers or events.oldest(database, READY)
-    if not has_news and events.mark(database, _LAST_DIGEST) >= digest_date:
+    if not has_news and events.load_mark(database, _LAST_DIGEST) >= digest_date:
         return
 
     database.begin()
@@ -68,7 +68,7 @@ def route(database: Database, settings: Settings, origin: str) -> None:
     _write_messages(database, settings, immediate, origin)
     events.advance(database, READY, FOR_DIGEST if weekly else None)
 
-    last_digest_date = events.mark(database, _LAST_DIGEST)
+    last_digest_date = events.load_mark(database, _LAST_DIGEST)
     if last_digest_date < digest_date:
         events.set_mark(database, _LAST_DIGEST, digest_date)
         # A new server only notes the date, and writes its first digest on the next one.
@@ -81,7 +81,7 @@ def route(database: Database, settings: Settings, origin: str) -> None:
 def _write_messages(database: Database, settings: Settings, immediate: Sequence[Recipient], origin: str) -> None:
     """Write a message for each target and each kind of event that is ready."""
     ready = _load_events(database, READY)
-    listed_shares = _shares(immediate, ready)
+    listed_shares = _list_shares(immediate, ready)
     personal_shares = list(_personal_shares(database, settings, ready, listed_shares))
     for share in listed_shares + personal_shares:
         for kind in events.KINDS:
@@ -92,12 +92,12 @@ def _write_messages(database: Database, settings: Settings, immediate: Sequence[
 
 def _write_digests(database: Database, settings: Settings, weekly: Sequence[Recipient], origin: str) -> None:
     """Write a digest for each target that has systems or events."""
-    shares = _shares(weekly, _load_events(database, FOR_DIGEST))
+    shares = _list_shares(weekly, _load_events(database, FOR_DIGEST))
     events_by_address = {(share.channel, share.target): share.stored_events for share in shares}
     for address in dict.fromkeys((recipient.channel, recipient.target) for recipient in weekly):
         entries = [entry for entry in weekly if (entry.channel, entry.target) == address]
         stored_events = events_by_address.get(address, [])
-        beginning = digest.beginning_for(database, settings, entries)
+        beginning = digest.write_opening(database, settings, entries)
         if not (stored_events or beginning):
             continue
         owners = _owners_of_all(stored_events)
@@ -119,7 +119,7 @@ def _load_events(database: Database, stage: str) -> list[StoredEvent]:
     return waiting
 
 
-def _digest_date(notifications: Notifications) -> str:
+def _digest_date(notifications: NotificationSettings) -> str:
     """Return the local date of the latest digest that is due."""
     day = (datetime.now() - timedelta(hours=DIGEST_HOUR)).date()
     return (day - timedelta(days=(day.weekday() - notifications.digest_day) % 7)).isoformat()
@@ -159,7 +159,7 @@ def _should_get(recipient: Recipient, criteria: _Criteria) -> bool:
     return all(map(recipient.covers, criteria.owners)) and not had_it
 
 
-def _shares(recipients: Iterable[Recipient], waiting: Sequence[StoredEvent]) -> list[_Share]:
+def _list_shares(recipients: Iterable[Recipient], waiting: Sequence[StoredEvent]) -> list[_Share]:
     """Return the events of each target that has any. A target that is listed several times gets each event once."""
     positions_by_criteria: dict[_Criteria, list[int]] = {}
     for position, stored in enumerate(waiting):

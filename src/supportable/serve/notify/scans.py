@@ -40,7 +40,7 @@ _TOKEN_WORDS = {
 def enable(database: Database) -> None:
     """Record since when there are notifications. Cases that were handed over earlier are not announced."""
     database.begin()
-    if not events.mark(database, _ENABLED):
+    if not events.load_mark(database, _ENABLED):
         events.set_mark(database, _ENABLED, clock.now())
 
 
@@ -51,7 +51,7 @@ def announce_once(database: Database, kind: str, current: Mapping[tuple[str, ...
     name and the time of its last report.
     """
     event_by_digest = {sha256(ascii(key).encode()).hexdigest()[:32]: event for key, event in current.items()}
-    announced_keys = events.marks(database, kind)
+    announced_keys = events.load_marks(database, kind)
     events.record(database, (event for key, event in event_by_digest.items() if key not in announced_keys))
     events.set_marks(database, kind, dict.fromkeys(event_by_digest, ""))
 
@@ -96,7 +96,7 @@ def _missing_nodes(database: Database, silent_after: timedelta) -> dict[tuple[st
     members = {}
     for deployment, system, name, owner, node in missing_members(database):
         members[f"{system} {node}"] = (deployment, system, name, owner, node)
-    noticed = events.marks(database, _MISSING_SINCE)
+    noticed = events.load_marks(database, _MISSING_SINCE)
     since = {key: noticed.get(key, clock.now()) for key in members}
     events.set_marks(database, _MISSING_SINCE, since)
     return {
@@ -148,8 +148,8 @@ def scan_cases(database: Database, store: CaseStore) -> None:
     The cases are read before the database is locked. A request that opens a case holds that lock until the case has its owner.
     """
     rows = summaries.listed(store)
-    cursors = events.marks(database, CASE_ASSIGNED)  # How many entries of each case's log have been scanned.
-    enabled_at = events.mark(database, _ENABLED)
+    cursors = events.load_marks(database, CASE_ASSIGNED)  # How many entries of each case's log have been scanned.
+    enabled_at = events.load_mark(database, _ENABLED)
     changed: list[CaseRow] = []
     handovers: list[Event] = []
     for row in rows:
@@ -158,7 +158,7 @@ def scan_cases(database: Database, store: CaseStore) -> None:
             changed.append(row)
             handovers += _handovers(store, row, cursor, enabled_at)
     database.begin()
-    if events.marks(database, CASE_ASSIGNED) != cursors:
+    if events.load_marks(database, CASE_ASSIGNED) != cursors:
         return  # Another scan came first.
     owned = database.rows("SELECT case_id, owner FROM case_systems WHERE tenant = 'local'")
     owners = {case: owner_label(owner) for case, owner in owned}

@@ -38,7 +38,7 @@ _ADDRESS = re.compile(rf"[\w#$&'*+/^`{{}}~-]+(?:\.[\w#$&'*+/^`{{}}~-]+)*@{_DOMAI
 """Without quotes, `%` and `!`, by which a mail server could pass a message on to another domain."""
 
 
-class Format(StrEnum):
+class WebhookFormat(StrEnum):
     """The body that a webhook gets."""
 
     JSON = "json"
@@ -81,7 +81,7 @@ class Recipient:
     url: str = field(default="", repr=False)
     key: bytes = field(default=b"", repr=False)
     omits_accepted: bool = False
-    format: Format = Format.JSON
+    format: WebhookFormat = WebhookFormat.JSON
 
     def covers(self, owner: str) -> bool:
         """Whether the recipient may hear about the systems of an owner."""
@@ -89,7 +89,7 @@ class Recipient:
 
 
 @dataclass(frozen=True)
-class Notifications:
+class NotificationSettings:
     """Where messages may go. `digest_day` counts from Monday, which is 0.
 
     People whose address is in one of the `personal_domains` get mail about the support cases that are assigned to them.
@@ -126,7 +126,7 @@ def is_address(text: str) -> bool:
     return len(text) <= 254 and _ADDRESS.fullmatch(text) is not None
 
 
-def read_notifications(node: YamlNode, problems: Problems) -> Notifications:
+def read_notifications(node: YamlNode, problems: Problems) -> NotificationSettings:
     """Return the settings of the section."""
     times = ("digest_day", "silent_after_hours", "settle_hours", "export_overdue_days")
     section = values.table(node, ("mail", "recipients", "personal_domains", *times, "ca_file"), problems)
@@ -142,7 +142,7 @@ def read_notifications(node: YamlNode, problems: Problems) -> Notifications:
         problems.add("`personal_domains` has an item that is not a domain", place_of(section, "personal_domains"), "write `[example.com]`")
     day = _choice(section, "digest_day", WEEKDAYS, problems)
     export_days = _number(section, "export_overdue_days", problems, default=EXPORT_OVERDUE_DAYS, maximum=3660)
-    return Notifications(
+    return NotificationSettings(
         recipients=recipients,
         mail=None if mail is None else _mail_server(mail, problems),
         personal_domains=domains,
@@ -239,13 +239,13 @@ def _recipient(node: YamlNode, problems: Problems) -> Recipient:
     is_url_valid = len(problems) == problems_before
     # The path of a webhook is often a secret, so a digest stands for it.
     target = f"{origin_of(url)} ({sha256(url.encode()).hexdigest()[:8]})" if is_url_valid else ""
-    form = Format(_choice(entry, "format", tuple(Format), problems))
+    form = WebhookFormat(_choice(entry, "format", tuple(WebhookFormat), problems))
     return Recipient(WEBHOOK, target, owners, kinds, weekly, url, _signing_key(entry, form, problems), omits_accepted, form)
 
 
-def _signing_key(entry: YamlMapping, form: Format, problems: Problems) -> bytes:
+def _signing_key(entry: YamlMapping, form: WebhookFormat, problems: Problems) -> bytes:
     if entry.get("secret_file") is None:
-        if form == Format.JSON:
+        if form == WebhookFormat.JSON:
             problems.add("`secret_file` is missing", entry.place, "name a file with the signing secret, or add `format: slack` or `teams`")
         return b""
     secret = values.secret(entry, "secret_file", problems)

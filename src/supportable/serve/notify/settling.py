@@ -19,7 +19,7 @@ from supportable.answer.status import OPEN
 from supportable.serve import clock
 from supportable.serve.notify import events
 from supportable.serve.notify.answer_changes import BETTER, Transition, change_event, moved_date_events
-from supportable.serve.notify.causes import POLICY, Cause
+from supportable.serve.notify.causes import POLICY, ChangeCause
 from supportable.serve.notify.events import Event
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.sources import AnswerSource
@@ -49,13 +49,13 @@ _SETTLED = """
 """The systems that have waited since a given time; not those about to be joined, or joined into a deployment that is still unsettled."""
 
 
-class _Unsettled(NamedTuple):
+class _WaitingNews(NamedTuple):
     """A row of `unsettled`: the last announced answer (`None` for a new system), the owner then, and the causes of the steps since."""
 
     since: str
     announced: AnswerSummary | None
     owner: str
-    causes: tuple[Cause, ...]
+    causes: tuple[ChangeCause, ...]
 
 
 def announce(database: Database, source: AnswerSource, transitions: Sequence[Transition], stage: str) -> None:
@@ -72,7 +72,7 @@ def announce(database: Database, source: AnswerSource, transitions: Sequence[Tra
         if cause.kind == POLICY and system not in joined:
             new_events += moved_date_events(transition)
         is_new_deployment = bool(source.deployment) and transition.before is None
-        more_steps_may_follow = cause.may_pass or is_new_deployment
+        more_steps_may_follow = cause.more_may_follow or is_new_deployment
         must_wait = more_steps_may_follow or system in joined or system in unsettled
         if not must_wait:
             new_events.append(change_event(database, transition))
@@ -88,15 +88,17 @@ def _systems_in(database: Database, table: Literal["joined_systems", "waiting_jo
     return {system for (system,) in rows}
 
 
-def _load_unsettled(database: Database, system: str) -> _Unsettled | None:
+def _load_unsettled(database: Database, system: str) -> _WaitingNews | None:
     row = database.row("SELECT since, summary, owner, causes FROM unsettled WHERE tenant = 'local' AND system = ?", system)
     if row is None:
         return None
     since, summary, owner, causes = row
-    return _Unsettled(since, summary_from_json(summary) if summary else None, owner, tuple(Cause(*cause) for cause in json.loads(causes)))
+    return _WaitingNews(
+        since, summary_from_json(summary) if summary else None, owner, tuple(ChangeCause(*cause) for cause in json.loads(causes))
+    )
 
 
-def _let_settle(database: Database, step: Transition, waiting: _Unsettled | None) -> None:
+def _let_settle(database: Database, step: Transition, waiting: _WaitingNews | None) -> None:
     """Add a step to what a system has gone through since its last announced answer."""
     overall = step  # From the last announced answer to the present one.
     since = clock.now()
@@ -107,7 +109,7 @@ def _let_settle(database: Database, step: Transition, waiting: _Unsettled | None
         causes = (*(earlier for earlier in waiting.causes if earlier != cause), cause)
         overall = step._replace(before=announced, earlier_owner=waiting.owner, causes=causes[-_CAUSES_KEPT:])
         was_bad = step.before is not None and overall._replace(after=step.before).is_bad_news
-        keeps_its_time = not cause.may_pass or (was_bad and overall.is_bad_news)
+        keeps_its_time = not cause.more_may_follow or (was_bad and overall.is_bad_news)
         if keeps_its_time:
             since = waiting.since
     database.write("DELETE FROM unsettled WHERE tenant = 'local' AND system = ?", step.system)

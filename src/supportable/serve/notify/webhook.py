@@ -14,8 +14,8 @@ from urllib.parse import unquote, urlsplit
 
 from supportable.serve.notify.chat import chat_body
 from supportable.serve.notify.outbox import Message, Undelivered
-from supportable.serve.notify.posting import FAILURES, Reply, connection_problem, post
-from supportable.serve.notify.settings import Format, Notifications, Recipient
+from supportable.serve.notify.posting import POST_ERRORS, PostReply, connection_problem, post
+from supportable.serve.notify.settings import NotificationSettings, Recipient, WebhookFormat
 
 _SECRET_MIN = 6
 """Shorter parts of a URL are ordinary words, such as `api`."""
@@ -26,9 +26,9 @@ def signature(key: bytes, message_id: str, timestamp: int, body: bytes) -> str:
     return "v1," + b64encode(hmac.digest(key, f"{message_id}.{timestamp}.".encode() + body, "sha256")).decode()
 
 
-def post_webhook(message: Message, recipient: Recipient, notifications: Notifications) -> None:
+def post_webhook(message: Message, recipient: Recipient, notifications: NotificationSettings) -> None:
     """Deliver a message, or raise `Undelivered`. Only the reply 410 is permanent."""
-    is_chat = recipient.format != Format.JSON
+    is_chat = recipient.format != WebhookFormat.JSON
     timestamp = int(time.time())
     body = chat_body(json.loads(message.payload), recipient.format) if is_chat else message.payload.encode()
     headers = {
@@ -41,7 +41,7 @@ def post_webhook(message: Message, recipient: Recipient, notifications: Notifica
         headers["webhook-signature"] = signature(recipient.key, message.id, timestamp, body)
     try:
         reply = post(recipient.url, body, headers, notifications.tls_context(), is_public=is_chat)
-    except FAILURES as error:
+    except POST_ERRORS as error:
         raise Undelivered(f"cannot reach the webhook: {connection_problem(error)}") from None
     if not 200 <= reply.status < 300:
         raise Undelivered(
@@ -51,7 +51,7 @@ def post_webhook(message: Message, recipient: Recipient, notifications: Notifica
         )
 
 
-def _reason(reply: Reply, url: str) -> str:
+def _reason(reply: PostReply, url: str) -> str:
     """Return the end of the error message: the first line of the reply, unless that is a web page.
 
     What it repeats of the URL is hidden, because the URL is often a secret.

@@ -40,7 +40,7 @@ BATCH = 100
 _log = logging.getLogger("supportable.serve")
 
 
-class Result(NamedTuple):
+class JudgedDeployment(NamedTuple):
     """An answer for a `day`, the first date on which it can change (`due`), and the names of its cluster and nodes."""
 
     summary: AnswerSummary
@@ -72,20 +72,24 @@ class DeploymentAnswers:
         question = advisor.question()
         self.due_dates = DueDates(load_all_packs(question.packs, (), question.cache))
 
-    def result_of(self, advice: Advice) -> Result:
+    def result_of(self, advice: Advice) -> JudgedDeployment:
         """Return what is stored of an answer."""
         judgement = advice.judgement
         return self._result(advice.answer, endings_of(judgement), judgement.deployment, judgement.waivers)
 
-    def _result(self, answer: Answer, endings: Sequence[Ending], deployment: Deployment, statuses: Sequence[WaiverStatus]) -> Result:
+    def _result(
+        self, answer: Answer, endings: Sequence[Ending], deployment: Deployment, statuses: Sequence[WaiverStatus]
+    ) -> JudgedDeployment:
         day = answer.as_of
         waivers = tuple(status.waiver for status in statuses)
         # The end of a node's release counts even if the other nodes have not reported.
         variants = filter(None, (deployment, _known_nodes_only(deployment)))
         due = min(self.due_dates.for_reading(Reading(variant, (), (), waivers), day) for variant in variants)
-        return Result(summary_of(answer, deployment, endings), day, min(due, find_due_of_routes([answer], day)), identity_of(deployment))
+        return JudgedDeployment(
+            summary_of(answer, deployment, endings), day, min(due, find_due_of_routes([answer], day)), identity_of(deployment)
+        )
 
-    def store(self, database: Database, source: AnswerSource, result: Result, *, digest: str = "", run: str = "") -> None:
+    def store(self, database: Database, source: AnswerSource, result: JudgedDeployment, *, digest: str = "", run: str = "") -> None:
         """Store an answer in the caller's transaction. With the `digest` of the judged facts, skip it if they have changed since."""
         stored = sources.load_deployment(database, source.deployment)
         if digest in ("", stored.digest):
@@ -132,10 +136,10 @@ class DeploymentAnswers:
             database.commit()
             yield failures
 
-    def _basis(self, digest: str, result: Result) -> AnswerBasis:
+    def _basis(self, digest: str, result: JudgedDeployment) -> AnswerBasis:
         return AnswerBasis(digest, "", result.day, self._policy)
 
-    def _judge(self, facts_json: str, *, question: PolicyQuery, memory: SharedCache) -> Result:
+    def _judge(self, facts_json: str, *, question: PolicyQuery, memory: SharedCache) -> JudgedDeployment:
         reading = evidence_from_json(facts_json).reading
         answer, assessment, waivers = check_quickly(reading, self._advisor.packs(question), question, memory)
         return self._result(answer, list_coming_ends(assessment), reading.deployment, waivers)

@@ -80,7 +80,7 @@ def _first_after(dates: Sequence[str], day: str) -> str:
     return dates[index] if index < len(dates) else NO_DATE
 
 
-def _soon_from(rows: Iterable[Row]) -> Iterator[str]:
+def _list_soon_dates(rows: Iterable[Row]) -> Iterator[str]:
     """Yield the dates from which a headline names the end of a life cycle's row, and from which a planned end is soon."""
     for row in rows:
         if row.dates.until:
@@ -95,10 +95,10 @@ def _own_dates(reading: Reading) -> Iterator[str]:
         yield from (waiver.granted, add_days(waiver.ending.last_day, 1))
         yield from (add_days(waiver.ending.over_at[:10], days) for days in _AROUND_A_MOMENT)
     yield from list_expiry_days(reading.deployment)
-    yield from _days_around(list_end_days(reading.deployment))
+    yield from _list_program_due_days(list_end_days(reading.deployment))
 
 
-def _days_around(last_days: Iterable[str]) -> Iterator[str]:
+def _list_program_due_days(last_days: Iterable[str]) -> Iterator[str]:
     """Yield the days on which the ends of programs come within a year, become soon, and have passed."""
     for day in last_days:
         yield from (add_days(day, days) for days in (-SOON_DAYS, -groups.SOON_DAYS, 1))
@@ -189,7 +189,7 @@ class DueDates:
                 # Notes and fixes change after a planned end, before the row expires.
                 common_dates.update(add_days(row.planned_end, 1) for row in dated.matrix.rows if row.planned_end)
         self._common_dates = sorted(common_dates)
-        self._dates_of_programs = sorted(_days_around(list_all_end_days()))
+        self._dates_of_programs = sorted(_list_program_due_days(list_all_end_days()))
         self._conditions = list(self._numbers)
         self._next_change = lru_cache(maxsize=4096)(self._find_change)
 
@@ -207,7 +207,7 @@ class DueDates:
             # A pack with nothing but this table gives the table's own dates.
             dates = _dates_in(pack._replace(documents=(), clauses=(), matrices=(matrix,)))
             if is_life_cycle:
-                dates = sorted({*dates, *_soon_from(matrix.rows)})
+                dates = sorted({*dates, *_list_soon_dates(matrix.rows)})
             rules = frozenset(tuple(map(self._number_of, _preconditions(clause))) for clause in clauses)
             in_requirement = any(clause.kind == "requirement" for clause in clauses)
             yield _DatedTable(matrix, dates, rules, bool(pack.topic_rules), in_requirement, is_life_cycle)
@@ -259,6 +259,6 @@ class DueDates:
                 break
         # A headline names a coming end only if the release is known.
         if dated.is_life_cycle and any(value is not None for value in values):
-            soon_dates = _soon_from(row for _, row in view.matching)
+            soon_dates = _list_soon_dates(row for _, row in view.matching)
             return min([change, *(date for date in soon_dates if date > day)])
         return change

@@ -31,7 +31,7 @@ from supportable.files.cache import PACKAGE
 from supportable.policy.folders.installed_dates import dates_stamp
 from supportable.policy.question import PolicyQuery
 from supportable.serve import clock
-from supportable.serve.cooperation import Agreed, Agreement, BackgroundLock, is_agreed, share_failures, shared_failures
+from supportable.serve.cooperation import AgreedBasis, Agreement, BackgroundLock, is_agreed, load_shared_failures, share_failures
 from supportable.serve.notify.imports import record_failures
 from supportable.serve.notify.reminders import finish_pass
 from supportable.serve.notify.settings import SILENT_AFTER_HOURS
@@ -46,9 +46,9 @@ from supportable.serve.storage.fleet_secrets import hide_stored_names
 from supportable.serve.storage.folder import Folder
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource, StoredFleet
 from supportable.serve.work.fleet_answers import renew_fleet
-from supportable.serve.work.workers import AT_ONCE, Limits, Progress, Workers
+from supportable.serve.work.workers import RUNNING_MAX, Progress, TaskLimits, Workers
 
-JUDGING = Limits(time_s=3_600, memory_mb=2_000)
+JUDGING_LIMITS = TaskLimits(time_s=3_600, memory_mb=2_000)
 CHECK_S, SHARED_CHECK_S, WAITING_CHECK_S = 60.0, 5.0, 1.0
 """The interval between checks: alone, with a database that other servers can change, and while another server does the work."""
 RETRY_S = 60
@@ -56,7 +56,7 @@ _OVERDUE_AFTER = timedelta(hours=SILENT_AFTER_HOURS)
 _log = logging.getLogger("supportable.serve")
 
 
-class Pending(NamedTuple):
+class PendingCheck(NamedTuple):
     """A fleet, or the deployments (`fleet` is empty), whose answers are not current: the progress, or why judging failed.
 
     `is_held` marks a fleet whose latest export was held back instead of imported.
@@ -113,7 +113,7 @@ class Renewal:
         self.policy = policy_digest(question().packs)
         self._answers = DeploymentAnswers(advisor, self.policy, notify=notify)
         self._agreement, self._lock = Agreement(self.policy), BackgroundLock(folder, "judging")
-        self._workers, self._thread = Workers(folder.scratch, JUDGING), Thread(target=self._run, daemon=True)
+        self._workers, self._thread = Workers(folder.scratch, JUDGING_LIMITS), Thread(target=self._run, daemon=True)
         self._stopped, self._last_error, self._found_current_at = False, "", 0.0
 
         # The thread and the requests share the rest. It is written only while `_changed` is held.
@@ -121,7 +121,7 @@ class Renewal:
         self._woken, self._woken_at = True, time.monotonic()  # A check is wanted, and has not begun.
         self._checking, self._checked_day = False, ""
         # What the latest check has found:
-        self._agreed = Agreed("", "")  # The policies and the date that all servers judge by.
+        self._agreed = AgreedBasis("", "")  # The policies and the date that all servers judge by.
         self._is_work_elsewhere = False  # Another server has to do the waiting work.
         self._tasks_left = 0  # Of step 1 in the module's docstring.
         self._stale: dict[StoredFleet, AnswerBasis] = {}
@@ -149,7 +149,7 @@ class Renewal:
             self._woken, self._woken_at = True, time.monotonic()
             self._changed.notify_all()
 
-    def pending(self, *, wait_s: float = 0, database: Database | None = None) -> list[Pending]:
+    def pending(self, *, wait_s: float = 0, database: Database | None = None) -> list[PendingCheck]:
         """Return what is not current. Most work is short, so work that began less than `wait_s` ago is waited for until then.
 
         With the request's `database`, a fleet that was just changed through another server is noticed at once.
@@ -181,18 +181,18 @@ class Renewal:
         is_busy = self._is_check_under_way() or self._waiting_fleets or self._waiting_deployments
         return not is_busy and self._have_all_jobs_ended()
 
-    def _list_pending(self) -> list[Pending]:
+    def _list_pending(self) -> list[PendingCheck]:
         """Return the running, waiting and failed work. The caller holds `_changed`."""
         work = []
         for source, job in self._jobs.items():
             if not job.has_failed:
-                work.append(Pending(source.fleet, job.progress.text or "starting"))
+                work.append(PendingCheck(source.fleet, job.progress.text or "starting"))
         why_waiting = "on another server" if self._is_work_elsewhere else "waiting for other fleets"
-        work += [Pending(source.fleet, why_waiting) for source in self._waiting_fleets]
-        work += [Pending(source.fleet, "", problems) for source, problems in self._failed.items()]
+        work += [PendingCheck(source.fleet, why_waiting) for source in self._waiting_fleets]
+        work += [PendingCheck(source.fleet, "", problems) for source, problems in self._failed.items()]
         deployments_left = self._tasks_left + len(self._waiting_deployments)
         if deployments_left:
-            work.append(Pending("", f"{deployments_left} left"))
+            work.append(PendingCheck("", f"{deployments_left} left"))
         return work
 
     def readings(self, database: Database) -> DeploymentStore:
@@ -207,7 +207,7 @@ class Renewal:
         source, day = AnswerSource(deployment=deployment), advice.judgement.as_of
         database.begin()
         before = sources.basis_of(database, source)
-        if before is None or (before.day <= day and is_agreed(database, Agreed(self.policy, day))):
+        if before is None or (before.day <= day and is_agreed(database, AgreedBasis(self.policy, day))):
             self._answers.store(database, source, self._answers.result_of(advice))
         else:
             self._answers.postpone(database, source, before)
@@ -238,7 +238,7 @@ class Renewal:
                 self._found_current_at = time.monotonic()
                 self._when_current(database)
 
-    def _follow_sources(self, database: Database, agreed: Agreed, *, may_judge: bool) -> None:
+    def _follow_sources(self, database: Database, agreed: AgreedBasis, *, may_judge: bool) -> None:
         """Update one batch of deployments whose fleet rows have changed, or whose nodes' reports have become overdue."""
         tasks = following.list_tasks(database, clock.now(-self._overdue_after))
         with self._changed:
@@ -288,16 +288,16 @@ class Renewal:
             _log.warning("the answers could not be updated: %s", expected or error, exc_info=not expected)
         self._last_error = repr(error)
 
-    def _stale_fleets(self, database: Database, agreed: Agreed) -> dict[StoredFleet, AnswerBasis]:
+    def _stale_fleets(self, database: Database, agreed: AgreedBasis) -> dict[StoredFleet, AnswerBasis]:
         """Return the fleets whose stored answers are out of date, each with the basis that its answers should have."""
         wanted_bases = {fleet: fleet.basis(agreed.day, agreed.policy) for fleet in sources.load_fleets(database, self._folder.database)}
         return {fleet: basis for fleet, basis in wanted_bases.items() if sources.basis_of(database, fleet.source) != basis}
 
     def _leave_to_others(
-        self, database: Database, agreed: Agreed, stale: dict[StoredFleet, AnswerBasis], deployments: Sequence[AnswerSource]
+        self, database: Database, agreed: AgreedBasis, stale: dict[StoredFleet, AnswerBasis], deployments: Sequence[AnswerSource]
     ) -> None:
         """Note for the pages what another server has to do, or could not do."""
-        failed = shared_failures(database, {**dict.fromkeys(deployments), **_by_source(stale)})
+        failed = load_shared_failures(database, {**dict.fromkeys(deployments), **_by_source(stale)})
         with self._changed:
             for job in self._jobs.values():
                 job.progress.cancelled = True
@@ -310,7 +310,7 @@ class Renewal:
     def _judge(
         self,
         database: Database,
-        agreed: Agreed,
+        agreed: AgreedBasis,
         stale: dict[StoredFleet, AnswerBasis],
         deployments: Sequence[AnswerSource],
         finished: set[AnswerSource],
@@ -339,7 +339,7 @@ class Renewal:
             record_failures(database, stale, self._failed)
             finish_pass(database, agreed.day)
 
-    def _may_go_on(self, database: Database, agreed: Agreed) -> bool:
+    def _may_go_on(self, database: Database, agreed: AgreedBasis) -> bool:
         """Whether this server still runs, has the lock, and may judge by the same policies and date."""
         if self._stopped or not self._lock.acquire():
             return False
@@ -355,7 +355,7 @@ class Renewal:
         self._review_jobs(_by_source(stale), finished)
         without_job = [fleet for fleet in stale if fleet.source not in self._jobs]
         running = sum(not job.future.done() for job in self._jobs.values())
-        room = max(0, AT_ONCE - running)
+        room = max(0, RUNNING_MAX - running)
         for fleet in without_job[:room]:
             progress = Progress()
             options = StoreOptions(self._answers.due_dates.for_anything(question.as_of), self._notify)

@@ -126,7 +126,7 @@ def list_transitions(
 ) -> Iterator[Transition]:
     """Yield the differences of the systems that are still there, as notifications take them."""
     all_causes = {difference.cause for difference in differences}
-    descriptions = {cause: causes.described(database, source, cause) for cause in all_causes}
+    descriptions = {cause: causes.describe_cause(database, source, cause) for cause in all_causes}
     for system, row, earlier_owner, was, now, cause, _ in differences:
         if now is not None:
             yield Transition(system, row.name, source.deployment, was, now, earlier_owner, row.owner, (descriptions[cause],), run, day)
@@ -152,7 +152,7 @@ def list_removals(database: Database, source: AnswerSource, differences: Sequenc
         machines = _list_machines(row)
         is_renamed = bool(machines) and machines <= arrived_machines
         if not (is_renamed or joined.of_system(database, difference.system)):
-            cause = causes.described(database, source, difference.cause)
+            cause = causes.describe_cause(database, source, difference.cause)
             yield removals.removal_event(row.name, row.owner, last_summary, cause.words)
 
 

@@ -79,7 +79,7 @@ def _join_facts(chosen: Sequence[ListChoice]) -> dict[str, Value]:
 
 def join_chosen(chosen: Sequence[ListChoice], sent: SentEvidence | None) -> StoredEvidence:
     """Return the facts of the lists, the files and the text; refuse files or a text that contradict a choice."""
-    evidence = sent.known if sent else StoredEvidence(Reading(deployment_of(tasks.UNNAMED, {}), read=(), unread=()))
+    evidence = sent.known if sent else StoredEvidence(Reading(deployment_of(tasks.UNNAMED_DEPLOYMENT, {}), read=(), unread=()))
     _refuse_contradiction(chosen, without_assumed(evidence.reading.deployment), "the files show")
     facts = _join_facts(chosen)
     evidence = _add_text(evidence, facts, sent.words if sent else "")

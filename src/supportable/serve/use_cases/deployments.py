@@ -162,7 +162,7 @@ def add_new(call: Call, evidence: StoredEvidence, *, name: str, owner: str) -> S
     owner, readings = _check_owner(call, owner), store_for(call)
     call.database.begin()
     name = name or evidence.reading.deployment.name[:NAME_MAX]
-    if name == tasks.UNNAMED:
+    if name == tasks.UNNAMED_DEPLOYMENT:
         description = "" if evidence.reading.read else call.given.get("words")
         proposed = str(description or propose_deployment_name(evidence.reading.deployment))
         name = readings.find_free_name(make_name_unique(call, proposed, owner)[: NAME_MAX - 5])
@@ -367,7 +367,7 @@ def _status_change_date(call: Call, evidence: StoredEvidence, *, after: str, to:
     return day if day != after else None
 
 
-def plan(call: Call, stored: SavedDeployment) -> tasks.Report | None:
+def plan(call: Call, stored: SavedDeployment) -> tasks.ReportTexts | None:
     """Return the plan, or `None` while it is being computed."""
     options, question = read_plan_options(call.given), call.console.question()
     # The plan itself quotes the unread words of a description.
@@ -378,7 +378,7 @@ def plan(call: Call, stored: SavedDeployment) -> tasks.Report | None:
     return call.console.report(("plan", stored.digest, *options.values(), *want.items()), task)
 
 
-def timeline(call: Call, stored: SavedDeployment) -> tasks.Report | None:
+def timeline(call: Call, stored: SavedDeployment) -> tasks.ReportTexts | None:
     """Return the timeline, or `None` while it is being computed."""
     task = partial(tasks.timeline, reading_without_words(call, stored.known), call.console.question())
     return call.console.report(("timeline", stored.digest), task)

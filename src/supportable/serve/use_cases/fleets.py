@@ -35,7 +35,7 @@ from supportable.serve.use_cases.plan_options import read_until
 from supportable.serve.web.calls import MB, Call
 from supportable.serve.web.inputs import Input, Upload
 from supportable.serve.work import fleet_tasks
-from supportable.serve.work.tasks import Report
+from supportable.serve.work.tasks import ReportTexts
 from supportable.serve.work.workers import Progress
 
 EXPORT_MAX = 64 * MB
@@ -267,7 +267,7 @@ def _recheck(call: Call, fleet: str) -> None:
     call.console.renewal.wake()
 
 
-def report(call: Call, fleet: Fleet, *, kind: str) -> Report | None:
+def report(call: Call, fleet: Fleet, *, kind: str) -> ReportTexts | None:
     """Return the `check`, `summary` (only its JSON), `answers`, `forecast` or `plan` of a fleet; `None` while it is being computed."""
     return call.console.report(*_build_report_task(call, fleet, kind))
 
@@ -277,7 +277,7 @@ def begin_report(call: Call, fleet: Fleet, *, kind: str) -> Progress:
     return call.console.begin_report(*_build_report_task(call, fleet, kind))[1]
 
 
-def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], Report]]:
+def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], ReportTexts]]:
     """Return the key under which a report is cached, and the function that computes it."""
     until = read_until(call.given, "forecast") or clock.add_days(clock.today(), FORECAST_DAYS)
     overdue = describe_overdue(call.database, call.console.settings, AnswerSource(fleet=fleet.id))
@@ -286,7 +286,7 @@ def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, C
     elif kind in ("check", "plan") and call.given.get("save") == "xlsx":
         kind = f"{kind} workbook"
     stored = _describe_for_worker(call, fleet)
-    task = partial(fleet_tasks.report, stored, call.console.question(), kind=kind, until=until, overdue=overdue)
+    task = partial(fleet_tasks.write_report, stored, call.console.question(), kind=kind, until=until, overdue=overdue)
     return (kind, stored, until, overdue, tuple(acceptances.list_all(call.database))), task
 
 

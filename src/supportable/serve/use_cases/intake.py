@@ -83,7 +83,7 @@ def read_sent_evidence(call: Call, *, is_addition: bool = False) -> SentEvidence
     if files:
         return SentEvidence("uploaded", read_files(call, files), words)
     if box.words:
-        return SentEvidence("uploaded", _without_files(deployment_of(tasks.UNNAMED, {})), words)
+        return SentEvidence("uploaded", _without_files(deployment_of(tasks.UNNAMED_DEPLOYMENT, {})), words)
     if given.get("facts"):
         with pointing_into_facts():
             stored = call.console.readers.start(partial(tasks.read_values, given["facts"]), reuse=True).result()
@@ -94,7 +94,7 @@ def read_sent_evidence(call: Call, *, is_addition: bool = False) -> SentEvidence
 
 
 def _describe(call: Call, words: str) -> Deployment:
-    return read_description(words, call.console.question()).with_name(tasks.UNNAMED)
+    return read_description(words, call.console.question()).with_name(tasks.UNNAMED_DEPLOYMENT)
 
 
 def _read_pasted_description(call: Call, pasted: str) -> Deployment | None:

@@ -14,7 +14,7 @@ from supportable.serve.storage import group_counts
 from supportable.serve.storage.groups import Cutoffs
 from supportable.serve.storage.selection import Selection
 from supportable.serve.web.calls import Call
-from supportable.serve.work.tasks import Report, plan_selection
+from supportable.serve.work.tasks import ReportTexts, plan_selection
 
 
 def begin_plan(call: Call, chosen: Selection) -> str:
@@ -28,7 +28,7 @@ def plan_of(call: Call, chosen: Selection) -> dict[str, Any] | None:
     return dict(json.loads(report["json"])) if report else None
 
 
-def _build_plan_task(call: Call, chosen: Selection) -> tuple[Hashable, Callable[[], Report]]:
+def _build_plan_task(call: Call, chosen: Selection) -> tuple[Hashable, Callable[[], ReportTexts]]:
     """Return the key under which the plan is cached, and the function that computes it."""
     return ("plan", *make_cache_key(call, chosen)), partial(plan_selection, call.console.folder.database, chosen, call.console.question())
 

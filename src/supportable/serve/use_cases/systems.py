@@ -21,10 +21,10 @@ from supportable.serve.access.visibility import narrowed_owners, sees_deployment
 from supportable.serve.console import WAIT_S
 from supportable.serve.identifying.citations import row_source
 from supportable.serve.refusals import Refusal, not_found
-from supportable.serve.renewing.renewal import Pending
+from supportable.serve.renewing.renewal import PendingCheck
 from supportable.serve.sources import joining, live_sources
 from supportable.serve.sources.readings import SourceStep, system_id_of
-from supportable.serve.standing import cutoffs
+from supportable.serve.standing import current_cutoffs
 from supportable.serve.storage import held, joined, names, selection
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.knowledge import StoredEvidence
@@ -100,7 +100,9 @@ def make_selection(call: Call, filters: Mapping[str, Any] | None = None) -> Sele
     if seen not in ("", OVERDUE, CURRENT):
         # "30d" becomes the moment 30 days ago.
         seen = clock.now(-timedelta(days=int(seen.removesuffix("d"))))
-    return Selection(owners=owners, statuses=statuses, ids=id_list, days=days, seen=seen, cutoffs=cutoffs(call.console.settings), **given)
+    return Selection(
+        owners=owners, statuses=statuses, ids=id_list, days=days, seen=seen, cutoffs=current_cutoffs(call.console.settings), **given
+    )
 
 
 def select_deployments(call: Call) -> Selection:
@@ -134,23 +136,23 @@ def days_of(ends: str) -> tuple[str, str]:
     return ends + "0000-01-01"[len(ends) :], ends + "0000-12-31"[len(ends) :]
 
 
-def list_pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
+def list_pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[PendingCheck]:
     """Return the running and failed checks, for everything or one fleet. Waits a few seconds for work that has just started."""
     checks = call.console.renewal.pending(wait_s=WAIT_S if wait else 0, database=call.database)
     for export in held.by_fleet(call.database).values():
         if export.reason == held.HoldReason.OFFERED and call.who.owners is not None:
             continue  # Nothing has failed, and they cannot decide on it.
         problem = ErrorDetail(f"{export.name} was not imported: {export.message}", None, "confirm or discard it, or send another export")
-        checks.append(Pending(export.fleet, "", (problem,), is_held=True))
+        checks.append(PendingCheck(export.fleet, "", (problem,), is_held=True))
     if call.who.owners is None:
         return [work for work in checks if fleet in ("", work.fleet)]
     # Progress and errors would reveal other owners' fleets and deployments.
-    running = [Pending("", "in progress")] if any(not work.problems for work in checks) else []
+    running = [PendingCheck("", "in progress")] if any(not work.problems for work in checks) else []
     in_scope = [work for work in checks if fleet in ("", work.fleet)]
     failed = {work.fleet for work in in_scope if work.fleet and work.problems}
     visible = sorted(failed.intersection(selection.by_fleet(call.database, make_selection(call, {})))) if failed else []
     problem = ErrorDetail("its latest export could not be used", None, "ask whoever sends it")
-    return running + [Pending(name, "", (problem,)) for name in visible]
+    return running + [PendingCheck(name, "", (problem,)) for name in visible]
 
 
 def page_of(call: Call, chosen: Selection, limit: int) -> tuple[list[AnsweredSystem], str]:
@@ -191,7 +193,7 @@ def load_evidence(call: Call, system: AnsweredSystem) -> StoredEvidence:
     return live_sources.evidence_of_row(system.facts, row_source(export, system.name))
 
 
-def plan(call: Call, system: AnsweredSystem) -> tasks.Report | None:
+def plan(call: Call, system: AnsweredSystem) -> tasks.ReportTexts | None:
     """Return the plan for a system, or `None` while it is being computed."""
     options = read_plan_options(call.given)
     reading, question = load_evidence(call, system).reading, call.console.question()

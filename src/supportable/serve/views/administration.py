@@ -75,7 +75,7 @@ def _audit_page(call: Call) -> Response:
 
 
 def _messages_page(call: Call) -> Response:
-    messages = outbox.recent(call.database, **call.given, limit=ROWS + 1)
+    messages = outbox.list_recent(call.database, **call.given, limit=ROWS + 1)
     following = ""
     if len(messages) > ROWS:
         following = address("access", "messages", state=call["state"], before=messages[ROWS - 1].id)

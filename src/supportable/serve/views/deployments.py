@@ -300,7 +300,7 @@ def _save_edit(call: Call) -> SavedDeployment:
     stored = deployments.load(call, number=call["reading"])
     written = intake.read_files(call, [("edited.yaml", call["written"].encode())])
     name = written.reading.deployment.name[: NAME.maximum]
-    if name == tasks.UNNAMED:
+    if name == tasks.UNNAMED_DEPLOYMENT:
         name = stored.name
     changed = stored._replace(name=name, known=merging.apply_edit(stored.known, written, text=call["written"]))
     return deployments.save_changed(call, stored, changed, how="edited")

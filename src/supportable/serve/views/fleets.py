@@ -19,7 +19,7 @@ from supportable.errors import MappingError
 from supportable.fleet.inventory.mapping.load import list_choices, read_mapping
 from supportable.serve import clock, standing
 from supportable.serve.refusals import Refusal, changed_meanwhile, with_problems
-from supportable.serve.renewing.renewal import Pending
+from supportable.serve.renewing.renewal import PendingCheck
 from supportable.serve.storage import group_counts, selection, sources
 from supportable.serve.storage.held import HeldExport, HoldReason
 from supportable.serve.storage.summaries import QUESTION
@@ -143,7 +143,7 @@ def _delete(call: Call) -> Response:
     return go_to("fleets")
 
 
-def _reload_while_checking(reply: Response, pending: Sequence[Pending]) -> Response:
+def _reload_while_checking(reply: Response, pending: Sequence[PendingCheck]) -> Response:
     """Make a page reload while its fleet is being checked, without JavaScript."""
     is_checking = any(not work.problems for work in pending)  # Work with problems has failed.
     if is_checking:

@@ -35,7 +35,7 @@ from supportable.serve.views.templates import environment, report_parts
 from supportable.serve.web.calls import MEDIA, Call, Route, address, download
 from supportable.serve.web.inputs import Input
 from supportable.serve.web.origins import POLICY
-from supportable.serve.work.tasks import Report
+from supportable.serve.work.tasks import ReportTexts
 
 SAVE = Input("save", "Format", choices={form: form for form in MEDIA})
 PAGE = Input("page", "Page", "number", default=1)
@@ -78,7 +78,7 @@ def show(call: Call, template: str, /, **values: Any) -> Response:
     return HTMLResponse(text, call.refused.status if call.refused else 200)
 
 
-def show_report(call: Call, report: Report | None, *, template: str, name: str, **values: Any) -> Response:
+def show_report(call: Call, report: ReportTexts | None, *, template: str, name: str, **values: Any) -> Response:
     """Return a report inside a page, or as a download with the base name `name`.
 
     `report` is `None` after an error, or while it is being computed; in the second case the page reloads itself.

@@ -14,7 +14,7 @@ from supportable.ask.deployments.reading import parse
 from supportable.language.phrases import WHICH
 from supportable.reference.life_cycles import ProductLifeCycle
 from supportable.serve import clock
-from supportable.serve.policies import FILLERS, Policies, phrases_of, releases_found, rows_found
+from supportable.serve.policies import FILLERS, Policies, phrases_of, search_releases, search_table_rows
 from supportable.serve.refusals import not_found
 from supportable.serve.use_cases.questions import SEARCH
 from supportable.serve.views.answer import policy_address
@@ -38,9 +38,9 @@ def _index_page(call: Call) -> Response:
         answer = None
     results: dict[str, object] = {"tables": [], "rules": (), "cycles": []}
     if words:
-        results["tables"] = rows_found(policies, words)
+        results["tables"] = search_table_rows(policies, words)
         results["rules"] = call.console.advisor.search(words)
-        results["cycles"] = releases_found(policies, words)
+        results["cycles"] = search_releases(policies, words)
     return show(
         call, "policies", policies=policies, words=words, answer=answer, link=policy_address, today=clock.today(), anchor=_anchor, **results
     )
@@ -58,7 +58,7 @@ def site_files(policies: Policies, today: str = "") -> dict[str, bytes]:
     """Return the site's files by name. All links are relative, and the same policies and date give identical bytes."""
     shared = {"site": True, "policies": policies, "link": _site_link, "today": today or clock.today(), "anchor": _anchor}
     pages = {_site_link(name): render("policy", pack=pack, **shared) for name, pack in policies.packs.items()}
-    every = {"tables": rows_found(policies, ""), "cycles": releases_found(policies, ""), "phrases_of": phrases_of}
+    every = {"tables": search_table_rows(policies, ""), "cycles": search_releases(policies, ""), "phrases_of": phrases_of}
     pages["index.html"] = render("policies", words="", **every, fillers=sorted(FILLERS), **shared)
     static_files = {file: static_file(file) for file in ("console.css", "search.js", "icon.svg")}
     return {name: text.encode() for name, text in pages.items()} | static_files

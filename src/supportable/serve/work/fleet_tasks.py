@@ -161,7 +161,7 @@ def measure_export(fleet: StoredFleet, question: PolicyQuery, uploads: Mapping[s
         return ExportSize(systems, opened.report().rows, count_usable_values(opened) if isinstance(opened, MappedRows) else {})
 
 
-def report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str, overdue: str) -> Mapping[str, Any]:
+def write_report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str, overdue: str) -> Mapping[str, Any]:
     """Return a report's text, or a workbook's bytes, by format.
 
     `kind` is `forecast` (up to `until`), `plan`, `plan workbook`, `answers`, `summary`, `check` or `check workbook`.

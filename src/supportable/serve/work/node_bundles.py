@@ -21,7 +21,7 @@ from supportable.serve.identifying.citations import report_folder
 from supportable.serve.identifying.nodes import name_unnamed_machine
 from supportable.serve.refusals import Refusal
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_to_json
-from supportable.serve.work.tasks import UNNAMED, UNPACKED_MAX
+from supportable.serve.work.tasks import UNNAMED_DEPLOYMENT, UNPACKED_MAX
 
 _HINT = "send the .tar.gz or .zip that `supportable collect` wrote on one node"
 _NAME_MAX = 255
@@ -51,7 +51,7 @@ def read_bundle(path: Path, question: PolicyQuery) -> tuple[str, str, str]:
 
 
 def _read_as(node: str, data: bytes) -> Reading:
-    return read_files([(report_folder(node), data)], name=UNNAMED, bytes_max=UNPACKED_MAX)
+    return read_files([(report_folder(node), data)], name=UNNAMED_DEPLOYMENT, bytes_max=UNPACKED_MAX)
 
 
 def _read_manifest(data: bytes) -> Manifest:

@@ -33,7 +33,7 @@ from supportable.serve.storage.database import open_database
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.summaries import summarise_problem
 from supportable.serve.work.fleet_tasks import report_progress
-from supportable.serve.work.selection_plan import Member, load_members, plan_members
+from supportable.serve.work.selection_plan import SelectedSystem, load_members, plan_members
 
 
 def write_selection(address: Path | str, selection: Selection, question: PolicyQuery, *, kind: str, notes: Sequence[str]) -> bytes:
@@ -59,7 +59,9 @@ def write_selection(address: Path | str, selection: Selection, question: PolicyQ
     return path.read_bytes()
 
 
-def _list_systems(members: Sequence[Member], selection: Selection, question: PolicyQuery, risks: AcceptedRisks) -> list[ListedSystem]:
+def _list_systems(
+    members: Sequence[SelectedSystem], selection: Selection, question: PolicyQuery, risks: AcceptedRisks
+) -> list[ListedSystem]:
     answers = _judge_rows([member for member in members if not member.known], question)
     for member in members:
         if member.known:
@@ -77,7 +79,7 @@ def _list_systems(members: Sequence[Member], selection: Selection, question: Pol
     return systems
 
 
-def _judge_rows(members: Sequence[Member], question: PolicyQuery) -> dict[str, Answer]:
+def _judge_rows(members: Sequence[SelectedSystem], question: PolicyQuery) -> dict[str, Answer]:
     """Return the answers of rows of fleets by their ids, judged as one fleet."""
     if not members:
         return {}

@@ -49,11 +49,11 @@ _LISTS = {
 }
 """The lists below the schedule: the kind of their lines, and their titles."""
 
-Line = tuple[str, ...]
+PageLine = tuple[str, ...]
 """The key of a line: `("due", day)`, `("job", the hosts' release or else the day, *titles of steps)`, or a kind in `_LISTS` and a text."""
 
 
-class Member(NamedTuple):
+class SelectedSystem(NamedTuple):
     """A selected system. For a deployment, `known` has its facts as JSON; a row of a fleet has its own."""
 
     system: AnsweredSystem
@@ -71,18 +71,18 @@ class Member(NamedTuple):
         return topics_of(self.reading.deployment) if self.known else frozenset(topics_among(self.system.row))
 
 
-class Plans(NamedTuple):
+class SelectionPlans(NamedTuple):
     """The configurations with their plans, the systems of each, and the day until which support must last."""
 
     configurations: list[Configuration]
-    groups: list[list[Member]]
+    groups: list[list[SelectedSystem]]
     until: str
 
-    def with_members(self) -> Iterator[tuple[ConfigurationPlan, list[Member]]]:
+    def with_members(self) -> Iterator[tuple[ConfigurationPlan, list[SelectedSystem]]]:
         return zip((configuration.plan for configuration in self.configurations), self.groups, strict=True)
 
 
-def plan_members(members: Sequence[Member], question: PolicyQuery) -> Plans:
+def plan_members(members: Sequence[SelectedSystem], question: PolicyQuery) -> SelectionPlans:
     """Plan once for each configuration among some systems."""
     planning = Planning(_REQUEST, question, topics=sorted({topic for member in members for topic in member.topics}))
     groups = _group_by_configuration(members, planning)
@@ -94,7 +94,7 @@ def plan_members(members: Sequence[Member], question: PolicyQuery) -> Plans:
         else:
             plans.append(ConfigurationPlan(NOT_SEARCHED))
     configurations = [Configuration(plan, len(group), [group[0].system.name], {}) for plan, group in zip(plans, groups, strict=True)]
-    return Plans(configurations, groups, planning.until)
+    return SelectionPlans(configurations, groups, planning.until)
 
 
 def plan_selection(address: Path | str, system_filter: Selection, question: PolicyQuery) -> dict[str, str]:
@@ -102,7 +102,7 @@ def plan_selection(address: Path | str, system_filter: Selection, question: Poli
     plans = plan_members(load_members(address, system_filter), question)
     work = list_work(plans.configurations)
     due = {_line_of(job): job.by or "" for job in work}
-    members_by_line: dict[Line, list[Member]] = {}
+    members_by_line: dict[PageLine, list[SelectedSystem]] = {}
     for plan, group in plans.with_members():
         for line in dict.fromkeys(_lines_of(plan, due)):
             members_by_line.setdefault(line, []).extend(group)
@@ -116,23 +116,23 @@ def plan_selection(address: Path | str, system_filter: Selection, question: Poli
     return {"json": json.dumps(page)}
 
 
-def load_members(address: Path | str, system_filter: Selection) -> list[Member]:
+def load_members(address: Path | str, system_filter: Selection) -> list[SelectedSystem]:
     """Return the selected systems with their facts."""
     with open_database(address) as database:
         members = []
         for system in list(selection.list_systems(database, system_filter)):
             known = sources.load_deployment(database, system.deployment).known if system.deployment else ""
-            members.append(Member(system, known))
+            members.append(SelectedSystem(system, known))
         return members
 
 
-def _group_by_configuration(members: Sequence[Member], planning: Planning) -> list[list[Member]]:
+def _group_by_configuration(members: Sequence[SelectedSystem], planning: Planning) -> list[list[SelectedSystem]]:
     """Return the systems that share a plan, the largest group first.
 
     A waiver (a vendor's written exception) is about one system, so a system that has one is planned alone.
     """
     codes = FactCodes(planning.whole, planning.model, planning.topics)
-    groups: dict[object, list[Member]] = {}
+    groups: dict[object, list[SelectedSystem]] = {}
     for number, member in enumerate(members):
         if number % 1_000 == 0:
             report_progress(f"{many(number)} read")
@@ -145,22 +145,22 @@ def _group_by_configuration(members: Sequence[Member], planning: Planning) -> li
     return sorted(groups.values(), key=len, reverse=True)
 
 
-def _plan(member: Member, planning: Planning) -> ConfigurationPlan:
+def _plan(member: SelectedSystem, planning: Planning) -> ConfigurationPlan:
     reading = member.reading
     if reading.waivers:
         planning = Planning(_REQUEST, planning.question, waivers=reading.waivers, name=reading.deployment.name, topics=planning.topics)
     return plan_configuration(planning, without_names(reading.deployment))
 
 
-def _make_job_line(hosts_or_day: str | None, titles: Iterable[str]) -> Line:
+def _make_job_line(hosts_or_day: str | None, titles: Iterable[str]) -> PageLine:
     return "job", hosts_or_day or "", *dict.fromkeys(titles)
 
 
-def _line_of(job: Job) -> Line:
+def _line_of(job: Job) -> PageLine:
     return _make_job_line(job.hosts.release if job.hosts else job.by, job.steps)
 
 
-def _lines_of(plan: ConfigurationPlan, due: Mapping[Line, str]) -> Iterator[Line]:
+def _lines_of(plan: ConfigurationPlan, due: Mapping[PageLine, str]) -> Iterator[PageLine]:
     """Yield the lines of the page that a plan belongs to. `due` has the day of each job's line."""
     for task in plan.work:
         job = _make_job_line(task.hosts.release if task.hosts else task.by, (step.title for step in task.steps))
@@ -200,10 +200,10 @@ def _describe_work(job: Job) -> dict[str, Any]:
     }
 
 
-def _describe_sections(all_jobs: Sequence[Job], members_by_line: dict[Line, list[Member]]) -> dict[str, Any]:
+def _describe_sections(all_jobs: Sequence[Job], members_by_line: dict[PageLine, list[SelectedSystem]]) -> dict[str, Any]:
     """Return the body of the page: the jobs by day, and the lists."""
 
-    def describe_line(line: Line, **details: object) -> dict[str, Any]:
+    def describe_line(line: PageLine, **details: object) -> dict[str, Any]:
         members = members_by_line[line]
         names = sorted(member.system.name for member in members)[:_NAMES_SHOWN]
         return {"plan": set_id([member.system.id for member in members]), "count": len(members), "names": names, **details}

@@ -1,6 +1,6 @@
 """The tasks that the server runs in a worker process (`workers.py`) for one deployment (a cluster or machine) or one support case.
 
-The `read_...` tasks parse untrusted input, and most others return a `Report`. A `Reading` is the facts that were read of a deployment, and
+The `read_...` tasks parse untrusted input, and most others return a `ReportTexts`. A `Reading` is the facts that were read of a deployment, and
 a `PolicyQuery` says by which policies and for which date to judge them. Each task may start a new process, so each imports only what it
 needs.
 """
@@ -31,18 +31,18 @@ if TYPE_CHECKING:
     from supportable.serve.storage.selection import Selection
 
 UNPACKED_MAX = 512 * 1024 * 1024
-UNNAMED = "\0"
+UNNAMED_DEPLOYMENT = "\0"
 """The placeholder name of a deployment whose evidence does not name it."""
 OPEN_QUESTIONS = "left open"
 """An additional format of a plan: its questions and assumptions as JSON, for the forms that answer them."""
-Report = Mapping[str, str]
+ReportTexts = Mapping[str, str]
 """The text of one report in each format."""
 
 
 def read_uploads(files: Sequence[tuple[str, Path | bytes]], query: PolicyQuery) -> str:
     """Return the facts in uploaded files, in their stored form."""
     contents = [(name, file.read_bytes() if isinstance(file, Path) else file) for name, file in files]
-    reading = read_files(contents, name=UNNAMED, bytes_max=UNPACKED_MAX)
+    reading = read_files(contents, name=UNNAMED_DEPLOYMENT, bytes_max=UNPACKED_MAX)
     if not has_facts(reading.deployment):
         refuse_several_systems(reading)
     return evidence_to_json(StoredEvidence(interpret_remarks(keep_worst_instance(reading, query))))
@@ -58,7 +58,7 @@ def refuse_several_systems(reading: Reading) -> None:
 
 def read_values(values: Mapping[str, Any]) -> str:
     """Return the facts in plain values, in their stored form."""
-    return evidence_to_json(StoredEvidence(Reading(deployment_from(values, name=UNNAMED), (), ())))
+    return evidence_to_json(StoredEvidence(Reading(deployment_from(values, name=UNNAMED_DEPLOYMENT), (), ())))
 
 
 def read_mail(name: str, mail: Path | bytes) -> MailFacts:
@@ -79,7 +79,7 @@ def plan(
     ignore_unread: bool = False,
     want: AllowedValues | None = None,
     requested: RequestedPlan | None = None,
-) -> Report:
+) -> ReportTexts:
     """Return the plan for a deployment."""
     from supportable.plan import make
 
@@ -95,7 +95,7 @@ def plan(
     return report
 
 
-def plan_selection(address: Path | str, selection: Selection, query: PolicyQuery) -> Report:
+def plan_selection(address: Path | str, selection: Selection, query: PolicyQuery) -> ReportTexts:
     """Return the plan for a selection of the systems in a database."""
     from supportable.serve.work import selection_plan
 
@@ -109,7 +109,7 @@ def write_selection(address: Path | str, selection: Selection, query: PolicyQuer
     return selection_files.write_selection(address, selection, query, kind=kind, notes=notes)
 
 
-def timeline(reading: Reading, query: PolicyQuery) -> Report:
+def timeline(reading: Reading, query: PolicyQuery) -> ReportTexts:
     """Return the timeline of a deployment."""
     from supportable.timeline import make
 
@@ -117,7 +117,7 @@ def timeline(reading: Reading, query: PolicyQuery) -> Report:
     return {form: make.render(history, form) for form in ("html", "json")}
 
 
-def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> Report:
+def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> ReportTexts:
     """Return a page with every course that a support case can take under the vendor's policy."""
     from supportable.case import casework
     from supportable.case.loading import load_case
@@ -139,7 +139,7 @@ def import_case(store: str, upload: Path) -> str:
         return casework.import_case(case_store, upload.replace(upload.name)).case
 
 
-def verdicts(reading: Reading, query: PolicyQuery, *, full: bool, overdue: str) -> Report:
+def verdicts(reading: Reading, query: PolicyQuery, *, full: bool, overdue: str) -> ReportTexts:
     """Return the report of `check`; with `full`, its page has the outcome of every rule."""
     judgement = check_reading(reading, query)
     # If nothing at all is known, the answer asks which system is meant.

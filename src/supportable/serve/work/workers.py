@@ -31,14 +31,14 @@ from supportable.serve.refusals import Refusal, with_problems
 from supportable.serve.work.worker import PROGRESS, RESULT, TASK
 
 _Result = TypeVar("_Result")
-AT_ONCE, WAITING = 2, 8
+RUNNING_MAX, QUEUED_MAX = 2, 8
 IDLE_MB_MAX = 150
 """A process that holds more memory after its task is not reused."""
 _POLL_S = 0.05
 _LIMIT_HINT = "send less at a time, or use the `supportable` command, which does not have this limit"
 
 
-class Limits(NamedTuple):
+class TaskLimits(NamedTuple):
     """The limits of one task. `memory_mb` also limits its use of the disk."""
 
     time_s: float
@@ -92,12 +92,12 @@ class _Process:
 
 
 class Workers:
-    """A pool that runs `AT_ONCE` tasks, queues `WAITING` more, and refuses the rest."""
+    """A pool that runs `RUNNING_MAX` tasks, queues `QUEUED_MAX` more, and refuses the rest."""
 
-    def __init__(self, scratch: Path, limits: Limits) -> None:
+    def __init__(self, scratch: Path, limits: TaskLimits) -> None:
         self._scratch, self._limits = scratch.absolute(), limits
-        self._threads = ThreadPoolExecutor(AT_ONCE)
-        self._places = BoundedSemaphore(AT_ONCE + WAITING)
+        self._threads = ThreadPoolExecutor(RUNNING_MAX)
+        self._places = BoundedSemaphore(RUNNING_MAX + QUEUED_MAX)
         self._stopped = Event()
         self._idle: list[_Process] = []
 
