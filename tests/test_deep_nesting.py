@@ -7,7 +7,7 @@ from supportable.case.log.events import EventError, parse
 from supportable.files.settings import settings_of
 from supportable.mcp.arguments import _check_size
 from supportable.mcp.server import _clean_arguments
-from supportable.serve.web.inputs import object_of
+from supportable.serve.web.inputs import parse_json_object
 
 DEEP, VERY_DEEP = 100, 100_000
 
@@ -46,8 +46,8 @@ def test_in_a_file(command, tmp_path, name):
 
 CALLS = {
     "settings": lambda: settings_of(f"color = {brackets(VERY_DEEP)}", "config.toml"),
-    "API, beyond the parser": lambda: object_of(brackets(VERY_DEEP)),
-    "API": lambda: object_of(nest(DEEP)),
+    "API, beyond the parser": lambda: parse_json_object(brackets(VERY_DEEP)),
+    "API": lambda: parse_json_object(nest(DEEP)),
     "MCP, as text": lambda: list(_clean_arguments({"facts": brackets(VERY_DEEP)}, {"properties": {"facts": {"description": ""}}})),
     "MCP": lambda: _check_size(nest(DEEP)),
     "library": lambda: Advisor().check(nest(DEEP)),

@@ -21,7 +21,7 @@ from supportable.advisor import Advisor
 from supportable.evidence.read import Reading
 from supportable.policy.question import PolicyQuery
 from supportable.serve import clock, console
-from supportable.serve.access.roles import Who
+from supportable.serve.access.roles import Requester
 from supportable.serve.config import Settings
 from supportable.serve.notify import routing
 from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
@@ -81,7 +81,7 @@ class ConsoleInProcess:
 
     def token(self, may: str, **scope: str) -> str:
         with open_database(self.address) as database:
-            secret = keys.make_token(database, Who("Eva", may), name=may, days=366, scope=keys.TokenScope(**scope))
+            secret = keys.make_token(database, Requester("Eva", may), name=may, days=366, scope=keys.TokenScope(**scope))
             database.commit()
         return secret
 
@@ -110,7 +110,7 @@ class ConsoleInProcess:
         """Return a page as somebody who has signed in sees it."""
         if not self._client.cookies:
             with open_database(self.address) as database:
-                link = keys.make_link(database, Who("Eva"))
+                link = keys.make_link(database, Requester("Eva"))
                 database.commit()
             self._client.get("/sign-in", params={"key": link})
         return self._client.get(path).raise_for_status().text

@@ -123,7 +123,7 @@ class Console:
 
     def link(self) -> str:
         with consoles_time(self._day), open_database(self.database) as database:
-            secret = keys.make_link(database, keys.Who("Eva"))
+            secret = keys.make_link(database, keys.Requester("Eva"))
             database.commit()
         return f"{self.origin}/sign-in?key={secret}"
 

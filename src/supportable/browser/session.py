@@ -54,7 +54,7 @@ from supportable.serve.use_cases.questions import (
 )
 from supportable.serve.views.planned_change import PLANNED
 from supportable.serve.views.templates import environment
-from supportable.serve.web.inputs import Input, check_inputs, labelled
+from supportable.serve.web.inputs import Input, check_inputs, label_choices
 
 
 class Saved(StrEnum):
@@ -67,7 +67,12 @@ class Saved(StrEnum):
     ADVICE = "supportable-advice.txt"
 
 
-_SCREEN_INPUTS = (Input("view", "View", choices=labelled(list(View)), default=View.ANSWER), Input("part", "Part of the box"), ANSWERS, RULE)
+_SCREEN_INPUTS = (
+    Input("view", "View", choices=label_choices(list(View)), default=View.ANSWER),
+    Input("part", "Part of the box"),
+    ANSWERS,
+    RULE,
+)
 """The inputs that say what was on the screen; they are all that remains of a form with a mistake."""
 _INPUTS = (
     *_SCREEN_INPUTS,
@@ -79,7 +84,7 @@ _INPUTS = (
     PLANNED,
     *PLAN_INPUTS,
     *DEMAND_INPUTS,
-    Input("save", "File", choices=labelled(list(Saved))),
+    Input("save", "File", choices=label_choices(list(Saved))),
 )
 
 

@@ -35,7 +35,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.serve.use_cases.fact_rows import FactRow, common_folder, question_forms
 from supportable.serve.use_cases.plan_options import IGNORE_UNREAD, IN_PLACE, ORDER, UNTIL
 from supportable.serve.use_cases.questions import answers_to_undo
-from supportable.serve.views.answer import Target, answer_values, with_forms
+from supportable.serve.views.answer import FormTarget, answer_values, with_forms
 from supportable.serve.views.planned_change import PLANNED, changes_in, comparison_values
 from supportable.serve.views.templates import report_parts
 from supportable.serve.web.inputs import Input
@@ -122,7 +122,7 @@ def about_the_box(request: Step) -> dict[str, Any]:
 
 def _answer_tab(request: Step) -> dict[str, Any]:
     advice, rule, part = request.advice, request.given["rule"], request.given["part"]
-    values = answer_values(request.advisor, advice, Target("#", {**request.kept, "rule": rule}, is_saved=False), _policy_page)
+    values = answer_values(request.advisor, advice, FormTarget("#", {**request.kept, "rule": rule}, is_saved=False), _policy_page)
     undo_links = [(text, address(rule=rule, part=part, answers=json.dumps(rest))) for text, rest in answers_to_undo(advice.answers)]
     values |= {"undo_links": undo_links, "given": {"words": "", "as_of": "", "rule": rule, "kept": {"part": part}}}
     if request.subject.lookup:
@@ -177,7 +177,7 @@ def _plan_tab(request: Step) -> dict[str, Any]:
         "parts": parts,
         "questions": question_forms([OpenQuestion(*fields) for fields in questions], deployment, unknown),
         "assumptions": with_forms([Assumption(*entry) for entry in assumed], deployment),
-        "target": Target("#", {**request.kept, **options}, is_saved=False),
+        "target": FormTarget("#", {**request.kept, **options}, is_saved=False),
     }
 
 

@@ -30,7 +30,7 @@ from supportable.cli.terminal import MET, Command, parse_date, print_note, print
 from supportable.errors import SupportableError, UsageError
 from supportable.files.installation import install_command, launch_command
 from supportable.pages.words import counted
-from supportable.serve.access.roles import TOKEN_RIGHTS, UNLIMITED, Who
+from supportable.serve.access.roles import TOKEN_RIGHTS, UNLIMITED, Requester
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.folder import Folder
@@ -89,10 +89,10 @@ def _start_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--no-link", action="store_true", help="print no link, as for a service whose output is logged")
 
 
-def _current_user(options: argparse.Namespace, default: str = "me") -> Who:
+def _current_user(options: argparse.Namespace, default: str = "me") -> Requester:
     from supportable.case.entries import person
 
-    return Who(person(options.person) or default)
+    return Requester(person(options.person) or default)
 
 
 def _require_libraries(names: tuple[str, ...] = _LIBRARIES, extra: str = "serve") -> None:

@@ -12,7 +12,7 @@ import pytest
 from openpyxl import load_workbook
 
 from running_console import FENCING_OFF, MAIL, REUSE_WORKERS, consoles_time
-from supportable.serve.access.roles import Who
+from supportable.serve.access.roles import Requester
 from supportable.serve.running.application import ROUTES
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import open_database
@@ -210,7 +210,7 @@ def test_joining_neither_reveals_nor_changes_another_owners_system(team):
     before = everybody.get(f"{API}/systems", params={"owner": "Zeta"}).json()["items"]
     upload = api.post(f"{API}/deployments", json={"facts": {"nodes": [{"name": node, "os": "RHEL 9"} for node in nodes]}}).json()
     with consoles_time(), open_database(team.server.database) as database:
-        secret = keys.make_token(database, Who("operator", "send"), name="enrol", days=30, scope=keys.TokenScope("Contoso"))
+        secret = keys.make_token(database, Requester("operator", "send"), name="enrol", days=30, scope=keys.TokenScope("Contoso"))
         database.commit()
     enrolled = team.server.client(authorization=f"Bearer {secret}")
     assert enrolled.post("/api/v1/reports", content=bundle(nodes[0], nodes)).json()["deployment"] == upload["id"]

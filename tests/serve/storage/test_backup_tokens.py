@@ -10,7 +10,7 @@ import pytest
 
 from running_console import consoles_time
 from supportable.evidence.collectors import sending
-from supportable.serve.access.roles import TOKEN_RIGHTS, Who
+from supportable.serve.access.roles import TOKEN_RIGHTS, Requester
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import open_database, upgrade
 from team_server import Server, bundle, token_of
@@ -129,7 +129,7 @@ def backup(command, tmp_path):
     """The backup of a console with each kind of key."""
     (tmp_path / "data").mkdir()
     upgrade(tmp_path / "data/console.sqlite")
-    eva = Who("Eva", "read")
+    eva = Requester("Eva", "read")
     with open_database(tmp_path / "data/console.sqlite") as database:
         keys.make_link(database, eva)
         keys.make_session(database, eva, keys.BROWSER_LASTS)

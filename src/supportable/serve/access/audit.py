@@ -14,7 +14,7 @@ from threading import Lock
 from typing import NamedTuple
 
 from supportable.serve import clock
-from supportable.serve.access.roles import Who
+from supportable.serve.access.roles import Requester
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.selection import Where
 
@@ -24,7 +24,7 @@ REFUSALS_A_MINUTE = 60
 _TEXT_MAX = 500
 
 
-class Entry(NamedTuple):
+class AuditEntry(NamedTuple):
     """`token` is the name of the token that was used, `client` the sender's network address, `action` a method and path or a command."""
 
     id: str
@@ -42,7 +42,7 @@ def _id_at(nanoseconds: int) -> str:
     return f"{10**19 - nanoseconds:019}"
 
 
-def record(database: Database, who: Who, kind: str, detail: str, *, action: str, client: str = "") -> None:
+def record(database: Database, who: Requester, kind: str, detail: str, *, action: str, client: str = "") -> None:
     """Add an entry in the caller's transaction, and delete those that are past their retention."""
     now = time.time_ns()
     texts = (who.person, who.token_name, client, kind, action, detail)
@@ -52,7 +52,7 @@ def record(database: Database, who: Who, kind: str, detail: str, *, action: str,
     database.write("DELETE FROM audit_log WHERE tenant = 'local' AND id > ?", oldest_id_kept)
 
 
-def entries(database: Database, *, kind: str = "", person: str = "", after: str = "", limit: int) -> list[Entry]:
+def list_entries(database: Database, *, kind: str = "", person: str = "", after: str = "", limit: int) -> list[AuditEntry]:
     """Return entries, the newest first. `person` has any letter case, and `after` is the id of the previous page's last entry."""
     where = Where("e.tenant = 'local' AND e.id > ?", after).equal(e_kind=kind)
     if person:
@@ -61,7 +61,7 @@ def entries(database: Database, *, kind: str = "", person: str = "", after: str 
         where.among("e.person", [name for (name,) in names if name.casefold() == person.casefold()])
     columns = "id, at, person, token, client, kind, action, detail"
     query = f"SELECT {columns} FROM audit_log e WHERE {where} ORDER BY e.id LIMIT ?"  # noqa: S608 - values are bound
-    return [Entry._make(row) for row in database.rows(query, *where.values, limit)]
+    return [AuditEntry._make(row) for row in database.rows(query, *where.values, limit)]
 
 
 class RefusalLimit:
@@ -70,7 +70,7 @@ class RefusalLimit:
     def __init__(self) -> None:
         self._lock, self._minute, self._counts = Lock(), 0, Counter[str]()
 
-    def left(self, who: Who) -> int:
+    def count_refusal(self, who: Requester) -> int:
         """Count a refusal, and return how many more will be recorded in this minute; a negative number if this one is not."""
         with self._lock:
             if (minute := int(time.monotonic() // 60)) != self._minute:

@@ -20,7 +20,7 @@ QUOTED_MAX = 600
 TRY_AGAIN = "sign in again; if it fails again, the operator finds the cause in the server's log"
 
 
-class Arrived(NamedTuple):
+class SignInClaims(NamedTuple):
     """The claims of a sign-in. They are not complete if UserInfo failed, which leaves the mail address unknown."""
 
     claims: Claims

@@ -17,7 +17,7 @@ from authlib.integrations.httpx_client import OAuth2Client
 
 from supportable.files.addresses import address_problem
 from supportable.pages.words import printable
-from supportable.serve.access.claims import QUOTED_MAX, TRY_AGAIN, Arrived, Claims, describe_claims, require_groups
+from supportable.serve.access.claims import QUOTED_MAX, TRY_AGAIN, Claims, SignInClaims, describe_claims, require_groups
 from supportable.serve.config import OpenId
 from supportable.serve.refusals import Refusal
 
@@ -57,7 +57,7 @@ class Provider:
             authorization = self._client.create_authorization_url(self._redirect_uri)
         return Attempt(authorization["url"], authorization["state"], authorization["nonce"], authorization["code_verifier"])
 
-    def finish(self, code: str, *, nonce: str, verifier: str) -> Arrived:
+    def finish(self, code: str, *, nonce: str, verifier: str) -> SignInClaims:
         """Redeem a code, and return the claims of the verified ID token. Those that it lacks are taken from the UserInfo endpoint."""
         with self._using_provider():
             token = self._client.fetch_access_token(self._redirect_uri, code=code, code_verifier=verifier)
@@ -65,7 +65,7 @@ class Provider:
             if not verified or not verified["sub"]:
                 raise OAuthError("no ID token")
             user_info = self._user_info(token, verified)
-            return Arrived({**(user_info or {}), **verified}, is_complete=user_info is not None)
+            return SignInClaims({**(user_info or {}), **verified}, is_complete=user_info is not None)
 
     def _user_info(self, token: Mapping[str, Any], verified: Claims) -> Claims | None:
         """Ask for the claims that the ID token lacks. Return `{}` if there is nothing to ask, and `None` if the request failed.

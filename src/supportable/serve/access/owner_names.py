@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from supportable.serve.access.roles import Who
+from supportable.serve.access.roles import Requester
 from supportable.serve.access.visibility import sees_owner
 from supportable.serve.config import Settings
 from supportable.serve.storage import keys
@@ -16,7 +16,7 @@ from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Database
 
 
-def owners_in_use(database: Database, who: Who) -> list[str]:
+def owners_in_use(database: Database, who: Requester) -> list[str]:
     """Return the owners of the systems that a sender may see."""
     rows = database.rows("SELECT DISTINCT owner FROM answer_owners WHERE tenant = 'local' ORDER BY owner")
     return [owner for (owner,) in rows if sees_owner(who, owner)]
@@ -36,7 +36,7 @@ def warning_for(owner: str, in_use: Collection[str]) -> str:
     return f"no system has the owner “{owner}”. Check the spelling, unless its systems are still to come."
 
 
-def all_warnings(database: Database, who: Who, settings: Settings) -> list[str]:
+def all_warnings(database: Database, who: Requester, settings: Settings) -> list[str]:
     """Return the owners that differ only in letter case and, for an administrator, those that are named but have no system."""
     in_use = owners_in_use(database, who)
     spellings: dict[str, list[str]] = {}

@@ -13,7 +13,7 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from supportable.serve import clock
-from supportable.serve.access.roles import UNLIMITED, Who
+from supportable.serve.access.roles import UNLIMITED, Requester
 from supportable.serve.config import Settings
 from supportable.serve.refusals import Refusal
 from supportable.serve.storage.database import Database
@@ -33,10 +33,10 @@ class Person(NamedTuple):
     groups: tuple[str, ...]
     seen_at: str = ""
 
-    def who(self, settings: Settings) -> Who:
+    def who(self, settings: Settings) -> Requester:
         """Return the person as the sender of a request: with the roles of their groups, and limited to the owners that they may read."""
         grants = tuple(grant for grant in settings.grants if grant.group in self.groups)
-        return Who(self.name, UNLIMITED, self.account, grants).acting("read")
+        return Requester(self.name, UNLIMITED, self.account, grants).acting("read")
 
 
 def person_from(account: str, name: str, email: str, groups: Iterable[str]) -> Person:
@@ -52,12 +52,12 @@ def person_from(account: str, name: str, email: str, groups: Iterable[str]) -> P
     return Person(escaped_account, one_line_name[:_NAME_MAX], address, tuple(sorted(set(filter(None, groups)))))
 
 
-def describe_sign_in(who: Who) -> str:
+def describe_sign_in(who: Requester) -> str:
     """Return what the audit log says about a sign-in."""
     return f"Signed in as {describe_roles(who)}"
 
 
-def describe_roles(who: Who) -> str:
+def describe_roles(who: Requester) -> str:
     """Return a person's roles, each with the owners that it is limited to."""
     roles = []
     for grant in who.grants:
@@ -100,7 +100,7 @@ def by_account(database: Database, account: str) -> Person | None:
     return next(iter(_people(database.rows(f"{_SELECT_PEOPLE} AND account = ?", account))), None)
 
 
-def by_name(database: Database, settings: Settings, name: str) -> tuple[Person, Who] | None:
+def by_name(database: Database, settings: Settings, name: str) -> tuple[Person, Requester] | None:
     """Return the person with a name, in any letter case, and their rights; `None` if there is none, or they have no role."""
     person = next((person for person in everybody(database) if person.name.casefold() == name.casefold()), None)
     if person is None:

@@ -3,9 +3,9 @@
 A request comes with a *key*: a token, or a browser's session. It needs its right twice: from that key, and from a role of the key's
 person. So an engineer cannot write with a token that may only read, and a viewer cannot write with any token:
 
->>> Who("eva", may="read", grants=(Grant("dba", ENGINEER),)).can("write")
+>>> Requester("eva", may="read", grants=(Grant("dba", ENGINEER),)).can("write")
 False
->>> Who("max", may="write", grants=(Grant("staff", VIEWER),)).can("write")
+>>> Requester("max", may="write", grants=(Grant("staff", VIEWER),)).can("write")
 False
 """
 
@@ -48,7 +48,7 @@ OPERATOR = (Grant("", ADMINISTRATOR),)
 """The grants of keys made on the command line: the operator can read and change the database anyway."""
 
 
-class Who(NamedTuple):
+class Requester(NamedTuple):
     """The sender of a request.
 
     `may` is the kind of the key: one of `TOKEN_RIGHTS`, or `UNLIMITED`. `account` identifies a person who signed in, and is empty for the
@@ -78,10 +78,10 @@ class Who(NamedTuple):
         """Whether both the key and a role have a right."""
         return self.key_allows(right) and any(right in ROLES[grant.role] for grant in self.grants)
 
-    def acting(self, right: str) -> Who:
+    def acting(self, right: str) -> Requester:
         """Return the same sender, limited to the owners for which a role gives this right.
 
-        >>> who = Who("eva", grants=(Grant("staff", VIEWER), Grant("dba", ENGINEER, ("Contoso",))))
+        >>> who = Requester("eva", grants=(Grant("staff", VIEWER), Grant("dba", ENGINEER, ("Contoso",))))
         >>> who.acting("read").owners, who.acting("write").owners, who.acting("manage").owners
         (None, ('Contoso',), ())
         """

@@ -10,7 +10,7 @@ A token that reports to a deployment can outlast its maker's rights: when the de
 from __future__ import annotations
 
 from supportable.serve.access import people, visibility
-from supportable.serve.access.roles import OPERATOR, TOKEN_RIGHTS, Who
+from supportable.serve.access.roles import OPERATOR, TOKEN_RIGHTS, Requester
 from supportable.serve.config import Settings
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.storage import keys, sources
@@ -30,11 +30,11 @@ DESCRIPTIONS = {
 }
 
 
-def holder_of(database: Database, settings: Settings, key: AccessKey) -> Who:
+def holder_of(database: Database, settings: Settings, key: AccessKey) -> Requester:
     """Return who holds a token or a session, with the roles that they have now, narrowed to the key's owner if it has one."""
     if key.belongs_to_system:
         # Like a `send` token from the command line, it acts under its own name, and its scope limits it.
-        return Who(key.name, key.may, grants=OPERATOR, token=key.id, token_name=key.name)
+        return Requester(key.name, key.may, grants=OPERATOR, token=key.id, token_name=key.name)
     person = people.by_account(database, key.account) if key.account else None
     if person:
         grants = person.who(settings).grants
@@ -46,7 +46,7 @@ def holder_of(database: Database, settings: Settings, key: AccessKey) -> Who:
     if owner and key.may != "send":
         covering_owner = [grant for grant in grants if grant.owners is None or owner in grant.owners]
         grants = tuple(grant._replace(owners=(owner,)) for grant in covering_owner)
-    return Who(key.person, key.may, key.account, grants, token=key.id, token_name=key.name)
+    return Requester(key.person, key.may, key.account, grants, token=key.id, token_name=key.name)
 
 
 def can_report(database: Database, settings: Settings, token: AccessKey) -> bool:
@@ -54,12 +54,12 @@ def can_report(database: Database, settings: Settings, token: AccessKey) -> bool
     return visibility.sees_deployment(database, holder_of(database, settings, token).acting("send"), token.scope.deployment)
 
 
-def kinds_for(who: Who) -> list[str]:
+def kinds_for(who: Requester) -> list[str]:
     """Return the kinds of token that a person may create."""
     return [kind for kind, rights in TOKEN_RIGHTS.items() if all(map(who.can, rights))]
 
 
-def create(database: Database, who: Who, *, may: str, name: str, days: int, deployment: str = "", owner: str = "") -> tuple[str, str]:
+def create(database: Database, who: Requester, *, may: str, name: str, days: int, deployment: str = "", owner: str = "") -> tuple[str, str]:
     """Return a new token, and what the audit log says about it. `deployment` is the id or name of one that exists, or a new name."""
     if may not in kinds_for(who):
         raise Refusal(403, f"your role cannot create a token that may `{may}`", f"it can create these: {', '.join(kinds_for(who))}")
@@ -84,7 +84,7 @@ def create(database: Database, who: Who, *, may: str, name: str, days: int, depl
     return secret, f"Created the token “{name}” ({may}{scope_text}, {days} days)"
 
 
-def _scope_for_sending(database: Database, who: Who, deployment: str, owner: str) -> TokenScope:
+def _scope_for_sending(database: Database, who: Requester, deployment: str, owner: str) -> TokenScope:
     """Return the scope for the visible deployment with this name, or else with this id; without one, for a new deployment."""
     query = "SELECT id, owner FROM deployments WHERE tenant = 'local' AND (name = ? OR id = ?) ORDER BY name != ?"
     for deployment_id, present_owner in database.rows(query, deployment, deployment, deployment):
@@ -99,7 +99,7 @@ def _scope_for_sending(database: Database, who: Who, deployment: str, owner: str
     return TokenScope("" if new_owner == NO_OWNER else new_owner, new_deployment=deployment)
 
 
-def listed(database: Database, who: Who) -> list[AccessKey]:
+def list_revocable(database: Database, who: Requester) -> list[AccessKey]:
     """Return the tokens that a person may revoke: their own, and those that report to systems which they may change.
 
     An administrator may revoke everybody's.
@@ -115,17 +115,17 @@ def listed(database: Database, who: Who) -> list[AccessKey]:
     return [token for token in everybodys if _is_own(who, token) or token.scope.deployment in changeable]
 
 
-def _is_own(who: Who, token: AccessKey) -> bool:
+def _is_own(who: Requester, token: AccessKey) -> bool:
     if token.account != who.account:
         return False
     # Keys from the command line have no account. Of each other's tokens, they see only the kinds that they could create.
     return bool(who.account) or token.may in kinds_for(who)
 
 
-def revoke(database: Database, who: Who, token_id: str) -> AccessKey:
+def revoke(database: Database, who: Requester, token_id: str) -> AccessKey:
     """Revoke a token, and return it."""
     database.begin()
-    token = next((token for token in listed(database, who) if token.id == token_id), None)
+    token = next((token for token in list_revocable(database, who) if token.id == token_id), None)
     if token is None:
         raise not_found("token")
     keys.revoke(database, token)

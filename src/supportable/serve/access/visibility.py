@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from supportable.serve.access.roles import Who
+from supportable.serve.access.roles import Requester
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.database import Database
@@ -21,7 +21,7 @@ _UNOWNED = ("tenant", "pack", "clause", "name", "digest")
 """The parameters of URL paths that name nothing of an owner. A digest is looked up within its case."""
 
 
-class Hidden(Refusal):
+class HiddenFromSender(Refusal):
     """The same reply as for something that does not exist; the audit log records it as a refusal."""
 
     def __init__(self, what: str) -> None:
@@ -29,15 +29,15 @@ class Hidden(Refusal):
         super().__init__(missing.status, missing.message, missing.hint)
 
 
-def sees_owner(who: Who, owner: str) -> bool:
+def sees_owner(who: Requester, owner: str) -> bool:
     """Whether a sender may see the systems of an owner; an empty owner stands for none."""
     return who.owners is None or owner_label(owner) in who.owners
 
 
-def _visibility_test(query: str) -> Callable[[Database, Who, str], bool]:
+def _visibility_test(query: str) -> Callable[[Database, Requester, str], bool]:
     """Return a test of whether a sender may see the thing with an id. `query` selects its owner by that id."""
 
-    def sees(database: Database, who: Who, name: str) -> bool:
+    def sees(database: Database, who: Requester, name: str) -> bool:
         return who.owners is None or any(sees_owner(who, owner) for (owner,) in database.rows(query, name))
 
     return sees
@@ -45,7 +45,7 @@ def _visibility_test(query: str) -> Callable[[Database, Who, str], bool]:
 
 sees_deployment = _visibility_test("SELECT owner FROM deployments WHERE tenant = 'local' AND id = ?")
 sees_case = _visibility_test("SELECT owner FROM case_systems WHERE tenant = 'local' AND case_id = ?")
-_SEES: Mapping[str, Callable[[Database, Who, str], bool]] = {
+_SEES: Mapping[str, Callable[[Database, Requester, str], bool]] = {
     "deployment": sees_deployment,
     "case": sees_case,
     "system": _visibility_test("SELECT owner FROM systems WHERE tenant = 'local' AND id = ?"),
@@ -54,7 +54,7 @@ _SEES: Mapping[str, Callable[[Database, Who, str], bool]] = {
 }
 
 
-def check_visible(database: Database, who: Who, what: str, name: str) -> None:
+def check_visible(database: Database, who: Requester, what: str, name: str) -> None:
     """Refuse a parameter of a URL path that the sender may not act on. `what` is its kind, such as `deployment`, and `name` its value.
 
     A kind that is not listed in this module is a defect, and raises `KeyError`: it is never allowed.
@@ -63,10 +63,10 @@ def check_visible(database: Database, who: Who, what: str, name: str) -> None:
         return
     if who.can("read") and _SEES[what](database, who.acting("read"), name):
         raise Refusal(403, f"you may view this {what}, but not change it", "ask an administrator for the engineer role for its owner")
-    raise Hidden(what)
+    raise HiddenFromSender(what)
 
 
-def visible_cases(database: Database, who: Who) -> Callable[[str], bool]:
+def visible_cases(database: Database, who: Requester) -> Callable[[str], bool]:
     """Return a test for the ids of cases, made with one query."""
     if who.owners is None:
         return lambda _case: True
@@ -74,7 +74,7 @@ def visible_cases(database: Database, who: Who) -> Callable[[str], bool]:
     return {case for case, owner in rows if sees_owner(who, owner)}.__contains__
 
 
-def narrowed_owners(who: Who, owner: str) -> tuple[str, ...] | None:
+def narrowed_owners(who: Requester, owner: str) -> tuple[str, ...] | None:
     """Return the owners to select for a filter by one owner, or by none."""
     if not owner:
         return who.owners
@@ -82,7 +82,7 @@ def narrowed_owners(who: Who, owner: str) -> tuple[str, ...] | None:
     return (owner,) if may_see else ()
 
 
-def owner_to_assign(who: Who, owner: str) -> str:
+def owner_to_assign(who: Requester, owner: str) -> str:
     """Return the owner for a deployment that the sender creates or reassigns: one of their own, by default their only one."""
     if sees_owner(who, owner):
         return owner

@@ -5,7 +5,7 @@ from __future__ import annotations
 from starlette.responses import Response
 
 from supportable.serve.access import audit
-from supportable.serve.api.replies import AT, PAGING, page_reply
+from supportable.serve.api.replies import PAGING, TENANT_PATH, page_reply
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input
 
@@ -15,10 +15,10 @@ FILTER = (Input("kind", "Kind", choices={kind: kind for kind in audit.KINDS}), I
 def list_audit_entries(call: Call) -> Response:
     """List sign-ins, refusals, tokens, changes, deletions and exports, newest first."""
     limit = call["limit"]
-    entries = audit.entries(call.database, **{**call.given, "limit": limit + 1})
+    entries = audit.list_entries(call.database, **{**call.given, "limit": limit + 1})
     cursor = entries[limit - 1].id if len(entries) > limit else ""
     keys = ("id", "at", "person", "token", "client", "kind", "action", "detail")
     return page_reply(call, (dict(zip(keys, entry, strict=True)) for entry in entries[:limit]), cursor)
 
 
-ROUTES = (Route(f"GET {AT}/audit-log", list_audit_entries, (*FILTER, *PAGING), needs="audit", response="AuditEntry[]"),)
+ROUTES = (Route(f"GET {TENANT_PATH}/audit-log", list_audit_entries, (*FILTER, *PAGING), needs="audit", response="AuditEntry[]"),)

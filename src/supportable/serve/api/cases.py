@@ -21,7 +21,7 @@ from supportable.case.log.case_file import CaseFile
 from supportable.case.output.json import case_of, duty_status_of, event_of, objection_of
 from supportable.case.words import duty_sentence, duty_words, provider_name
 from supportable.serve import clock
-from supportable.serve.api.replies import AT, PAGING, location, page, reply
+from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_of_keys, reply
 from supportable.serve.refusals import Refusal
 from supportable.serve.use_cases import cases, entries, letters
 from supportable.serve.use_cases.intake import EVIDENCE_MAX
@@ -56,7 +56,7 @@ def list_cases(call: Call) -> Response:
     """List cases with their owners and next steps."""
     matching = cases.list_visible(call, owner=call["owner"], is_open=call["open"], late=call["late"], ticket=call["ticket"])
     rows = {row.case: {"id": row.case, **row.summary} for row in matching}
-    return page(call, rows, items=lambda ids: map(rows.get, ids))
+    return page_of_keys(call, rows, items=lambda ids: map(rows.get, ids))
 
 
 def open_case(call: Call) -> Response:
@@ -144,12 +144,12 @@ def import_case(call: Call) -> Response:
     return reply({"id": case}, 201, headers=location("cases", case))
 
 
-_CASE_PATH, _BYTES = AT + "/cases/{case}", "application/octet-stream"
+_CASE_PATH, _BYTES = TENANT_PATH + "/cases/{case}", "application/octet-stream"
 ROUTES = (
-    Route(f"GET {AT}/cases", list_cases, (*_FILTERS, *PAGING), response="CaseRow[]"),
-    Route(f"POST {AT}/cases", open_case, cases.OPENING_INPUTS, response="Recorded", status=201),
+    Route(f"GET {TENANT_PATH}/cases", list_cases, (*_FILTERS, *PAGING), response="CaseRow[]"),
+    Route(f"POST {TENANT_PATH}/cases", open_case, cases.OPENING_INPUTS, response="Recorded", status=201),
     Route(
-        f"POST {AT}/case-imports",
+        f"POST {TENANT_PATH}/case-imports",
         import_case,
         (cases.EXPORTED_CASE,),
         body_max=cases.EXPORTED_MAX,

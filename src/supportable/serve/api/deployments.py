@@ -19,7 +19,7 @@ from supportable.evidence.exported_values import write_program
 from supportable.evidence.plain_values import deployment_from
 from supportable.pages.status import plain_status
 from supportable.serve.api.facts import export_facts
-from supportable.serve.api.replies import AT, PAGING, location, page, reply, when_ready
+from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_of_keys, reply, reply_when_ready
 from supportable.serve.api.sources import matches_json, source_json
 from supportable.serve.refusals import Refusal
 from supportable.serve.sources.changes import FactChange
@@ -122,7 +122,7 @@ def list_deployments(call: Call) -> Response:
     if call["status"]:
         systems.list_pending(call)  # Called only to wait briefly for answers that are being renewed.
         listed = [system.deployment for system in selection.list_systems(call.database, systems.select_deployments(call))]
-    return page(call, listed, items=lambda ids: map(_status_json, deployments.current_statuses(call, ids)))
+    return page_of_keys(call, listed, items=lambda ids: map(_status_json, deployments.current_statuses(call, ids)))
 
 
 def create_deployment(call: Call) -> Response:
@@ -194,7 +194,7 @@ def list_readings(call: Call) -> Response:
             details = {"changes": [_change_json(change) for change in changes], "can_be_undone": can_be_undone}
             yield {**row, "status": plain_status(row["status"]), **details}
 
-    return page(call, rows, items=items)
+    return page_of_keys(call, rows, items=items)
 
 
 def list_facts(call: Call) -> Response:
@@ -236,12 +236,12 @@ def _program_json(entry: ProgramRow, givers: Iterable[system_sources.SystemSourc
 
 def get_plan(call: Call) -> Response:
     """Get the changes that make a deployment supported and keep it supported."""
-    return when_ready(deployments.plan(call, deployments.load(call)))
+    return reply_when_ready(deployments.plan(call, deployments.load(call)))
 
 
 def get_timeline(call: Call) -> Response:
     """Get the support status of a deployment over time."""
-    return when_ready(deployments.timeline(call, deployments.load(call)))
+    return reply_when_ready(deployments.timeline(call, deployments.load(call)))
 
 
 def get_calendar(call: Call) -> Response:
@@ -249,22 +249,27 @@ def get_calendar(call: Call) -> Response:
     return Response(support_calendar.calendar(call), media_type=MEDIA["ics"])
 
 
-_DEPLOYMENT_PATH = AT + "/deployments/{deployment}"
+_DEPLOYMENT_PATH = TENANT_PATH + "/deployments/{deployment}"
 _FACT_INPUTS = (NAME, FILES, PASTED, FACTS, ANSWERS)
 _EARLIER = Input("reading", "The number of an earlier reading", "number", default=None)
 _CALENDAR = (Input("token", "A token with the right `calendar`"), systems.OWNER, systems.FLEET)
 ROUTES = (
     Route(
-        f"POST {AT}/judgements",
+        f"POST {TENANT_PATH}/judgements",
         judge,
         (WORDS, FACTS, ANSWERS, AS_OF, RULE, _FULL),
         needs="judge",
         body_max=QUESTION_MAX,
         response="Judgement",
     ),
-    Route(f"GET {AT}/deployments", list_deployments, (systems.STATUS, *PAGING), response="Standing[]"),
+    Route(f"GET {TENANT_PATH}/deployments", list_deployments, (systems.STATUS, *PAGING), response="Standing[]"),
     Route(
-        f"POST {AT}/deployments", create_deployment, (*_FACT_INPUTS, WORDS, OWNER), body_max=EVIDENCE_MAX, response="Deployment", status=201
+        f"POST {TENANT_PATH}/deployments",
+        create_deployment,
+        (*_FACT_INPUTS, WORDS, OWNER),
+        body_max=EVIDENCE_MAX,
+        response="Deployment",
+        status=201,
     ),
     Route(f"GET {_DEPLOYMENT_PATH}", get_deployment, (AS_OF, _FULL, _EARLIER), response="Deployment"),
     Route(f"PATCH {_DEPLOYMENT_PATH}", update_deployment, (OWNER,), response="Deployment"),
@@ -284,5 +289,5 @@ ROUTES = (
     Route(f"GET {_DEPLOYMENT_PATH}/facts", list_facts, (_EARLIER,), response="FactList"),
     Route(f"GET {_DEPLOYMENT_PATH}/plan", get_plan, PLAN_OPTIONS, response="Plan", may_wait=True),
     Route(f"GET {_DEPLOYMENT_PATH}/timeline", get_timeline, response="Timeline", may_wait=True),
-    Route(f"GET {AT}/calendar.ics", get_calendar, _CALENDAR, needs="calendar", response=MEDIA["ics"]),
+    Route(f"GET {TENANT_PATH}/calendar.ics", get_calendar, _CALENDAR, needs="calendar", response=MEDIA["ics"]),
 )

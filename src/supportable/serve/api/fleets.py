@@ -10,7 +10,7 @@ from typing import Any
 
 from starlette.responses import Response
 
-from supportable.serve.api.replies import AT, PAGING, location, page, reply, when_ready
+from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_of_keys, reply, reply_when_ready
 from supportable.serve.use_cases import fleets
 from supportable.serve.use_cases.fleets import CLUSTERS, EXPORT, EXPORT_MAX, HELD_DECISION, MAPPING, NAME, SHEET, UNTIL, Fleet
 from supportable.serve.web.calls import MEDIA, Call, Route
@@ -28,7 +28,7 @@ def _fleet_json(call: Call, fleet: Fleet) -> dict[str, Any]:
 def list_fleets(call: Call) -> Response:
     """List the fleets."""
     rows = {row["id"]: dict(row) for row in fleets.list_all(call)}
-    return page(call, rows, items=lambda ids: map(rows.get, ids))
+    return page_of_keys(call, rows, items=lambda ids: map(rows.get, ids))
 
 
 def create_fleet(call: Call) -> Response:
@@ -55,29 +55,29 @@ def delete_fleet(call: Call) -> Response:
 
 def check_fleet(call: Call) -> Response:
     """Get how many clusters are supported, and why the others are not."""
-    return when_ready(fleets.report(call, fleets.load(call), kind="summary"))
+    return reply_when_ready(fleets.report(call, fleets.load(call), kind="summary"))
 
 
 def fleet_answers(call: Call) -> Response:
     """Get the answers as CSV, with one row per cluster."""
-    return when_ready(fleets.report(call, fleets.load(call), kind="answers"), "csv")
+    return reply_when_ready(fleets.report(call, fleets.load(call), kind="answers"), "csv")
 
 
 def forecast_fleet(call: Call) -> Response:
     """Get which clusters lose support, and when."""
-    return when_ready(fleets.report(call, fleets.load(call), kind="forecast"))
+    return reply_when_ready(fleets.report(call, fleets.load(call), kind="forecast"))
 
 
 def plan_fleet(call: Call) -> Response:
     """Get the plan for a fleet: the changes that help the most clusters."""
-    return when_ready(fleets.report(call, fleets.load(call), kind="plan"))
+    return reply_when_ready(fleets.report(call, fleets.load(call), kind="plan"))
 
 
-_FLEET_PATH = AT + "/fleets/{fleet}"
+_FLEET_PATH = TENANT_PATH + "/fleets/{fleet}"
 ROUTES = (
-    Route(f"GET {AT}/fleets", list_fleets, PAGING, response="FleetRow[]", all_owners=True),
+    Route(f"GET {TENANT_PATH}/fleets", list_fleets, PAGING, response="FleetRow[]", all_owners=True),
     Route(
-        f"POST {AT}/fleets",
+        f"POST {TENANT_PATH}/fleets",
         create_fleet,
         (EXPORT._replace(required=True), NAME, SHEET, CLUSTERS, MAPPING),
         body_max=EXPORT_MAX,

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from starlette.responses import Response
 
-from supportable.serve.api.replies import AT, reply
+from supportable.serve.api.replies import TENANT_PATH, reply
 from supportable.serve.use_cases import deployments, enrolment, node_reports, report_refusals
 from supportable.serve.web.calls import API, Call, Route
 
@@ -52,5 +52,5 @@ ROUTES = (
         response="Enrolment",
         on_refusal=enrolment.explain_refusal,
     ),
-    Route(f"GET {AT}/deployments/{{deployment}}/nodes", list_nodes, response="NodeList"),
+    Route(f"GET {TENANT_PATH}/deployments/{{deployment}}/nodes", list_nodes, response="NodeList"),
 )

@@ -13,7 +13,7 @@ from starlette.responses import Response
 from supportable.answer.output.json import rule_to_json
 from supportable.reference.life_cycles import ReleaseDates
 from supportable.serve import clock
-from supportable.serve.api.replies import AT, PAGING, page, reply
+from supportable.serve.api.replies import PAGING, TENANT_PATH, page_of_keys, reply
 from supportable.serve.policies import search_releases, search_table_rows
 from supportable.serve.refusals import not_found
 from supportable.serve.use_cases.questions import AS_OF, SEARCH
@@ -28,7 +28,7 @@ def list_policies(call: Call) -> Response:
     def row_of(pack: str) -> dict[str, Any]:
         return {name: packs[pack][name] for name in ("id", "issuer", "subject", "revision")}
 
-    return page(call, packs, items=lambda ids: map(row_of, ids))
+    return page_of_keys(call, packs, items=lambda ids: map(row_of, ids))
 
 
 def get_policy(call: Call) -> Response:
@@ -95,10 +95,10 @@ def _releases_json(releases: Iterable[ReleaseDates], day: str) -> list[dict[str,
 _NAMES = SEARCH._replace(help="Products and releases, such as `SQL Server 2019`.")
 _SEARCH = (SEARCH, Input("limit", "Maximum number of rules", "number", default=10, maximum=100), AS_OF)
 ROUTES = (
-    Route(f"GET {AT}/rules", search_rules, _SEARCH, needs="judge", response="Rules"),
-    Route(f"GET {AT}/tables", search_tables, (_NAMES,), needs="judge", response="Tables"),
-    Route(f"GET {AT}/life-cycles", list_life_cycles, (_NAMES, AS_OF), needs="judge", response="LifeCycles"),
-    Route(f"GET {AT}/policies", list_policies, PAGING, needs="judge", response="PolicyRow[]"),
-    Route(f"GET {AT}/policies/{{pack}}", get_policy, needs="judge", response="Policy"),
-    Route(f"GET {AT}/clauses/{{clause}}", get_clause, needs="judge", response="Clause"),
+    Route(f"GET {TENANT_PATH}/rules", search_rules, _SEARCH, needs="judge", response="Rules"),
+    Route(f"GET {TENANT_PATH}/tables", search_tables, (_NAMES,), needs="judge", response="Tables"),
+    Route(f"GET {TENANT_PATH}/life-cycles", list_life_cycles, (_NAMES, AS_OF), needs="judge", response="LifeCycles"),
+    Route(f"GET {TENANT_PATH}/policies", list_policies, PAGING, needs="judge", response="PolicyRow[]"),
+    Route(f"GET {TENANT_PATH}/policies/{{pack}}", get_policy, needs="judge", response="Policy"),
+    Route(f"GET {TENANT_PATH}/clauses/{{clause}}", get_clause, needs="judge", response="Clause"),
 )

@@ -21,7 +21,7 @@ from supportable.serve.web.calls import API, MEDIA, Call, address
 from supportable.serve.web.inputs import Input
 from supportable.serve.work.tasks import ReportTexts
 
-AT = API + "/{tenant}"
+TENANT_PATH = API + "/{tenant}"
 """The beginning of most paths. `{tenant}` must be `local`."""
 PAGING = (Input("limit", "Items per page", "number", default=50, maximum=200), Input("after", "The cursor from `next`", maximum=2_000))
 
@@ -36,7 +36,7 @@ def location(*parts: object) -> dict[str, str]:
     return {"location": API + address(TENANT, *parts)}
 
 
-def problem(refusal: Refusal) -> Response:
+def problem_reply(refusal: Refusal) -> Response:
     """Return a refusal as problem details."""
     body = {"type": "about:blank", "title": HTTPStatus(refusal.status).phrase, "status": refusal.status, "detail": refusal.message}
     headers = {401: {"www-authenticate": "Bearer"}, 503: {"retry-after": "5"}}.get(refusal.status, {})
@@ -53,7 +53,7 @@ def _error(problem: ErrorDetail) -> dict[str, Any]:
     return {"detail": problem.message, "hint": problem.hint, **where}
 
 
-def page(call: Call, keys: Iterable[str], *, items: Callable[[list[str]], Iterable[object]]) -> Response:
+def page_of_keys(call: Call, keys: Iterable[str], *, items: Callable[[list[str]], Iterable[object]]) -> Response:
     """Return the page of `keys` after the request's cursor; `items` makes the items for the keys of that page.
 
     The cursor is the last key of the previous page, so concurrent inserts and deletes shift no other item.
@@ -80,7 +80,7 @@ def page_reply(call: Call, items: Iterable[object], cursor: str, **more: object)
     return reply({"items": list(items), "next": next_page, **more}, headers=headers)
 
 
-def when_ready(report: ReportTexts | None, form: str = "json") -> Response:
+def reply_when_ready(report: ReportTexts | None, form: str = "json") -> Response:
     """Return a report, or status 202 while it is being computed."""
     if report is None:
         return reply({"state": "working", "hint": "repeat the request"}, 202, headers={"retry-after": "1"})

@@ -9,7 +9,7 @@ from typing import Any
 
 from starlette.responses import Response
 
-from supportable.serve.api.replies import AT, PAGING, page, reply
+from supportable.serve.api.replies import PAGING, TENANT_PATH, page_of_keys, reply
 from supportable.serve.use_cases import risks
 from supportable.serve.use_cases.risks import DECISION_INPUTS, OWNER, PROBLEM, SYSTEM_ID, AcceptedRisk
 from supportable.serve.web.calls import Call, Route
@@ -24,7 +24,7 @@ def _risk_json(risk: AcceptedRisk) -> dict[str, Any]:
 def list_risks(call: Call) -> Response:
     """List the accepted risks, including those whose date has passed."""
     risks_by_id = {risk.acceptance.id: risk for risk in risks.list_visible(call)}
-    return page(call, risks_by_id, items=lambda ids: [_risk_json(risks_by_id[risk]) for risk in ids])
+    return page_of_keys(call, risks_by_id, items=lambda ids: [_risk_json(risks_by_id[risk]) for risk in ids])
 
 
 def accept_risk(call: Call) -> Response:
@@ -39,7 +39,7 @@ def withdraw_risk(call: Call) -> Response:
 
 
 ROUTES = (
-    Route(f"GET {AT}/risks", list_risks, PAGING, response="Risk[]"),
-    Route(f"POST {AT}/risks", accept_risk, (PROBLEM, SYSTEM_ID, OWNER, *DECISION_INPUTS), response="Risk", status=201),
-    Route(f"DELETE {AT}/risks/{{risk}}", withdraw_risk, status=204),
+    Route(f"GET {TENANT_PATH}/risks", list_risks, PAGING, response="Risk[]"),
+    Route(f"POST {TENANT_PATH}/risks", accept_risk, (PROBLEM, SYSTEM_ID, OWNER, *DECISION_INPUTS), response="Risk", status=201),
+    Route(f"DELETE {TENANT_PATH}/risks/{{risk}}", withdraw_risk, status=204),
 )

@@ -13,7 +13,7 @@ from starlette.responses import Response
 
 from supportable.serve import clock
 from supportable.serve.api.facts import export_facts
-from supportable.serve.api.replies import AT, PAGING, location, page_reply, reply, when_ready
+from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_reply, reply, reply_when_ready
 from supportable.serve.storage import changes, selection
 from supportable.serve.storage.acceptances import accepted_until
 from supportable.serve.storage.answers import NO_OWNER
@@ -109,7 +109,7 @@ def systems_csv(call: Call) -> Response:
     # Work with problems has failed, so there is no point in waiting for it.
     is_checking = any(not work.problems for work in systems.list_pending(call, call["fleet"]))
     if is_checking:
-        return when_ready(None)
+        return reply_when_ready(None)
     return system_files.csv_file(call, chosen, "systems")
 
 
@@ -126,8 +126,8 @@ def plan_system(call: Call) -> Response:
     """Get the changes that make a system supported and keep it supported."""
     system = systems.load(call)
     if system.deployment:
-        return when_ready(deployments.plan(call, deployments.load(call, system.deployment)))
-    return when_ready(systems.plan(call, system))
+        return reply_when_ready(deployments.plan(call, deployments.load(call, system.deployment)))
+    return reply_when_ready(systems.plan(call, system))
 
 
 def keep_system(call: Call) -> Response:
@@ -154,15 +154,15 @@ def list_changes(call: Call) -> Response:
     return page_reply(call, items, cursor, pending=pending)
 
 
-_SYSTEM_PATH = AT + "/systems/{system}"
+_SYSTEM_PATH = TENANT_PATH + "/systems/{system}"
 _LIMIT = PAGING[0]
 _PAGING = (_LIMIT, AFTER)
 ROUTES = (
-    Route(f"GET {AT}/systems", list_systems, (*FILTER, *_PAGING), response="Systems"),
-    Route(f"GET {AT}/system-counts", count_systems, FILTER, response="SystemCounts"),
-    Route(f"GET {AT}/systems.csv", systems_csv, FILTER, response=MEDIA["csv"], may_wait=True),
+    Route(f"GET {TENANT_PATH}/systems", list_systems, (*FILTER, *_PAGING), response="Systems"),
+    Route(f"GET {TENANT_PATH}/system-counts", count_systems, FILTER, response="SystemCounts"),
+    Route(f"GET {TENANT_PATH}/systems.csv", systems_csv, FILTER, response=MEDIA["csv"], may_wait=True),
     Route(f"GET {_SYSTEM_PATH}", get_system, response="WholeSystem"),
     Route(f"GET {_SYSTEM_PATH}/plan", plan_system, PLAN_OPTIONS, response="Plan", may_wait=True),
     Route(f"POST {_SYSTEM_PATH}/deployment", keep_system, response="Imported", status=201),
-    Route(f"GET {AT}/changes", list_changes, (OWNER, FLEET, CHANGE, RUN, *_PAGING), response="Changes"),
+    Route(f"GET {TENANT_PATH}/changes", list_changes, (OWNER, FLEET, CHANGE, RUN, *_PAGING), response="Changes"),
 )

@@ -6,7 +6,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from supportable.serve.api import assistants, metrics, openapi
-from supportable.serve.api.replies import problem
+from supportable.serve.api.replies import problem_reply
 from supportable.serve.console import Console
 from supportable.serve.refusals import Refusal
 from supportable.serve.views import (
@@ -38,6 +38,8 @@ def application(console: Console) -> Dispatcher:
     """Return the application of a console."""
 
     def refuse(request: Request, refusal: Refusal) -> Response:
-        return problem(refusal) if is_for_programs(request.scope["path"]) else sign_in.refused(console.settings, request, refusal)
+        return (
+            problem_reply(refusal) if is_for_programs(request.scope["path"]) else sign_in.show_refusal(console.settings, request, refusal)
+        )
 
     return Dispatcher(console, ROUTES, refuse=refuse)

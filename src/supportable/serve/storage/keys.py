@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from supportable.errors import UsageError
 from supportable.evidence.collectors.token_files import ENROLMENT_PREFIX
-from supportable.serve.access.roles import Who
+from supportable.serve.access.roles import Requester
 from supportable.serve.clock import now
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.schema import TENANT
@@ -80,7 +80,7 @@ def _find_unexpired(database: Database, kind: str, condition: str, *values: obje
     return [AccessKey._make((*row[:scope_at], TokenScope._make(row[scope_at:]))) for row in rows]
 
 
-def _make_key(database: Database, who: Who, *, kind: str, lasts: timedelta, name: str = "", scope: TokenScope = UNBOUND) -> str:
+def _make_key(database: Database, who: Requester, *, kind: str, lasts: timedelta, name: str = "", scope: TokenScope = UNBOUND) -> str:
     prefix = ""
     if kind == TOKEN:
         prefix = ENROLMENT_PREFIX if who.may == "enrol" else "sup_"
@@ -96,17 +96,17 @@ def _make_key(database: Database, who: Who, *, kind: str, lasts: timedelta, name
     return secret
 
 
-def make_link(database: Database, who: Who) -> str:
+def make_link(database: Database, who: Requester) -> str:
     """Return the secret of a link that signs in once."""
     return _make_key(database, who, kind=LINK, lasts=LINK_LASTS)
 
 
-def make_session(database: Database, who: Who, lasts: timedelta) -> str:
+def make_session(database: Database, who: Requester, lasts: timedelta) -> str:
     """Return the secret of a browser's cookie."""
     return _make_key(database, who, kind=BROWSER, lasts=lasts)
 
 
-def make_token(database: Database, who: Who, *, name: str, days: int, scope: TokenScope = UNBOUND) -> str:
+def make_token(database: Database, who: Requester, *, name: str, days: int, scope: TokenScope = UNBOUND) -> str:
     """Return a new token of the kind `who.may`."""
     if not 1 <= days <= TOKEN_DAYS_MAX:
         raise UsageError(f"a token cannot last {days} days", None, f"every token expires: give 1 to {TOKEN_DAYS_MAX} days")
@@ -118,12 +118,12 @@ def find_key(database: Database, secret: str, *, kind: str) -> AccessKey | None:
     return next(iter(_find_unexpired(database, kind, "digest = ?", _digest(secret))), None)
 
 
-def use_link(database: Database, link: str) -> Who | None:
+def use_link(database: Database, link: str) -> Requester | None:
     """Use up a link, and return whom it signs in. Of two requests at the same moment only one succeeds."""
     key = find_key(database, link, kind=LINK)
     if key is None or not end_key(database, link):
         return None
-    return Who(key.person, key.may)
+    return Requester(key.person, key.may)
 
 
 def end_key(database: Database, secret: str) -> bool:

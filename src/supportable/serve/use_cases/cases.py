@@ -45,7 +45,7 @@ from supportable.serve.storage.database import Row
 from supportable.serve.use_cases import components, deployments, entries, intake
 from supportable.serve.use_cases.questions import AS_OF
 from supportable.serve.web.calls import MB, Call, download
-from supportable.serve.web.inputs import Input, labelled
+from supportable.serve.web.inputs import Input, label_choices
 from supportable.serve.work import tasks
 
 OPENING_INPUTS = (
@@ -62,7 +62,7 @@ OPENING_INPUTS = (
     Input("document", "Apply only this document", help="Its id, such as `KB810986`."),
 )
 PACKET_INPUTS = (
-    Input("to", "Recipient", choices=labelled(packets.RECIPIENTS), help="Leave it empty for the maker of the component."),
+    Input("to", "Recipient", choices=label_choices(packets.RECIPIENTS), help="Leave it empty for the maker of the component."),
     Input("keep_names", "Keep the names of machines, clusters and domains", "flag"),
     Input("omit_typed_text", "Leave out the typed text, such as the issue and notes", "flag"),
     entries.COMPONENT,

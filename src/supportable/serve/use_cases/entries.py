@@ -18,7 +18,7 @@ from supportable.case.log.record_details import PRIORITIES
 from supportable.policy.engine.clauses import PARTIES, VENDORS
 from supportable.serve.use_cases.deployments import MACHINE
 from supportable.serve.use_cases.intake import FILES, PASTED
-from supportable.serve.web.inputs import Input, labelled
+from supportable.serve.web.inputs import Input, label_choices
 from supportable.trials.trial import OUTCOMES
 
 PROVIDER = "support-provider"
@@ -40,9 +40,9 @@ def _text(label: str, *, required: bool = True, name: str = "text") -> Input:
 
 
 RELATED = _one_of("related", f"Does the issue involve {OWN_PRODUCT}?", {"yes": "yes", "no": "no", "unknown": "not known"})
-PRIORITY = _one_of("priority", "Priority", labelled(PRIORITIES))
+PRIORITY = _one_of("priority", "Priority", label_choices(PRIORITIES))
 _DETAILS, _WHY = _text("Details", required=False), _text("Reason")
-_PARTY, _ACT = _one_of("party", "Party", labelled(PARTIES)), Input("act", "Action", required=True)
+_PARTY, _ACT = _one_of("party", "Party", label_choices(PARTIES)), Input("act", "Action", required=True)
 _CAUSES = {
     "suspected": "{component} may be the cause",
     "shown": "{component} is believed to be the cause",
@@ -77,7 +77,7 @@ ENTRY_FORMS = {
         "Grounds for a demand",
         (Input("grounds", "What support said", required=True, help=f"`{NO_GROUND}`, or some of: {' '.join(GROUNDS)}."), _DETAILS),
     ),
-    "known-issue": EntryForm("Known issue", (_one_of("known", "Is it a known issue?", labelled(("yes", "no"))), _DETAILS)),
+    "known-issue": EntryForm("Known issue", (_one_of("known", "Is it a known issue?", label_choices(("yes", "no"))), _DETAILS)),
     "component": EntryForm("Add a third-party component", NEW_COMPONENT),
     "related": EntryForm("Relation to the provider's product", (RELATED, _DETAILS)),
     "act": EntryForm("Action by a party", (_PARTY, _ACT, _DETAILS)),
@@ -99,7 +99,7 @@ ENTRY_FORMS = {
         (
             Input("deployment", "Environment", required=True, help="Save the lab as a deployment first."),
             _one_of("role", "Type of environment", _ROLES),
-            _one_of("outcome", "The issue", labelled(OUTCOMES)),
+            _one_of("outcome", "The issue", label_choices(OUTCOMES)),
             Input("count", "Number of attempts", "number", default=1),
             Input("every_time", "The customer sees it every time: two attempts without the issue are conclusive", "flag"),
             Input("vouched_by", "Who confirms that the lab is supported", help="Only needed if its facts do not show that."),
@@ -109,7 +109,7 @@ ENTRY_FORMS = {
     "reply": EntryForm(
         "Reply from the other vendor",
         (
-            _one_of("party", "Vendor", labelled(VENDORS)),
+            _one_of("party", "Vendor", label_choices(VENDORS)),
             _one_of("answer", "Reply", {"accepted": "accepted", "information": "requested more information", "rejected": "declined"}),
             Input("number", "Their case number"),
             Input("engineer", "Their engineer"),
@@ -125,7 +125,7 @@ ENTRY_FORMS = {
     "priority": EntryForm("Set the priority", (PRIORITY,)),
     "ticket": EntryForm("Set the ticket number", (Input("ticket", "Ticket number", required=True),)),
     "correct": EntryForm("Retract an entry", (Input("event", "Entry", "number", required=True), _WHY)),
-    "close": EntryForm("Close the case", (_one_of("end", "Outcome", labelled(ENDS)), _DETAILS)),
+    "close": EntryForm("Close the case", (_one_of("end", "Outcome", label_choices(ENDS)), _DETAILS)),
     "reopen": EntryForm("Reopen the case", (_WHY,)),
     "forget": EntryForm(
         "Remove names and free text",
@@ -139,7 +139,7 @@ INPUTS_BY_KIND = {
 KIND = _one_of("kind", "Kind of entry", {kind: entry.title for kind, entry in ENTRY_FORMS.items()})
 COMMON_INPUTS = (
     Input("at", "When it happened", "moment", help="Such as `2026-01-31T14:30:00Z`, `14:30` or `yesterday`. Leave it empty for now."),
-    Input("by", "Reported by", choices=labelled(PARTIES)),
+    Input("by", "Reported by", choices=label_choices(PARTIES)),
     Input("attached", "Attachments", "files", help="Stored with the case, up to 10 MB each."),
 )
 """The inputs that every entry accepts."""

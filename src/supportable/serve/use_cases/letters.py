@@ -15,14 +15,14 @@ from supportable.case.log.case_file import CaseFile
 from supportable.serve.refusals import Refusal
 from supportable.serve.use_cases.entries import COMPONENT
 from supportable.serve.web.calls import Call, download
-from supportable.serve.web.inputs import Input, labelled
+from supportable.serve.web.inputs import Input, label_choices
 
 PEOPLE = (
     Input("to", "To", help="A name, an email address, or both: `Name <address>`."),
     Input("from", "From", help="The sender, in the same format."),
 )
 INPUTS = (
-    Input("kind", "Letter", choices=labelled(KINDS), help="Leave it empty for the latest letter that is due."),
+    Input("kind", "Letter", choices=label_choices(KINDS), help="Leave it empty for the latest letter that is due."),
     COMPONENT,
     *PEOPLE,
     Input("format", "Download format", choices={key: form.name for key, form in FORMS.items()}),

@@ -11,7 +11,7 @@ from supportable.serve.access import audit, owner_names, people, tokens
 from supportable.serve.config import Proxy
 from supportable.serve.storage import keys, replies
 from supportable.serve.use_cases import deployments
-from supportable.serve.views.frame import DONE, go_to, go_to_with_notice, notices_for, show
+from supportable.serve.views.frame import NOTICE_RECEIPT, go_to, go_to_with_notice, notices_for, show
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input
 from supportable.serve.web.origins import own_origin
@@ -34,7 +34,7 @@ def _account_page(call: Call, secret: str = "", warning: str = "") -> Response:
     if call.who.can("send"):
         fields.append(_DEPLOYMENT)
     fields.append(_OWNER._replace(choices={owner: owner for owner in call.who.owners or ()}))
-    existing = tokens.listed(call.database, call.who)
+    existing = tokens.list_revocable(call.database, call.who)
     created = keys.find_key(call.database, secret, kind=keys.TOKEN) if secret else None
     roles = people.describe_roles(call.who) if settings.url else ""
     return show(
@@ -77,7 +77,9 @@ def _revoke(call: Call) -> Response:
 
 
 ROUTES = (
-    Route("GET /access", _account_page, (DONE, _REPEATED)),
-    Route("POST /access", _create_token, (_NAME, _MAY, _DAYS, _DEPLOYMENT, _OWNER), needs="read", back=_account_page, only_once=True),
-    Route("POST /access/revoke", _revoke, (Input("token", "Token", required=True),), needs="read", back=_account_page, only_once=True),
+    Route("GET /access", _account_page, (NOTICE_RECEIPT, _REPEATED)),
+    Route("POST /access", _create_token, (_NAME, _MAY, _DAYS, _DEPLOYMENT, _OWNER), needs="read", show_again=_account_page, only_once=True),
+    Route(
+        "POST /access/revoke", _revoke, (Input("token", "Token", required=True),), needs="read", show_again=_account_page, only_once=True
+    ),
 )

@@ -14,9 +14,9 @@ from supportable.serve.notify import outbox
 from supportable.serve.refusals import not_found
 from supportable.serve.storage import keys
 from supportable.serve.use_cases import deployments
-from supportable.serve.views.frame import DONE, ROWS, go_to, go_to_with_notice, notices_for, show
+from supportable.serve.views.frame import NOTICE_RECEIPT, ROWS_PER_PAGE, go_to, go_to_with_notice, notices_for, show
 from supportable.serve.web.calls import Call, Route, address
-from supportable.serve.web.inputs import Input, labelled
+from supportable.serve.web.inputs import Input, label_choices
 
 
 def _people_page(call: Call) -> Response:
@@ -67,20 +67,20 @@ def _end_access(call: Call) -> Response:
 
 
 def _audit_page(call: Call) -> Response:
-    entries = audit.entries(call.database, **call.given, limit=ROWS + 1)
+    entries = audit.list_entries(call.database, **call.given, limit=ROWS_PER_PAGE + 1)
     following = ""
-    if len(entries) > ROWS:
-        following = address("access", "audit", **{**call.given, "after": entries[ROWS - 1].id})
-    return show(call, "audit", entries=entries[:ROWS], following=following, fields=FILTER)
+    if len(entries) > ROWS_PER_PAGE:
+        following = address("access", "audit", **{**call.given, "after": entries[ROWS_PER_PAGE - 1].id})
+    return show(call, "audit", entries=entries[:ROWS_PER_PAGE], following=following, fields=FILTER)
 
 
 def _messages_page(call: Call) -> Response:
-    messages = outbox.list_recent(call.database, **call.given, limit=ROWS + 1)
+    messages = outbox.list_recent(call.database, **call.given, limit=ROWS_PER_PAGE + 1)
     following = ""
-    if len(messages) > ROWS:
-        following = address("access", "messages", state=call["state"], before=messages[ROWS - 1].id)
+    if len(messages) > ROWS_PER_PAGE:
+        following = address("access", "messages", state=call["state"], before=messages[ROWS_PER_PAGE - 1].id)
     values = {"counts": outbox.counts(call.database), "is_configured": call.console.settings.notifications is not None}
-    return show(call, "messages", messages=messages[:ROWS], following=following, **values)
+    return show(call, "messages", messages=messages[:ROWS_PER_PAGE], following=following, **values)
 
 
 def _retry_or_discard(call: Call) -> Response:
@@ -95,12 +95,12 @@ def _retry_or_discard(call: Call) -> Response:
 
 _PERSON = Input("name", "Person", required=True)
 _KEEP_NODES = Input("keep_nodes", "Keep the nodes running", "flag")
-_STATE = Input("state", "State", choices=labelled((outbox.PENDING, outbox.SENT, outbox.FAILED)))
-_ACTION = Input("action", "Action", required=True, choices=labelled(("retry", "discard")))
+_STATE = Input("state", "State", choices=label_choices((outbox.PENDING, outbox.SENT, outbox.FAILED)))
+_ACTION = Input("action", "Action", required=True, choices=label_choices(("retry", "discard")))
 ROUTES = (
     Route("GET /access/messages", _messages_page, (_STATE, Input("before", "Message", maximum=80)), needs="manage"),
     Route("POST /access/messages", _retry_or_discard, (_ACTION,), needs="manage"),
-    Route("GET /access/people", _people_page, (DONE,), needs="manage"),
+    Route("GET /access/people", _people_page, (NOTICE_RECEIPT,), needs="manage"),
     Route("GET /access/people/revoke", _revoke_page, (_PERSON,), needs="manage"),
     Route("POST /access/people", _end_access, (_PERSON, _KEEP_NODES), needs="manage", only_once=True),
     Route("GET /access/audit", _audit_page, (*FILTER, Input("after", "Entry", maximum=40)), needs="audit"),

@@ -191,7 +191,7 @@ def _open_case(call: Call) -> Response:
 
 
 ROUTES = (
-    Route("GET /advice", _advice_page, _FORM_INPUTS, back=_show_page),
-    Route("POST /advice/mail", _read_mail, _MAIL_INPUTS, needs="read", body_max=BYTES_MAX + MB, back=_show_page),
-    Route("POST /advice", _open_case, (*_FORM_INPUTS, deployments.NAME, deployments.OWNER), back=_show_page),
+    Route("GET /advice", _advice_page, _FORM_INPUTS, show_again=_show_page),
+    Route("POST /advice/mail", _read_mail, _MAIL_INPUTS, needs="read", body_max=BYTES_MAX + MB, show_again=_show_page),
+    Route("POST /advice", _open_case, (*_FORM_INPUTS, deployments.NAME, deployments.OWNER), show_again=_show_page),
 )

@@ -28,7 +28,7 @@ CHOICES_FIRST = 8
 """The most buttons that a question shows at first, including "Don't know"."""
 
 
-class Target(NamedTuple):
+class FormTarget(NamedTuple):
     """Where the forms beside facts and questions are submitted, and their hidden values. An unsaved question uses GET."""
 
     action: str
@@ -54,7 +54,7 @@ def policy_address(pack: str) -> str:
 
 
 def answer_values(
-    advisor: Advisor, advice: Advice, target: Target | None = None, link: Callable[[str], str] = policy_address
+    advisor: Advisor, advice: Advice, target: FormTarget | None = None, link: Callable[[str], str] = policy_address
 ) -> dict[str, Any]:
     """Return the template's values, read-only without a `target`. `link` returns the address of the page of a pack (a policy)."""
     deployment = advice.judgement.deployment

@@ -40,7 +40,7 @@ from supportable.serve.use_cases.questions import (
     typed_answer,
     with_later_answers,
 )
-from supportable.serve.views.answer import Target, answer_values
+from supportable.serve.views.answer import FormTarget, answer_values
 from supportable.serve.views.frame import go_to, show
 from supportable.serve.views.overview import overview
 from supportable.serve.web.calls import Call, Route, address
@@ -93,7 +93,7 @@ def _values_of_answer(call: Call) -> dict[str, Any]:
     for text, other_answers in answers_to_undo(advice.answers):
         encoded = json.dumps(other_answers) if other_answers else ""
         undo_links.append((text, address(**query, answers=encoded)))
-    target = Target("/", {**query, "answers": json.dumps(advice.answers)}, is_saved=False, output_action="/output")
+    target = FormTarget("/", {**query, "answers": json.dumps(advice.answers)}, is_saved=False, output_action="/output")
     # A text that got no verdict may have been misread. It can be saved only if the answer lists the products it found (the `stack`).
     is_system = advice.answer.kind == VERDICT or bool(advice.answer.stack)
     can_save = is_system and not call["rule"] and has_facts(advice.judgement.deployment)
@@ -153,7 +153,7 @@ def _save(call: Call) -> Response:
 
 
 ROUTES = (
-    Route("GET /", _home_page, (*_QUESTION_INPUTS, *TICK_BOXES, FREE_TEXT_ANSWER, FIELD, VALUE), back=_show_again),
-    Route("POST /output", _read_output, (*_QUESTION_INPUTS, FIELD, OUTPUT), needs="read", back=_show_again),
-    Route("POST /", _save, (WORDS, ANSWERS, deployments.NAME, deployments.OWNER), back=_show_again),
+    Route("GET /", _home_page, (*_QUESTION_INPUTS, *TICK_BOXES, FREE_TEXT_ANSWER, FIELD, VALUE), show_again=_show_again),
+    Route("POST /output", _read_output, (*_QUESTION_INPUTS, FIELD, OUTPUT), needs="read", show_again=_show_again),
+    Route("POST /", _save, (WORDS, ANSWERS, deployments.NAME, deployments.OWNER), show_again=_show_again),
 )

@@ -39,7 +39,7 @@ _GROUPS = {
 }
 
 
-class Variant(NamedTuple):
+class FormVariant(NamedTuple):
     """A link to the same form with other values preselected."""
 
     text: str
@@ -72,7 +72,7 @@ def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
     elif kind == "owner" and not call.sent.get("unlisted") and not call.refused:
         # Offer the known people. After "Someone else" or an error, the name is typed.
         fields["owner"] = fields["owner"]._replace(choices={name: name for name in cases.list_assignees(call)})
-        variants = [Variant("Someone else", {"unlisted": "true"})]
+        variants = [FormVariant("Someone else", {"unlisted": "true"})]
     return {
         "kind": kind,
         "title": ENTRY_FORMS[kind].title,
@@ -99,11 +99,11 @@ def _fill_fields(call: Call, case: CaseFile, chosen: Mapping[str, Any], events: 
     return fields
 
 
-def _link_other_parties(case: CaseFile, party: str, names: Mapping[str, str]) -> list[Variant]:
+def _link_other_parties(case: CaseFile, party: str, names: Mapping[str, str]) -> list[FormVariant]:
     """Return a link to the form for each other party that can act in a case."""
     parties = dict.fromkeys((PROVIDER, "customer", case.component.party, *(duty.clause.party for duty in case.duties)))
     parties.pop(party, None)
-    return [Variant(f"By {names[other]} instead", {"party": other}) for other in parties if other in names]
+    return [FormVariant(f"By {names[other]} instead", {"party": other}) for other in parties if other in names]
 
 
 def _list_common_fields(case: CaseFile, kind: str) -> list[Input]:

@@ -37,8 +37,8 @@ from supportable.serve.use_cases import cases, components, deployments, entries,
 from supportable.serve.use_cases.intake import EVIDENCE_MAX
 from supportable.serve.views.case_form import entry_form, with_names
 from supportable.serve.views.case_step import list_step_buttons
-from supportable.serve.views.deployments import in_frame
-from supportable.serve.views.frame import PAGE, SAVE, go_to, show, show_report
+from supportable.serve.views.deployments import frame_values
+from supportable.serve.views.frame import PAGE, SAVE_FORMAT, go_to, show, show_report
 from supportable.serve.web.calls import Call, Route, download
 from supportable.serve.web.inputs import Input
 from supportable.serve.work import tasks
@@ -72,7 +72,11 @@ _REMOVAL = {
     "declined": "removal was declined",
     "done": "removed",
 }
-_WITHOUT = {"requested": "a reproduction was requested", "appears": "the issue appears without it", "gone": "the issue is gone without it"}
+_REPRODUCTION = {
+    "requested": "a reproduction was requested",
+    "appears": "the issue appears without it",
+    "gone": "the issue is gone without it",
+}
 
 
 def _list_page(call: Call) -> Response:
@@ -136,7 +140,7 @@ def _new_case_page(call: Call) -> Response:
         main.append(fields["component"]._replace(choices=known_components, help=""))
     main += [fields["ticket"], fields["priority"]]
     other = [field._replace(choices=components.kinds()) if field.name == "component_kind" else field for field in entries.NEW_COMPONENT]
-    return show(call, "case_new", fields=main, other=other, more=more, **in_frame(call, stored))
+    return show(call, "case_new", fields=main, other=other, more=more, **frame_values(call, stored))
 
 
 def _open_case(call: Call) -> Response:
@@ -155,7 +159,7 @@ def _component_in_links(case: CaseFile) -> str:
 def _component_summary(view: CaseFile) -> str:
     """Return a one-line summary of what is recorded about a component."""
     state = view.ledger.state
-    parts = [_CAUSE[state.attribution], _REMOVAL.get(state.removal), _WITHOUT.get(state.without)]
+    parts = [_CAUSE[state.attribution], _REMOVAL.get(state.removal), _REPRODUCTION.get(state.without)]
     if (actions.PROVIDER, view.component.referral) in state.done:
         parts.append(f"referred to {view.component.vendor}")
     return "; ".join(filter(None, parts))
@@ -278,11 +282,11 @@ _CASE_PATH = "/cases/{case}"
 _RECEIPT = Input("receipt", "Receipt", required=True)
 ROUTES = (
     Route("GET /cases", _list_page, (_SHOW, PAGE, Input("find", "Find"))),
-    Route("POST /cases", _import_case, (cases.EXPORTED_CASE,), body_max=cases.EXPORTED_MAX, back=_list_page, all_owners=True),
-    Route("GET /new-case", _start_with_saved, (_DEPLOYMENT,), back=_list_page),
-    Route("POST /new-case", _start_with_description, (_WORDS, deployments.NAME, deployments.OWNER), back=_list_page),
+    Route("POST /cases", _import_case, (cases.EXPORTED_CASE,), body_max=cases.EXPORTED_MAX, show_again=_list_page, all_owners=True),
+    Route("GET /new-case", _start_with_saved, (_DEPLOYMENT,), show_again=_list_page),
+    Route("POST /new-case", _start_with_description, (_WORDS, deployments.NAME, deployments.OWNER), show_again=_list_page),
     Route("GET /deployments/{deployment}/new-case", _new_case_page),
-    Route("POST /deployments/{deployment}/new-case", _open_case, cases.OPENING_INPUTS, back=_new_case_page),
+    Route("POST /deployments/{deployment}/new-case", _open_case, cases.OPENING_INPUTS, show_again=_new_case_page),
     Route(f"GET {_CASE_PATH}", _case_page, (Input("recorded", "Entry", "number"),)),
     Route(
         f"POST {_CASE_PATH}",
@@ -290,13 +294,13 @@ ROUTES = (
         (entries.KIND, *entries.COMMON_INPUTS, _RECEIPT),
         kinds=entries.INPUTS_BY_KIND,
         body_max=EVIDENCE_MAX,
-        back=_case_page,
+        show_again=_case_page,
     ),
-    Route(f"GET {_CASE_PATH}/letter", _letter_page, letters.INPUTS, back=_letter_page),
+    Route(f"GET {_CASE_PATH}/letter", _letter_page, letters.INPUTS, show_again=_letter_page),
     Route(f"GET {_CASE_PATH}/hand-over", _hand_over_page),
-    Route(f"POST {_CASE_PATH}/hand-over", cases.download_packet, cases.PACKET_INPUTS, needs="read", back=_hand_over_page),
+    Route(f"POST {_CASE_PATH}/hand-over", cases.download_packet, cases.PACKET_INPUTS, needs="read", show_again=_hand_over_page),
     Route(f"POST {_CASE_PATH}/export", cases.export, needs="read"),
-    Route(f"GET {_CASE_PATH}/ticket", _download_ticket, (_TICKET_SYSTEM, *_TICKET_DETAILS), back=_hand_over_page),
+    Route(f"GET {_CASE_PATH}/ticket", _download_ticket, (_TICKET_SYSTEM, *_TICKET_DETAILS), show_again=_hand_over_page),
     Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.download_attachment),
-    *(Route(f"GET {_CASE_PATH}/{kind}", partial(_report_page, kind=kind), (SAVE,)) for kind in ("conduct", "trials", "courses")),
+    *(Route(f"GET {_CASE_PATH}/{kind}", partial(_report_page, kind=kind), (SAVE_FORMAT,)) for kind in ("conduct", "trials", "courses")),
 )

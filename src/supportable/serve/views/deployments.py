@@ -48,11 +48,11 @@ from supportable.serve.use_cases.listed_products import NODE_COUNT, PRODUCT_LIST
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS, list_plan_options
 from supportable.serve.use_cases.program_rows import list_program_rows
 from supportable.serve.use_cases.questions import ANSWERS, FIELD, FREE_TEXT_ANSWER, ITEM, OUTPUT, TICK_BOXES, VALUE
-from supportable.serve.views.answer import Target, answer_values, with_forms
-from supportable.serve.views.frame import PAGE, ROWS, SAVE, SURE, go_to, show, show_report
+from supportable.serve.views.answer import FormTarget, answer_values, with_forms
+from supportable.serve.views.frame import CONFIRM_DELETION, PAGE, ROWS_PER_PAGE, SAVE_FORMAT, go_to, show, show_report
 from supportable.serve.views.planned_change import PLANNED, change_values
 from supportable.serve.web.calls import Call, Handler, Route, address, download
-from supportable.serve.web.inputs import Input, labelled
+from supportable.serve.web.inputs import Input, label_choices
 from supportable.serve.work import tasks
 
 _READING = Input("reading", "Reading", "number", default=None)
@@ -110,7 +110,7 @@ def _page_asked_for(call: Call, stored: SavedDeployment) -> Response | None:
     return go_to(words=asked.lookup) if asked.lookup else None
 
 
-def in_frame(call: Call, stored: SavedDeployment) -> dict[str, Any]:
+def frame_values(call: Call, stored: SavedDeployment) -> dict[str, Any]:
     """Return the values that every tab of a deployment needs: its name, today's status, and what the last form changed."""
     current = next(iter(deployments.current_statuses(call, [stored.id])), None)
     if current is None:
@@ -133,8 +133,8 @@ def in_frame(call: Call, stored: SavedDeployment) -> dict[str, Any]:
     return {"stored": stored, "current": current, "lost_at": lost_at, "saved": saved, "tab": tab if tab in _TABS else ""}
 
 
-def _form_target(stored: SavedDeployment, tab: str = "") -> Target:
-    return Target(address("deployments", stored.id), {"back": tab})
+def _form_target(stored: SavedDeployment, tab: str = "") -> FormTarget:
+    return FormTarget(address("deployments", stored.id), {"back": tab})
 
 
 def _evidence_folder(stored: SavedDeployment) -> str | None:
@@ -173,7 +173,7 @@ def _deployment_page(call: Call, deployment: str = "") -> Response:
         owner=deployments.owner_of(call, stored.id),
         folder=_evidence_folder(stored),
         **values,
-        **in_frame(call, stored),
+        **frame_values(call, stored),
     )
 
 
@@ -234,7 +234,7 @@ def _evidence_tab(call: Call) -> Response:
     values |= _program_values(call, stored, is_current=not earlier)
     if earlier:
         values["step"] = next(row for row in deployments.history(call, stored.id) if row["number"] == earlier)
-    return show(call, "deployment_evidence", fields=(FILES, _TEXT, *ADDING_INPUTS), **values, **in_frame(call, stored))
+    return show(call, "deployment_evidence", fields=(FILES, _TEXT, *ADDING_INPUTS), **values, **frame_values(call, stored))
 
 
 def _program_values(call: Call, stored: SavedDeployment, *, is_current: bool) -> dict[str, Any]:
@@ -249,8 +249,8 @@ def _program_values(call: Call, stored: SavedDeployment, *, is_current: bool) ->
 
 def _history_tab(call: Call) -> Response:
     stored, page = deployments.load(call), call.given.get("page", 1)
-    rows = deployments.history(call, stored.id)[(page - 1) * ROWS : page * ROWS]
-    return show(call, "deployment_history", steps=steps.with_changes(call, stored, rows), page=page, **in_frame(call, stored))
+    rows = deployments.history(call, stored.id)[(page - 1) * ROWS_PER_PAGE : page * ROWS_PER_PAGE]
+    return show(call, "deployment_history", steps=steps.with_changes(call, stored, rows), page=page, **frame_values(call, stored))
 
 
 def _waivers_tab(call: Call) -> Response:
@@ -272,7 +272,7 @@ def _waivers_tab(call: Call) -> Response:
         "says": {name: policies.clause(name)["says"] for name in clauses if name in policies.pack_of},
         "fields": (FILES._replace(label="Waiver file", help=""), PASTED._replace(label="Or paste it")),
     }
-    return show(call, "deployment_waivers", form=waivers.FORM, **values, **in_frame(call, stored))
+    return show(call, "deployment_waivers", form=waivers.FORM, **values, **frame_values(call, stored))
 
 
 def _download_waiver_request(call: Call) -> Response:
@@ -288,7 +288,7 @@ def _edit_tab(call: Call) -> Response:
     written = _WRITTEN._replace(default=merging.prepare_edit(stored.known, deployment_file))
     name = NAME._replace(default=stored.name, required=True)
     owner = deployments.owner_field(call)._replace(default=deployments.owner_of(call, stored.id))
-    return show(call, "deployment_edit", written=written, name=name, owner=owner, sure=SURE, **in_frame(call, stored))
+    return show(call, "deployment_edit", written=written, name=name, owner=owner, sure=CONFIRM_DELETION, **frame_values(call, stored))
 
 
 def _set_owner(call: Call) -> Response:
@@ -326,12 +326,12 @@ def _plan_tab(call: Call) -> Response:
         "target": _form_target(stored, "plan"),
         "options": list_plan_options(deployment, call.console.question().as_of),
     }
-    return show_report(call, report or None, template="deployment_plan", name=f"{stored.id}-plan", **values, **in_frame(call, stored))
+    return show_report(call, report or None, template="deployment_plan", name=f"{stored.id}-plan", **values, **frame_values(call, stored))
 
 
 def _change_tab(call: Call) -> Response:
     stored = deployments.load(call)
-    return show(call, "planned_change", **change_values(call, stored.known.reading), **in_frame(call, stored))
+    return show(call, "planned_change", **change_values(call, stored.known.reading), **frame_values(call, stored))
 
 
 def _timeline_tab(call: Call) -> Response:
@@ -342,7 +342,7 @@ def _timeline_tab(call: Call) -> Response:
         template="deployment_frame",
         name=f"{stored.id}-timeline",
         options=(),
-        **in_frame(call, stored),
+        **frame_values(call, stored),
     )
 
 
@@ -352,48 +352,60 @@ def _report_tab(call: Call) -> Response:
     overdue = describe_overdue(call.database, call.console.settings, AnswerSource(deployment=stored.id))
     key = ("verdicts", stored.digest, reading.deployment.collected, full, overdue)
     report = call.console.report(key, partial(tasks.verdicts, reading, call.console.question(), full=full, overdue=overdue))
-    return show_report(call, report, template="deployment_frame", name=stored.id, options=(_FULL,), **in_frame(call, stored))
+    return show_report(call, report, template="deployment_frame", name=stored.id, options=(_FULL,), **frame_values(call, stored))
 
 
 _TABS: dict[str, Handler] = {"evidence": _evidence_tab, "plan": _plan_tab, "history": _history_tab, "waivers": _waivers_tab}
 _FULL = Input("full", "Include the outcome of every rule", "flag")
-_BACK = Input("back", "Tab", choices=labelled(list(_TABS)))
+_BACK = Input("back", "Tab", choices=label_choices(list(_TABS)))
 _update = _step_handler(deployments.update)
 _DEPLOYMENT_PATH = "/deployments/{deployment}"
 _MORE_EVIDENCE = (FILES, PASTED, *ADDING_INPUTS)
 ROUTES = (
     Route("GET /evidence", _upload_page),
-    Route("POST /evidence", _create, (*PRODUCT_LISTS, NODE_COUNT, FILES, PASTED, NAME, OWNER), body_max=EVIDENCE_MAX, back=_upload_page),
+    Route(
+        "POST /evidence", _create, (*PRODUCT_LISTS, NODE_COUNT, FILES, PASTED, NAME, OWNER), body_max=EVIDENCE_MAX, show_again=_upload_page
+    ),
     Route(f"GET {_DEPLOYMENT_PATH}", _deployment_page),
     Route(
         f"POST {_DEPLOYMENT_PATH}",
         _update,
         (ANSWERS, *TICK_BOXES, FREE_TEXT_ANSWER, FIELD, VALUE, OUTPUT, ITEM, _READING, _BACK),
-        back=_show_tab_again,
+        show_again=_show_tab_again,
     ),
-    Route(f"POST {_DEPLOYMENT_PATH}/undo", _step_handler(steps.undo), (steps.STEP, _BACK), back=_show_tab_again),
-    Route(f"POST {_DEPLOYMENT_PATH}/settle", _step_handler(deployments.settle), (deployments.WINNING_SIDE, _READING), back=_show_tab_again),
-    Route(f"POST {_DEPLOYMENT_PATH}/merge", _step_handler(steps.merge), (steps.OTHER, *_MERGING), back=_show_other_deployment),
+    Route(f"POST {_DEPLOYMENT_PATH}/undo", _step_handler(steps.undo), (steps.STEP, _BACK), show_again=_show_tab_again),
+    Route(
+        f"POST {_DEPLOYMENT_PATH}/settle",
+        _step_handler(deployments.settle),
+        (deployments.WINNING_SIDE, _READING),
+        show_again=_show_tab_again,
+    ),
+    Route(f"POST {_DEPLOYMENT_PATH}/merge", _step_handler(steps.merge), (steps.OTHER, *_MERGING), show_again=_show_other_deployment),
     Route(f"GET {_DEPLOYMENT_PATH}/evidence", _evidence_tab, (_READING,)),
-    Route(f"POST {_DEPLOYMENT_PATH}/evidence", _update, _MORE_EVIDENCE, body_max=EVIDENCE_MAX, back=_evidence_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/programs", _step_handler(programs.edit, "evidence"), programs.FORM, back=_evidence_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/evidence", _update, _MORE_EVIDENCE, body_max=EVIDENCE_MAX, show_again=_evidence_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/programs", _step_handler(programs.edit, "evidence"), programs.FORM, show_again=_evidence_tab),
     Route(f"GET {_DEPLOYMENT_PATH}/history", _history_tab, (PAGE,)),
     Route(f"GET {_DEPLOYMENT_PATH}/waivers", _waivers_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/waivers", _update, _MORE_EVIDENCE, back=_waivers_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/waivers", _update, _MORE_EVIDENCE, show_again=_waivers_tab),
     Route(
         f"POST {_DEPLOYMENT_PATH}/waivers/new",
         _step_handler(steps.add_waiver, "waivers"),
         (waivers.CLAUSE, *waivers.FORM),
-        back=_waivers_tab,
+        show_again=_waivers_tab,
     ),
-    Route(f"GET {_DEPLOYMENT_PATH}/waiver-request", _download_waiver_request, (Input("clause", "Rule", required=True),), back=_waivers_tab),
+    Route(
+        f"GET {_DEPLOYMENT_PATH}/waiver-request",
+        _download_waiver_request,
+        (Input("clause", "Rule", required=True),),
+        show_again=_waivers_tab,
+    ),
     Route(f"GET {_DEPLOYMENT_PATH}/edit", _edit_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/edit", _step_handler(_save_edit), (_WRITTEN, _READING), back=_edit_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/name", _update, (NAME,), back=_edit_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/owner", _set_owner, (OWNER,), back=_edit_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/delete", _delete, (SURE,), back=_edit_tab),
-    Route(f"GET {_DEPLOYMENT_PATH}/plan", _plan_tab, (*PLAN_OPTIONS, SAVE), back=_plan_tab),
-    Route(f"GET {_DEPLOYMENT_PATH}/change", _change_tab, (PLANNED,), back=_change_tab),
-    Route(f"GET {_DEPLOYMENT_PATH}/timeline", _timeline_tab, (SAVE,), back=_timeline_tab),
-    Route(f"GET {_DEPLOYMENT_PATH}/report", _report_tab, (SAVE, _FULL)),
+    Route(f"POST {_DEPLOYMENT_PATH}/edit", _step_handler(_save_edit), (_WRITTEN, _READING), show_again=_edit_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/name", _update, (NAME,), show_again=_edit_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/owner", _set_owner, (OWNER,), show_again=_edit_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/delete", _delete, (CONFIRM_DELETION,), show_again=_edit_tab),
+    Route(f"GET {_DEPLOYMENT_PATH}/plan", _plan_tab, (*PLAN_OPTIONS, SAVE_FORMAT), show_again=_plan_tab),
+    Route(f"GET {_DEPLOYMENT_PATH}/change", _change_tab, (PLANNED,), show_again=_change_tab),
+    Route(f"GET {_DEPLOYMENT_PATH}/timeline", _timeline_tab, (SAVE_FORMAT,), show_again=_timeline_tab),
+    Route(f"GET {_DEPLOYMENT_PATH}/report", _report_tab, (SAVE_FORMAT, _FULL)),
 )

@@ -1,6 +1,6 @@
 """Puts a filter of the list of systems into words, and finds the options of the filter form. A filter is the query of the list's URL.
 
->>> in_words({"owner": "Contoso", "ends": "90d", "fleet": "f1"}, {"f1": "Berlin"})
+>>> describe_filters({"owner": "Contoso", "ends": "90d", "fleet": "f1"}, {"f1": "Berlin"})
 {'owner': 'Owner: Contoso', 'ends': 'Support ends within 90 days', 'fleet': 'Fleet: Berlin'}
 """
 
@@ -42,7 +42,7 @@ def _owner_in_words(owner: str) -> str:
     return "No owner" if owner == NO_OWNER else owner
 
 
-def in_words(filters: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, str]:
+def describe_filters(filters: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, str]:
     """Return a label for each part of a filter. A part that has none here, such as `product`, is shown by its value."""
     group = Group(filters["group"]).label if "group" in filters else ""
     period = _ends_in_words(filters["ends"]) if "ends" in filters else ""
@@ -67,7 +67,7 @@ def in_words(filters: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict
     return {name: labels.get(name, value) for name, value in filters.items()}
 
 
-def choices(call: Call, filters: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, dict[str, str]]:
+def list_filter_options(call: Call, filters: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, dict[str, str]]:
     """Return the options of each list in the filter form: the values among the visible systems, and the one that is selected."""
     visible = systems.make_selection(call, {})._replace(every_row="fleet" in filters)
 

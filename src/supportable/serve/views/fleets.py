@@ -29,8 +29,8 @@ from supportable.serve.use_cases.fleets import CLUSTERS, CONFIRM, EXPORT, EXPORT
 from supportable.serve.use_cases.plan_options import read_until
 from supportable.serve.use_cases.update_offers import NEW_FLEET, UPDATE
 from supportable.serve.views import overview
-from supportable.serve.views.frame import SAVE, SURE, go_to, show, show_download
-from supportable.serve.views.mapping_form import preview_of, settings_of, updated_mapping
+from supportable.serve.views.frame import CONFIRM_DELETION, SAVE_FORMAT, go_to, show, show_download
+from supportable.serve.views.mapping_form import list_mapping_fields, preview_of, updated_mapping
 from supportable.serve.views.plans import plan_page
 from supportable.serve.web.calls import Call, Handler, Route, address
 from supportable.serve.web.inputs import Input, check_inputs
@@ -43,7 +43,7 @@ _FORMATS = {"check": ("html", "json", "xlsx"), "forecast": ("html", "json", "ics
 
 
 def _list_page(call: Call) -> Response:
-    values = overview.progress(call, wait=False)
+    values = overview.progress_values(call, wait=False)
     counts = group_counts.by_fleet(call.database, systems.make_selection(call, {}))
     return show(call, "fleets", rows=fleets.list_all(call), counts=counts, fields=_UPLOAD_INPUTS, **values)
 
@@ -67,7 +67,13 @@ def _mapping_page(call: Call) -> Response:
         return show(call, "fleet_mapping_choice", fleet=fleet, choices=choices, state=_fingerprint(fleet))
     text = MAPPING._replace(default=fleet.mapping)
     return show(
-        call, "fleet_mapping", fleet=fleet, settings=settings_of(fleet), preview=preview_of(fleet), state=_fingerprint(fleet), text=text
+        call,
+        "fleet_mapping",
+        fleet=fleet,
+        settings=list_mapping_fields(fleet),
+        preview=preview_of(fleet),
+        state=_fingerprint(fleet),
+        text=text,
     )
 
 
@@ -77,7 +83,7 @@ def _save_mapping(call: Call) -> Response:
     if call["state"] != _fingerprint(fleet):
         raise changed_meanwhile("fleet")
     # A cleared text field must stay empty, and not fall back to its previous value.
-    inputs = [setting.input if setting.input.choices else setting.input._replace(default="") for setting in settings_of(fleet)]
+    inputs = [setting.input if setting.input.choices else setting.input._replace(default="") for setting in list_mapping_fields(fleet)]
     if "mapping" in call.sent:  # The page has a second form, with the mapping as YAML.
         mapping = call["mapping"]
     else:
@@ -98,7 +104,7 @@ def _check_form(mapping: str) -> None:
 def _files_page(call: Call) -> Response:
     fleet = fleets.load(call)
     fields = (EXPORT._replace(label="A newer export"), CLUSTERS)
-    return show(call, "fleet_files", fleet=fleet, held=fleets.held_export(call, fleet.id), fields=fields, sure=SURE)
+    return show(call, "fleet_files", fleet=fleet, held=fleets.held_export(call, fleet.id), fields=fields, sure=CONFIRM_DELETION)
 
 
 def _replace_files(call: Call) -> Response:
@@ -156,7 +162,7 @@ def _answer_tab(call: Call) -> Response:
     if call.sent.get("save"):
         return _full_report(call, kind="check")
     fleet = fleets.load(call)
-    values = overview.progress(call, fleet.id) | overview.status_summary(call, {"fleet": fleet.id}, ends=5)
+    values = overview.progress_values(call, fleet.id) | overview.status_summary(call, {"fleet": fleet.id}, ends=5)
     chosen, database = systems.make_selection(call, values["filters"]), call.database
     reading = sources.notes_of(database, sources.AnswerSource(fleet=fleet.id))
     values["notes"] = reading.notes
@@ -176,7 +182,7 @@ def _forecast_tab(call: Call) -> Response:
     if call.sent.get("save") and not call.refused:
         return _full_report(call, kind="forecast")
     fleet = fleets.load(call)
-    values = overview.progress(call, fleet.id)
+    values = overview.progress_values(call, fleet.id)
     filters = {"fleet": fleet.id}
     until = read_until(call.given, "forecast")
     days = ("", until) if until else None
@@ -215,13 +221,13 @@ _REPORTS: dict[str, Handler] = {
 }
 ROUTES = (
     Route("GET /fleets", _list_page, all_owners=True),
-    Route("POST /fleets", _create, _UPLOAD_INPUTS, body_max=EXPORT_MAX, back=_list_page, all_owners=True),
+    Route("POST /fleets", _create, _UPLOAD_INPUTS, body_max=EXPORT_MAX, show_again=_list_page, all_owners=True),
     Route(f"GET {_FLEET_PATH}/mapping", _mapping_page),
-    Route(f"POST {_FLEET_PATH}/mapping", _save_mapping, (MAPPING, _STATE), back=_mapping_page),
+    Route(f"POST {_FLEET_PATH}/mapping", _save_mapping, (MAPPING, _STATE), show_again=_mapping_page),
     Route(f"GET {_FLEET_PATH}/files", _files_page),
-    Route(f"POST {_FLEET_PATH}/files", _replace_files, (EXPORT, CLUSTERS), body_max=EXPORT_MAX, back=_files_page),
-    Route(f"POST {_FLEET_PATH}/held", _decide_on_held_export, (HELD_DECISION._replace(required=True), _STATE), back=_files_page),
-    Route(f"POST {_FLEET_PATH}/offer", _take_offer, (_USE, _STATE), back=_files_page),
-    Route(f"POST {_FLEET_PATH}/delete", _delete, (SURE,), back=_files_page),
-    *(Route(f"GET {_FLEET_PATH}{path}", page, (SAVE, UNTIL), back=page) for path, page in _REPORTS.items()),
+    Route(f"POST {_FLEET_PATH}/files", _replace_files, (EXPORT, CLUSTERS), body_max=EXPORT_MAX, show_again=_files_page),
+    Route(f"POST {_FLEET_PATH}/held", _decide_on_held_export, (HELD_DECISION._replace(required=True), _STATE), show_again=_files_page),
+    Route(f"POST {_FLEET_PATH}/offer", _take_offer, (_USE, _STATE), show_again=_files_page),
+    Route(f"POST {_FLEET_PATH}/delete", _delete, (CONFIRM_DELETION,), show_again=_files_page),
+    *(Route(f"GET {_FLEET_PATH}{path}", page, (SAVE_FORMAT, UNTIL), show_again=page) for path, page in _REPORTS.items()),
 )

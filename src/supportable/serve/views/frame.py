@@ -34,15 +34,15 @@ from supportable.serve.use_cases.systems import path_of
 from supportable.serve.views.templates import environment, report_parts
 from supportable.serve.web.calls import MEDIA, Call, Route, address, download
 from supportable.serve.web.inputs import Input
-from supportable.serve.web.origins import POLICY
+from supportable.serve.web.origins import CONTENT_POLICY
 from supportable.serve.work.tasks import ReportTexts
 
-SAVE = Input("save", "Format", choices={form: form for form in MEDIA})
+SAVE_FORMAT = Input("save", "Format", choices={form: form for form in MEDIA})
 PAGE = Input("page", "Page", "number", default=1)
-SURE = Input("sure", "Yes, delete it; this cannot be undone", "flag", required=True)
-ROWS = 50
+CONFIRM_DELETION = Input("sure", "Yes, delete it; this cannot be undone", "flag", required=True)
+ROWS_PER_PAGE = 50
 _STATIC = {"console.css": "text/css", "htmx.min.js": "text/javascript", "search.js": "text/javascript", "icon.svg": "image/svg+xml"}
-DONE = Input("done", "Receipt", maximum=40)
+NOTICE_RECEIPT = Input("done", "Receipt", maximum=40)
 
 
 @cache
@@ -50,7 +50,7 @@ def _templates() -> Environment:
     jinja = environment()
     jinja.filters |= {"local": local_time, "day_of": day_of, "party": provider_name, "act": act_words}
     jinja.filters["moment"] = _moment_in_words
-    jinja.globals |= {"address": address, "once": token_hex, "stamp": _stamp, "modals": MODAL, "rows_a_page": ROWS}
+    jinja.globals |= {"address": address, "once": token_hex, "stamp": _stamp, "modals": MODAL, "rows_a_page": ROWS_PER_PAGE}
     jinja.filters |= {"days_left": days_left, "system_path": path_of}
     jinja.globals |= {"system_statuses": STATUSES, "system_tones": STATUS_TONES, "no_owner": NO_OWNER, "soon_days": SOON_DAYS}
     jinja.globals["system_groups"] = tuple(Group)
@@ -96,7 +96,7 @@ def show_report(call: Call, report: ReportTexts | None, *, template: str, name: 
     style, parts = report_parts(report["html"])
     reply = show(call, template, **values, formats=formats, style=style, parts=parts)
     # The policy forbids inline styles, except those whose hash it lists.
-    reply.headers["content-security-policy"] = f"{POLICY} '{csp_hash(style)}'"
+    reply.headers["content-security-policy"] = f"{CONTENT_POLICY} '{csp_hash(style)}'"
     return reply
 
 
@@ -163,7 +163,7 @@ ROUTES = (Route("GET /static/{name}", _static, needs="nothing"), Route("GET /hea
 
 
 def go_to_with_notice(call: Call, *parts: str, notice: str) -> Response:
-    """Return the redirect to a page that takes `DONE`, and shows a notice such as "Revoked the token “nightly”."
+    """Return the redirect to a page that takes `NOTICE_RECEIPT`, and shows a notice such as "Revoked the token “nightly”."
 
     The address has only a receipt, so that a link from somebody else cannot put words on the page.
     """
@@ -174,7 +174,7 @@ def go_to_with_notice(call: Call, *parts: str, notice: str) -> Response:
 
 def notices_for(call: Call) -> list[str]:
     """Return what the page is to say about the form that led to it."""
-    receipt = call.given.get(DONE.name)
+    receipt = call.given.get(NOTICE_RECEIPT.name)
     return replies.notice_of(call.database, _notice_subject(call), receipt=receipt) if receipt else []
 
 

@@ -8,7 +8,7 @@ A fleet is an inventory export, and its *mapping* is YAML that says how to read 
       Server: nodes.name                  # This column gives a field,
       OS: {names: operating-systems}      # and this one has names to look up in a table.
 
-`settings_of` makes the form's fields from the current mapping, the export's columns, and the *proposal*: the mapping that was guessed from
+`list_mapping_fields` makes the form's fields from the current mapping, the export's columns, and the *proposal*: the mapping that was guessed from
 the export. `updated_mapping` rewrites only the values that the user changed, so settings that the form cannot show are preserved.
 Comments are lost.
 """
@@ -52,7 +52,7 @@ _USUAL = {
 }
 """Offered for every column, with the machine name and the name tables. All other fields appear once, in a separate list."""
 _ANOTHER = "another"
-_EVERYWHERE = {
+_FLEET_WIDE_FIELDS = {
     "cluster.service": ("Cluster software", "Such as WSFC or Pacemaker; only if every row is in a cluster."),
     "nodes.os.extended_support": ("Extended support for operating systems", "`none`, or such as ESU, ELS, LTSS."),
     "workload.extended_support": ("Extended support for applications", "`none`, or such as ESU."),
@@ -63,13 +63,13 @@ _OF_NODES = ("operating-systems", "hypervisors", "domain-roles", "nodes.")
 _OFFER = re.compile(r"(?m)^# ((?:complete|leave_out|everywhere): .*?)(?:   # (.*))?$")
 
 
-class Setting(NamedTuple):
+class MappingField(NamedTuple):
     """One field of the form, in the section `part` of the page. It changes the value at `keys`, such as `("columns", "OS")`."""
 
     input: Input
     part: str
     keys: tuple[str, ...]
-    puts: Mapping[Any, Any] = {}
+    written_values: Mapping[Any, Any] = {}
     """What to write for each entered value; `None` removes the key. A value that is not listed is written as it is."""
 
 
@@ -113,7 +113,7 @@ def _parse_mapping(text: str) -> dict[str, Any]:
     return dict(_plain_value(parse_yaml_tree(text, "")[0]))
 
 
-def settings_of(fleet: Fleet) -> list[Setting]:
+def list_mapping_fields(fleet: Fleet) -> list[MappingField]:
     """Return all fields of the form, each with its current value in the mapping. They are named by position: `m0`, `m1`, ..."""
     mapping = _parse_mapping(fleet.mapping)
     columns, proposal = fleet.profile["columns"], fleet.profile["proposed"]
@@ -136,7 +136,9 @@ def preview_of(fleet: Fleet) -> Mapping[str, Any] | None:
     return next((preview for preview in fleet.profile.get("previews", ()) if preview["key"] in (key, [key])), None)
 
 
-def _drop_down(title: str, current: Any, options: Mapping[str, _Option], *, part: str, keys: tuple[str, ...], about: str = "") -> Setting:
+def _drop_down(
+    title: str, current: Any, options: Mapping[str, _Option], *, part: str, keys: tuple[str, ...], about: str = ""
+) -> MappingField:
     """Return a drop-down list in which the option with the `current` value is selected."""
     labels = {name: option.label for name, option in options.items()}
     values = {name: option.value for name, option in options.items()}
@@ -144,14 +146,14 @@ def _drop_down(title: str, current: Any, options: Mapping[str, _Option], *, part
     selected = next((name for name, value in values.items() if value == current), _AS_WRITTEN)
     if selected == _AS_WRITTEN:
         labels = {_AS_WRITTEN: _AS_WRITTEN, **labels}
-    return Setting(Input("", title, choices=labels, default=selected, help=about), part, keys, puts=values)
+    return MappingField(Input("", title, choices=labels, default=selected, help=about), part, keys, written_values=values)
 
 
 def _column_options(columns: Iterable[str]) -> dict[str, _Option]:
     return {f"c{number}": _Option(name, _Quoted(name)) for number, name in enumerate(columns)}
 
 
-def _row_settings(mapping: Mapping[str, Any], columns: Iterable[str]) -> Iterator[Setting]:
+def _row_settings(mapping: Mapping[str, Any], columns: Iterable[str]) -> Iterator[MappingField]:
     """Yield the fields that say what a row is, and which rows form a cluster."""
     row_kinds = {"node": _Option("a machine", "node"), "deployment": _Option("a whole cluster", "deployment")}
     for key, title, options in (("rows", "One row is", row_kinds), ("key", "The column that names the cluster", _column_options(columns))):
@@ -165,7 +167,7 @@ def _row_settings(mapping: Mapping[str, Any], columns: Iterable[str]) -> Iterato
         yield _drop_down(title, current, first | options, part="rows", keys=(key,))
 
 
-def _owner_settings(mapping: Mapping[str, Any], columns: Iterable[str]) -> Iterator[Setting]:
+def _owner_settings(mapping: Mapping[str, Any], columns: Iterable[str]) -> Iterator[MappingField]:
     """Yield the fields that say to which customer or team a system belongs. `labels` is a list of columns."""
     current = mapping.get("labels")
     options = {"-": _NONE}
@@ -175,10 +177,10 @@ def _owner_settings(mapping: Mapping[str, Any], columns: Iterable[str]) -> Itera
         options[name] = _Option(column.label, [column.value])
     yield _drop_down("The column that names the owner", current, options, part="owner", keys=("labels",))
     field = Input("", "The owner of all other systems", maximum=200, default=str(mapping.get("owner") or ""))
-    yield Setting(input=field, part="owner", keys=("owner",), puts={"": None})
+    yield MappingField(input=field, part="owner", keys=("owner",), written_values={"": None})
 
 
-def _cluster_list_settings(mapping: Mapping[str, Any], fleet: Fleet) -> Iterator[Setting]:
+def _cluster_list_settings(mapping: Mapping[str, Any], fleet: Fleet) -> Iterator[MappingField]:
     """Yield the fields for a second file that assigns machines to clusters, if the fleet has one."""
     columns = _column_options(fleet.profile.get("clusters", ()))
     if not columns:
@@ -190,7 +192,7 @@ def _cluster_list_settings(mapping: Mapping[str, Any], fleet: Fleet) -> Iterator
         yield _drop_down(title, current.get(key), {"-": _NOT_USED, **columns}, part="rows", keys=("clusters", key))
 
 
-def _suggested_settings(mapping: Mapping[str, Any], proposal: str) -> Iterator[Setting]:
+def _suggested_settings(mapping: Mapping[str, Any], proposal: str) -> Iterator[MappingField]:
     """Yield a field for each setting that the proposal suggests in a comment."""
     offers = _OFFER.findall(proposal)
     if "cluster-services" not in proposal and "cluster.service" not in proposal:
@@ -201,33 +203,33 @@ def _suggested_settings(mapping: Mapping[str, Any], proposal: str) -> Iterator[S
             for name, value in table.items():
                 current = (mapping.get(key) or {}).get(name)
                 if key == "everywhere":  # A fact that holds for the whole fleet.
-                    title, about = _EVERYWHERE.get(name, (sentence(label(name)), f"Such as {value}."))
+                    title, about = _FLEET_WIDE_FIELDS.get(name, (sentence(label(name)), f"Such as {value}."))
                     field = Input("", title, default=str(current or ""), help=about)
-                    yield Setting(input=field, part=key, keys=(key, name), puts={"": None})
+                    yield MappingField(input=field, part=key, keys=(key, name), written_values={"": None})
                     continue
                 if key == "leave_out":
                     title, about = f"Leave out rows whose {name} is {' or '.join(value)}", reason
                 else:
                     title, about = "The export has every node of each cluster", ""
                 field = Input("", title, "flag", default=current == value, help=about)
-                yield Setting(input=field, part="offers", keys=(key, name), puts={True: value, False: None})
+                yield MappingField(input=field, part="offers", keys=(key, name), written_values={True: value, False: None})
 
 
-def _inference_settings(mapping: Mapping[str, Any], proposal: str) -> Iterator[Setting]:
+def _inference_settings(mapping: Mapping[str, Any], proposal: str) -> Iterator[MappingField]:
     key = "infer_cluster_software"  # Its value lists the fields that show a system to be a cluster.
     if cluster_fields := mapping.get(key) or _parse_mapping(proposal).get(key):
         title = "Clusters use their operating system's own cluster software, unless another is stated"
         field = Input("", title, "flag", default=key in mapping)
-        yield Setting(input=field, part="offers", keys=(key,), puts={True: cluster_fields, False: None})
+        yield MappingField(input=field, part="offers", keys=(key,), written_values={True: cluster_fields, False: None})
 
 
-def _name_settings(mapping: Mapping[str, Any], proposal: str) -> Iterator[Setting]:
+def _name_settings(mapping: Mapping[str, Any], proposal: str) -> Iterator[MappingField]:
     """Yield a field for the meaning of each unrecognised name: first those of the latest export, then the mapping's others."""
     meanings = dict.fromkeys(_custom_names(_parse_mapping(proposal)), "") | _custom_names(mapping)
     for (table, name), meaning in meanings.items():
         if isinstance(meaning, str):
             field = Input("", f"“{name}” is", default=str(meaning), help=_TABLES.get(table, table))
-            yield Setting(input=field, part="names", keys=("names", table, name))
+            yield MappingField(input=field, part="names", keys=("names", table, name))
 
 
 def _custom_names(mapping: Mapping[str, Any]) -> dict[tuple[str, str], Any]:
@@ -238,7 +240,7 @@ def _custom_names(mapping: Mapping[str, Any]) -> dict[tuple[str, str], Any]:
     return meanings
 
 
-def _column_settings(mapping: Mapping[str, Any], columns: Mapping[str, list[str]]) -> Iterator[Setting]:
+def _column_settings(mapping: Mapping[str, Any], columns: Mapping[str, list[str]]) -> Iterator[MappingField]:
     """Yield a drop-down list for what each column gives. `columns` has the most frequent values of each."""
     usual = {"-": _NOT_USED, "nodes.name": _Option("name of the machine", "nodes.name")}
     usual["ignored"] = _Option("ignored, even if it names releases", "ignored")
@@ -264,7 +266,7 @@ def _column_settings(mapping: Mapping[str, Any], columns: Mapping[str, list[str]
         yield _drop_down(str(name), current, usual | similar, part=part, keys=("columns", name), about=about)
 
 
-def _any_field_settings(columns: Iterable[str]) -> Iterator[Setting]:
+def _any_field_settings(columns: Iterable[str]) -> Iterator[MappingField]:
     """Yield the two lists that map any column to any field. They write to a key of their own, which `updated_mapping` converts."""
     for key, title, options in (("column", "The column", _column_options(columns)), ("field", "gives the field", _field_options())):
         yield _drop_down(title, None, {"-": _NONE, **options}, part=_ANOTHER, keys=(_ANOTHER, key))
@@ -365,11 +367,11 @@ def _put(mapping: dict[str, Any], keys: tuple[str, ...], value: Any) -> None:
 
 def updated_mapping(fleet: Fleet, entered: Mapping[str, Any]) -> str:
     """Return the mapping with the changes from the form."""
-    changed = [setting for setting in settings_of(fleet) if entered[setting.input.name] != setting.input.default]
+    changed = [setting for setting in list_mapping_fields(fleet) if entered[setting.input.name] != setting.input.default]
     mapping = _parse_mapping(fleet.mapping)
     for setting in changed:
         value = entered[setting.input.name]
-        _put(mapping, setting.keys, setting.puts.get(value, value))
+        _put(mapping, setting.keys, setting.written_values.get(value, value))
     extra = mapping.pop(_ANOTHER, {})
     if len(extra) == 1:
         raise Refusal(422, "another field needs both a column and a field", "choose both, or neither")

@@ -24,7 +24,7 @@ from supportable.serve.storage.summaries import END, RISK, STATUSES
 from supportable.serve.storage.trend import Counts
 from supportable.serve.use_cases import cases, fleets, systems
 from supportable.serve.use_cases.support_calendar import affected_by
-from supportable.serve.views.filters import in_words
+from supportable.serve.views.filters import describe_filters
 from supportable.serve.views.frame import show
 from supportable.serve.web.calls import Call, Route
 
@@ -39,7 +39,7 @@ _LABELS_MAX = 6
 """On an axis with more years than this, only every second one is labelled."""
 
 
-class End(NamedTuple):
+class ChartedEnd(NamedTuple):
     """An end of support. `share` is its position on the axis in percent. It lists `systems` if there are few, else `owners`."""
 
     tally: Tally
@@ -52,7 +52,7 @@ class End(NamedTuple):
 class Chart(NamedTuple):
     """Support deadlines on an axis from today, the position of each new year, and the number of later dates omitted."""
 
-    ends: list[End]
+    ends: list[ChartedEnd]
     years: list[tuple[int, float]]
     more: int
 
@@ -65,7 +65,7 @@ class Week(NamedTuple):
     parts: list[tuple[Group, float, float]]
 
 
-def weeks(current: Standing) -> list[Week]:
+def list_week_columns(current: Standing) -> list[Week]:
     """Return the columns of the trend, with today's as the last. The most urgent group is at the bottom, where heights can be compared."""
     counts_by_day = {**current.earlier, clock.today(): current.counts}
     largest_total = max(1, *(sum(counts.values()) for counts in counts_by_day.values()))
@@ -117,7 +117,7 @@ def chart(call: Call, chosen: Selection, *, maximum: int = 0, detailed: int = 0)
                 owners = selection.by_owner(call.database, affected)
         days = (date.fromisoformat(tally.day) - today).days
         share = min(100, max(1, 100 * days / axis_days))
-        ends.append(End(tally, days, round(share, 1), named_systems, owners))
+        ends.append(ChartedEnd(tally, days, round(share, 1), named_systems, owners))
 
     years = []
     for year in range(today.year + 1, last_year + 1):
@@ -138,7 +138,7 @@ def problems(call: Call, chosen: Selection) -> list[Tally]:
     return sorted(selection.by_term(call.database, chosen, RISK), key=best_status)
 
 
-def progress(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any]:
+def progress_values(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any]:
     """Return the checks that are running or have failed, and the names of the fleets that the user may see, for the macro `progress`."""
     pending = systems.list_pending(call, fleet, wait=wait)
     names = {row["id"]: row["name"] for row in fleets.list_all(call)}
@@ -162,12 +162,12 @@ def status_summary(call: Call, filters: Mapping[str, str], *, ends: int) -> dict
 
 def overview(call: Call) -> dict[str, Any]:
     """Return the values below the question box of the home page, without waiting for running checks."""
-    values = {**progress(call, wait=False), **status_summary(call, {}, ends=6)}
+    values = {**progress_values(call, wait=False), **status_summary(call, {}, ends=6)}
     chosen = systems.make_selection(call, {})
     current = standing.standing_of(call.database, chosen.owners, chosen.cutoffs)
     owners, more_owners = urgent_owners(call, chosen)
     values["warnings"] = owner_names.all_warnings(call.database, call.who, call.console.settings)
-    values |= {"standing": current, "weeks": weeks(current), "owners": owners, "more_owners": more_owners}
+    values |= {"standing": current, "weeks": list_week_columns(current), "owners": owners, "more_owners": more_owners}
     urgent_problems = selection.by_term(call.database, systems.make_selection(call, {"group": Group.ACT_NOW}), RISK)
     open_cases = brief.by_urgency(cases.list_visible(call, is_open=True), clock.today())
     # Cases without an owner are in everybody's list.
@@ -176,10 +176,10 @@ def overview(call: Call) -> dict[str, Any]:
 
 
 def _owners_page(call: Call) -> Response:
-    values, filters = progress(call, call["fleet"]), systems.filter_of(call)
+    values, filters = progress_values(call, call["fleet"]), systems.filter_of(call)
     owners = group_counts.by_owner(call.database, systems.make_selection(call))
     values["warnings"] = owner_names.all_warnings(call.database, call.who, call.console.settings)
-    return show(call, "owners", owners=owners, filters=filters, filter_labels=in_words(filters, values["fleet_names"]), **values)
+    return show(call, "owners", owners=owners, filters=filters, filter_labels=describe_filters(filters, values["fleet_names"]), **values)
 
 
 ROUTES = (Route("GET /owners", _owners_page, (systems.FLEET,)),)

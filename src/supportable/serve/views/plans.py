@@ -13,8 +13,8 @@ from starlette.responses import Response
 from supportable.serve.storage import selection
 from supportable.serve.use_cases import plans, systems
 from supportable.serve.views import overview
-from supportable.serve.views.filters import in_words
-from supportable.serve.views.frame import SAVE, show
+from supportable.serve.views.filters import describe_filters
+from supportable.serve.views.frame import SAVE_FORMAT, show
 from supportable.serve.views.systems import download_selection
 from supportable.serve.web.calls import Call, Route
 
@@ -22,7 +22,7 @@ from supportable.serve.web.calls import Call, Route
 def plan_page(call: Call, filters: Mapping[str, Any], **about: Any) -> Response:
     """Return the plan for a filter, or a page that reloads while its systems are checked and planned for."""
     chosen = systems.make_selection(call, filters)
-    values = overview.progress(call, filters.get("fleet", ""))
+    values = overview.progress_values(call, filters.get("fleet", ""))
     is_checking = any(not work.problems for work in values["pending"])  # Work with problems has failed.
     has_systems = bool(selection.count_statuses(call.database, chosen))
     can_plan = has_systems and not is_checking
@@ -30,7 +30,9 @@ def plan_page(call: Call, filters: Mapping[str, Any], **about: Any) -> Response:
     is_planning = can_plan and lines is None
     values["working"] = is_checking or is_planning
     values["progress"] = plans.begin_plan(call, chosen) if is_planning else ""
-    reply = show(call, "plan", lines=lines, filters=filters, filter_labels=in_words(filters, values["fleet_names"]), **values, **about)
+    reply = show(
+        call, "plan", lines=lines, filters=filters, filter_labels=describe_filters(filters, values["fleet_names"]), **values, **about
+    )
     if values["working"]:
         reply.status_code, reply.headers["refresh"] = 202, "1"
     return reply
@@ -42,4 +44,4 @@ def _plan(call: Call) -> Response:
     return plan_page(call, systems.filter_of(call), fleet=None)
 
 
-ROUTES = (Route("GET /plan", _plan, (*systems.FILTER, SAVE._replace(choices={"xlsx": "xlsx"}))),)
+ROUTES = (Route("GET /plan", _plan, (*systems.FILTER, SAVE_FORMAT._replace(choices={"xlsx": "xlsx"}))),)

@@ -82,6 +82,6 @@ def _withdraw(call: Call) -> Response:
 ROUTES = (
     Route("GET /risks", _list_page, (PAGE,)),
     Route("GET /risks/new", _form_page, (PROBLEM._replace(required=False), SYSTEM_ID, OWNER)),
-    Route("POST /risks/new", _accept, (PROBLEM, SYSTEM_ID, _SCOPE, *DECISION_INPUTS), back=_form_page),
+    Route("POST /risks/new", _accept, (PROBLEM, SYSTEM_ID, _SCOPE, *DECISION_INPUTS), show_again=_form_page),
     Route("POST /risks/{risk}/withdraw", _withdraw),
 )

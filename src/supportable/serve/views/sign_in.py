@@ -17,7 +17,7 @@ from starlette.requests import Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 
 from supportable.serve.access import audit, claims, people
-from supportable.serve.access.roles import Who
+from supportable.serve.access.roles import Requester
 from supportable.serve.config import OpenId, Settings
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.storage import keys
@@ -43,7 +43,7 @@ _CALLBACK_INPUTS = (
 )
 
 
-class _Pending(NamedTuple):
+class _PendingSignIn(NamedTuple):
     """What a cookie keeps while the browser is at the provider: two secrets and the next page."""
 
     nonce: str
@@ -55,13 +55,13 @@ class _Pending(NamedTuple):
         return encode_texts(*self).rstrip("=")
 
     @classmethod
-    def decode(cls, cookie: str) -> _Pending | None:
+    def decode(cls, cookie: str) -> _PendingSignIn | None:
         padding = "=" * (-len(cookie) % 4)
         texts = decode_texts(cookie + padding, len(cls._fields))
         return cls(*texts) if texts else None
 
 
-def refused(settings: Settings, request: Request, refusal: Refusal) -> Response:
+def show_refusal(settings: Settings, request: Request, refusal: Refusal) -> Response:
     """Return the page of a refusal.
 
     Somebody who is not signed in yet is sent on to the provider, and afterwards back here.
@@ -122,7 +122,7 @@ def _send_to_provider(call: Call) -> Response:
     is_usable = _PRINTABLE_PATH.fullmatch(target) and len(json.dumps(target)) <= _TARGET_MAX
     if not is_usable:
         target = "/"
-    pending = _Pending(attempt.nonce, attempt.verifier, target)
+    pending = _PendingSignIn(attempt.nonce, attempt.verifier, target)
     # The cookie's name contains `state`, so an attempt in another tab does not overwrite it.
     attempt_cookie = cookie_name(call.request, settings, f"-{attempt.state}")
     reply = RedirectResponse(attempt.url, 303)
@@ -150,7 +150,7 @@ def _callback(call: Call) -> Response:
     return reply
 
 
-def _require_pending(call: Call, attempt_cookie: str) -> _Pending:
+def _require_pending(call: Call, attempt_cookie: str) -> _PendingSignIn:
     """Return the sign-in that a callback continues; refuse one that failed or is not known."""
     if call["error"]:
         error = call["error"]
@@ -159,14 +159,14 @@ def _require_pending(call: Call, attempt_cookie: str) -> _Pending:
         diagnosis = f"the provider answered {error[: claims.QUOTED_MAX]}"
         raise Refusal(401, "the sign-in was cancelled, or the provider refused it", claims.TRY_AGAIN, diagnosis=diagnosis)
     cookie = call.request.cookies.get(attempt_cookie, "")
-    pending = _Pending.decode(cookie) if call["state"] and call["code"] else None
+    pending = _PendingSignIn.decode(cookie) if call["state"] and call["code"] else None
     if pending is None:
         diagnosis = f"the browser came back without `code`, `state` or the cookie of a sign-in that began at {call.console.settings.url}"
         raise Refusal(401, "this sign-in has expired, or began in another browser", "sign in again", diagnosis=diagnosis)
     return pending
 
 
-def _admit(call: Call, arrived: claims.Arrived, groups_claims: Sequence[str]) -> Who:
+def _admit(call: Call, arrived: claims.SignInClaims, groups_claims: Sequence[str]) -> Requester:
     """Store what the provider says about a person (its claims); refuse them if they have no role.
 
     `groups_claims` names the claims that list the person's groups, from which the roles follow.
@@ -204,7 +204,7 @@ def _sign_out(call: Call) -> Response:
     session = call.request.cookies.get(session_cookie, "")
     key = keys.find_key(call.database, session, kind=keys.BROWSER)
     if key is not None and keys.end_key(call.database, session):
-        call.request.state.who = Who(key.person, key.may, key.account, grants=())
+        call.request.state.who = Requester(key.person, key.may, key.account, grants=())
         call.audit(audit.SIGN_IN, "Signed out")
     set_cookie(reply, settings, session_cookie)  # Without a value, this deletes it.
     return reply

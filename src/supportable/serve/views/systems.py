@@ -25,8 +25,8 @@ from supportable.serve.use_cases.plan_options import PLAN_OPTIONS, list_plan_opt
 from supportable.serve.use_cases.systems import AFTER, CHANGE, FILTER, FLEET, OWNER, RUN, STATUS
 from supportable.serve.views import overview
 from supportable.serve.views.answer import answer_values
-from supportable.serve.views.filters import choices, in_words
-from supportable.serve.views.frame import PAGE, ROWS, SAVE, go_to, show, show_download, show_report
+from supportable.serve.views.filters import describe_filters, list_filter_options
+from supportable.serve.views.frame import PAGE, ROWS_PER_PAGE, SAVE_FORMAT, go_to, show, show_download, show_report
 from supportable.serve.views.planned_change import PLANNED, change_values
 from supportable.serve.web.calls import Call, Route, download
 from supportable.serve.web.encoded_texts import encode_texts
@@ -35,7 +35,7 @@ from supportable.serve.web.inputs import Input
 COUNTED_MAX = 1_000
 """A search by name counts at most this many matches."""
 _FILES = {"csv": "systems", "html": "statement", "xlsx": "workbook"}
-_SAVE = SAVE._replace(choices={file_format: file_format for file_format in _FILES})
+_SAVE = SAVE_FORMAT._replace(choices={file_format: file_format for file_format in _FILES})
 _SORT = Input("sort", "Sort by", choices={name: name for name in (*WITHIN_GROUPS, *ORDERS)}, default=BY_GROUP)
 _WITH_TICKED = Input("then", "Then", choices={"plan": "plan", **_SAVE.choices})
 _THEN = Input("then", "Then", choices={"case": "open a case"})
@@ -46,14 +46,14 @@ def _table_page(call: Call) -> Response:
         return download_selection(call, kind=_FILES[call["save"]], file_format=call["save"])
     chosen = systems.make_selection(call)._replace(sort=call["sort"])
     filters = systems.filter_of(call)
-    values = overview.progress(call, call["fleet"])
-    values |= {"filters": filters, "chosen": chosen, "filter_labels": in_words(filters, values["fleet_names"])}
+    values = overview.progress_values(call, call["fleet"])
+    values |= {"filters": filters, "chosen": chosen, "filter_labels": describe_filters(filters, values["fleet_names"])}
     chosen = selection.with_name_resolved(call.database, chosen)
     values |= _count_matches(call, chosen)
-    rows, following = systems.page_of(call, chosen._replace(is_long=values["total"] > COUNTED_MAX), ROWS)
+    rows, following = systems.page_of(call, chosen._replace(is_long=values["total"] > COUNTED_MAX), ROWS_PER_PAGE)
     values |= {"rows": rows, "following": following, "later": bool(call["after"]), "sort": call["sort"]}
     values["accepted"] = acceptances.accepted_until(call.database, [system.id for system in rows])
-    return show(call, "systems", choices=choices(call, filters, values["fleet_names"]), **values)
+    return show(call, "systems", choices=list_filter_options(call, filters, values["fleet_names"]), **values)
 
 
 def _count_matches(call: Call, chosen: Selection) -> dict[str, Any]:
@@ -88,10 +88,10 @@ def download_selection(call: Call, *, kind: str, file_format: str) -> Response:
     name = "-".join([kind, *re.findall(r"\w+", call["owner"])[:5], clock.today()])
     if file_format == "csv":
         return system_files.csv_file(call, chosen, name)
-    checks = overview.progress(call, call["fleet"])
+    checks = overview.progress_values(call, call["fleet"])
     if any(not work.problems for work in checks["pending"]):  # Work with problems has failed.
         return show_download(call, None, f"{name}.{file_format}", progress="checking the systems")
-    notes = [*in_words(systems.filter_of(call), checks["fleet_names"]).values(), *age_warnings(clock.today())]
+    notes = [*describe_filters(systems.filter_of(call), checks["fleet_names"]).values(), *age_warnings(clock.today())]
     if checks["pending"]:
         notes.append("Some systems are missing, or are shown as in an earlier export: the latest was not imported or checked.")
     content, progress = system_files.write_in_background(call, chosen, kind=kind, notes=notes)
@@ -99,9 +99,9 @@ def download_selection(call: Call, *, kind: str, file_format: str) -> Response:
 
 
 def _deployments_page(call: Call) -> Response:
-    values = overview.progress(call)
+    values = overview.progress_values(call)
     chosen = systems.select_deployments(call)._replace(sort=BY_GROUP)
-    rows = list(selection.list_systems(call.database, chosen, limit=ROWS, skip=(call["page"] - 1) * ROWS))
+    rows = list(selection.list_systems(call.database, chosen, limit=ROWS_PER_PAGE, skip=(call["page"] - 1) * ROWS_PER_PAGE))
     total = sum(selection.count_statuses(call.database, chosen).values())
     counts = selection.count_statuses(call.database, systems.make_selection(call, {"kept": True}))
     return show(
@@ -154,16 +154,16 @@ def _save_as_deployment(call: Call) -> Response:
 
 
 def _changes_page(call: Call) -> Response:
-    values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
+    values, filters = overview.progress_values(call, call["fleet"]), systems.filter_of(call)
     chosen = systems.make_selection(call)
     last_id = "".join(systems.from_cursor(call["after"], 1))
-    rows = changes.list_changes(call.database, chosen, after=last_id, limit=ROWS + 1)
-    following = encode_texts(rows[ROWS - 1].id) if len(rows) > ROWS else ""
-    filter_labels = in_words(filters, values["fleet_names"])
+    rows = changes.list_changes(call.database, chosen, after=last_id, limit=ROWS_PER_PAGE + 1)
+    following = encode_texts(rows[ROWS_PER_PAGE - 1].id) if len(rows) > ROWS_PER_PAGE else ""
+    filter_labels = describe_filters(filters, values["fleet_names"])
     return show(
         call,
         "changes",
-        rows=rows[:ROWS],
+        rows=rows[:ROWS_PER_PAGE],
         following=following,
         later=bool(call["after"]),
         filters=filters,
@@ -175,9 +175,9 @@ def _changes_page(call: Call) -> Response:
 def _calendar_page(call: Call) -> Response:
     if call["save"]:
         return download(support_calendar.calendar(call), "ends-of-support.ics")
-    values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
+    values, filters = overview.progress_values(call, call["fleet"]), systems.filter_of(call)
     chart = overview.chart(call, systems.make_selection(call))
-    return show(call, "calendar", chart=chart, filters=filters, filter_labels=in_words(filters, values["fleet_names"]), **values)
+    return show(call, "calendar", chart=chart, filters=filters, filter_labels=describe_filters(filters, values["fleet_names"]), **values)
 
 
 _DEPLOYMENT_FILTER = (Input("name", "Name", maximum=200), STATUS._replace(choices={"": "any", **STATUSES}, help=""))
@@ -186,10 +186,10 @@ ROUTES = (
     Route("GET /systems", _table_page, (*FILTER, AFTER, _SAVE, _SORT)),
     Route("GET /selection", _with_ticked_rows, (*FILTER, _WITH_TICKED)),
     Route(f"GET {_SYSTEM_PATH}", _system_page),
-    Route(f"POST {_SYSTEM_PATH}", _save_as_deployment, (_THEN,), back=_system_page),
-    Route(f"GET {_SYSTEM_PATH}/plan", _plan_tab, (*PLAN_OPTIONS, SAVE), back=_plan_tab),
-    Route(f"GET {_SYSTEM_PATH}/change", _change_tab, (PLANNED,), back=_change_tab),
+    Route(f"POST {_SYSTEM_PATH}", _save_as_deployment, (_THEN,), show_again=_system_page),
+    Route(f"GET {_SYSTEM_PATH}/plan", _plan_tab, (*PLAN_OPTIONS, SAVE_FORMAT), show_again=_plan_tab),
+    Route(f"GET {_SYSTEM_PATH}/change", _change_tab, (PLANNED,), show_again=_change_tab),
     Route("GET /changes", _changes_page, (OWNER, FLEET, CHANGE, RUN, AFTER)),
     Route("GET /deployments", _deployments_page, (*_DEPLOYMENT_FILTER, PAGE)),
-    Route("GET /calendar", _calendar_page, (SAVE, OWNER, FLEET)),
+    Route("GET /calendar", _calendar_page, (SAVE_FORMAT, OWNER, FLEET)),
 )

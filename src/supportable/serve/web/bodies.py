@@ -26,7 +26,7 @@ from starlette.types import Message
 from supportable.errors import UsageError
 from supportable.serve.refusals import Refusal, with_problems
 from supportable.serve.web.calls import MB
-from supportable.serve.web.inputs import Upload, object_of
+from supportable.serve.web.inputs import Upload, parse_json_object
 
 FILES_MAX, FIELDS_MAX = 500, 2_000
 SILENCE_S = 60
@@ -52,7 +52,7 @@ async def read_body(request: Request, bytes_max: int, *, scratch: Path, until: E
         body = await limited.body()
         if body and kind != "application/json":
             raise Refusal(415, "unsupported content type", f"send application/json, or {_MULTIPART} for files")
-        return object_of(body) if body else {}
+        return parse_json_object(body) if body else {}
     except UsageError as error:
         raise with_problems(400, error.problems) from None
     except (HTTPException, FormParserError) as error:

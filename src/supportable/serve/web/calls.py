@@ -17,7 +17,7 @@ from starlette.responses import Response
 
 from supportable.case.stores.store import CaseStore
 from supportable.errors import SupportableError
-from supportable.serve.access.roles import Who
+from supportable.serve.access.roles import Requester
 from supportable.serve.console import Console
 from supportable.serve.refusals import Refusal
 from supportable.serve.storage import replies
@@ -37,7 +37,7 @@ class Call:
 
     console: Console
     request: Request
-    who: Who
+    who: Requester
     database: Database
     sent: Mapping[str, Any]
     """The values of the query and the body, not validated."""
@@ -49,7 +49,7 @@ class Call:
     """The error after which a form is shown again."""
     allowed: Callable[[str, str], bool] = lambda _method, _path: False
     """Whether the sender may use another method and path, for pages that offer it."""
-    events: list[tuple[str, str]] = field(default_factory=list)
+    audit_entries: list[tuple[str, str]] = field(default_factory=list)
     """The kind and the text of each entry that `audit` has queued."""
 
     def __getitem__(self, name: str) -> Any:
@@ -62,11 +62,11 @@ class Call:
 
     def part(self, name: str) -> str:
         """Return a path parameter."""
-        return decoded(self.request.path_params[name])
+        return decode_segment(self.request.path_params[name])
 
     def audit(self, kind: str, detail: str) -> None:
         """Queue an audit log entry, which is written if the request succeeds."""
-        self.events.append((kind, detail))
+        self.audit_entries.append((kind, detail))
 
     def cases(self) -> closing[CaseStore]:
         """Open the case store."""
@@ -97,7 +97,7 @@ Handler = Callable[[Call], Response]
 class Route(NamedTuple):
     """An endpoint. `at` is its method and path, such as `GET /cases/{case}`."""
 
-    at: str
+    endpoint: str
     handler: Handler
     inputs: tuple[Input, ...] = ()
     kinds: Mapping[str, tuple[Input, ...]] = {}
@@ -105,7 +105,7 @@ class Route(NamedTuple):
     needs: str = ""
     """A right of `roles.ROLES`, or `nothing`. By default `read` for GET, else `write`."""
     body_max: int = MB
-    back: Handler | None = None
+    show_again: Handler | None = None
     """Shows a form's page again after an error."""
     response: str = ""
     """For OpenAPI: the schema or media type of the response."""
@@ -126,11 +126,11 @@ class Route(NamedTuple):
 
     @property
     def method(self) -> str:
-        return self.at.split()[0]
+        return self.endpoint.split()[0]
 
     @property
     def path(self) -> str:
-        return self.at.split()[1]
+        return self.endpoint.split()[1]
 
     @property
     def right(self) -> str:
@@ -151,7 +151,7 @@ def is_for_programs(path: str) -> bool:
     return path.startswith("/api/") or path in (METRICS, MCP)
 
 
-def decoded(part: str) -> str:
+def decode_segment(part: str) -> str:
     """Decode a path segment into text that the database can store."""
     return unquote(part).replace("\0", "\ufffd")
 

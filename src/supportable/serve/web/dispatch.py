@@ -31,8 +31,8 @@ from starlette.types import Receive, Scope, Send
 from supportable.errors import SupportableError
 from supportable.pages.words import printable
 from supportable.serve.access import audit
-from supportable.serve.access.roles import Who
-from supportable.serve.access.visibility import Hidden
+from supportable.serve.access.roles import Requester
+from supportable.serve.access.visibility import HiddenFromSender
 from supportable.serve.console import Console
 from supportable.serve.refusals import Refusal, not_found, refusal_of
 from supportable.serve.storage import replies
@@ -121,7 +121,7 @@ class Dispatcher:
         with open_database(self._console.folder.database) as database:
             return on_refusal(Call(self._console, request, request.state.who, database, {}), refusal)
 
-    def _admit(self, request: Request, route: Route) -> Who:
+    def _admit(self, request: Request, route: Route) -> Requester:
         """Return the sender if they may use the route. They are noted in `request.state` first, so that a denial names them."""
         with open_database(self._console.folder.database) as database:
             request.state.who = guard.identify(database, self._console.settings, request, route)
@@ -129,7 +129,7 @@ class Dispatcher:
             return guard.authorise(database, request.state.who, route, request.path_params)
 
     def _handle(
-        self, request: Request, route: Route, *, who: Who, sent: Mapping[str, Any], once: replies.IdempotencyKey | None
+        self, request: Request, route: Route, *, who: Requester, sent: Mapping[str, Any], once: replies.IdempotencyKey | None
     ) -> Response:
         with open_database(self._console.folder.database) as database:
             call = Call(self._console, request, who, database, sent, once=once, allowed=partial(self._is_allowed, database, who))
@@ -139,19 +139,19 @@ class Dispatcher:
                     return first_reply
                 reply = route.handler(_with_checked_inputs(call, route))
             except SupportableError as error:
-                if route.back is None or _is_denial(error):
+                if route.show_again is None or _is_denial(error):
                     raise
                 database.roll_back()
-                return route.back(replace(call, refused=refusal_of(error)))
+                return route.show_again(replace(call, refused=refusal_of(error)))
             # Of a page's replies only redirects are stored, because the page after "create a token" shows the token.
             if once is not None and (route.for_programs or reply.status_code == 303):
                 replies.save_reply(database, once, reply=reply)
-            for kind, detail in call.events:
+            for kind, detail in call.audit_entries:
                 self._write_audit_entry(database, request, kind, detail)
             database.commit()
             return reply
 
-    def _is_allowed(self, database: Database, who: Who, method: str, path: str) -> bool:
+    def _is_allowed(self, database: Database, who: Requester, method: str, path: str) -> bool:
         """Whether somebody may use a method and a path. Pages ask this before they offer a link or a form."""
         route, parts = self._find_routes(path.partition("?")[0])[method]
         if route.right == "nothing":
@@ -168,10 +168,10 @@ class Dispatcher:
 
     def _record_denial(self, request: Request, refusal: Refusal) -> None:
         """Write a denial to the audit log, unless its sender has used up their entries for this minute."""
-        entries_left = self._refusal_limit.left(request.state.who)
+        entries_left = self._refusal_limit.count_refusal(request.state.who)
         if entries_left < 0:
             return
-        detail = "Asked for something of another owner" if isinstance(refusal, Hidden) else f"Refused: {refusal.message}"
+        detail = "Asked for something of another owner" if isinstance(refusal, HiddenFromSender) else f"Refused: {refusal.message}"
         if diagnosis := printable(refusal.diagnosis[:DIAGNOSIS_MAX]):
             _log.warning("the sign-in of %s was refused: %s", request.state.who.person or "somebody", diagnosis)
             detail += f": {diagnosis}"
@@ -200,12 +200,12 @@ def _with_checked_inputs(call: Call, route: Route) -> Call:
 
 def _is_denial(error: SupportableError | OSError) -> bool:
     """Whether a request was refused for who sent it, not for what it asked."""
-    if isinstance(error, Hidden):  # It named something of another owner.
+    if isinstance(error, HiddenFromSender):  # It named something of another owner.
         return True
     return isinstance(error, Refusal) and error.status in (401, 403) and not isinstance(error, guard.NotSignedIn)
 
 
-def _idempotency_key(request: Request, sent: Mapping[str, Any], *, who: Who) -> replies.IdempotencyKey | None:
+def _idempotency_key(request: Request, sent: Mapping[str, Any], *, who: Requester) -> replies.IdempotencyKey | None:
     """Return the key by which a repeat of this request is recognised, if it asks for that.
 
     A program sends the header `Idempotency-Key`. A form has the hidden field `once`, but may be sent again with other values, so its

@@ -17,16 +17,16 @@ from starlette.requests import Request
 
 from supportable.serve import clock
 from supportable.serve.access import audit, people, proxy, tokens, visibility
-from supportable.serve.access.roles import ADMINISTRATOR, ROLES, UNLIMITED, Who
+from supportable.serve.access.roles import ADMINISTRATOR, ROLES, UNLIMITED, Requester
 from supportable.serve.config import Proxy, Settings
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.schema import TENANT
-from supportable.serve.web.calls import Route, decoded
+from supportable.serve.web.calls import Route, decode_segment
 from supportable.serve.web.origins import client_of, cookie_name
 
-NOBODY = Who("", "", grants=(), owners=())
+NOBODY = Requester("", "", grants=(), owners=())
 
 
 class NotSignedIn(Refusal):
@@ -37,7 +37,7 @@ class NotSignedIn(Refusal):
         super().__init__(401, "you are not signed in", None if settings.url else hint)
 
 
-def identify(database: Database, settings: Settings, request: Request, route: Route) -> Who:
+def identify(database: Database, settings: Settings, request: Request, route: Route) -> Requester:
     """Return the sender: a program by its token, a person by the cookie or by the proxy's headers."""
     if route.for_programs:
         return _token_holder(database, settings, request)
@@ -50,7 +50,7 @@ def identify(database: Database, settings: Settings, request: Request, route: Ro
     return tokens.holder_of(database, settings, key)._replace(may=UNLIMITED if key.may == "write" else key.may, token="")
 
 
-def _token_holder(database: Database, settings: Settings, request: Request) -> Who:
+def _token_holder(database: Database, settings: Settings, request: Request) -> Requester:
     scheme, _, secret = request.headers.get("authorization", "").partition(" ")
     # Outlook sends `Bearer` without a token, to show that it can use OAuth.
     in_header = scheme.lower() == "bearer" and bool(secret.strip())
@@ -62,7 +62,7 @@ def _token_holder(database: Database, settings: Settings, request: Request) -> W
     return tokens.holder_of(database, settings, key)
 
 
-def _named_by_proxy(database: Database, settings: Settings, trusted: Proxy, request: Request) -> Who:
+def _named_by_proxy(database: Database, settings: Settings, trusted: Proxy, request: Request) -> Requester:
     """Return the person in the proxy's headers. Record a sign-in if they are new, have changed, or were last seen a session ago."""
     proxy_person = proxy.person_in(request.headers, trusted)
     person = people.by_account(database, proxy_person.account)
@@ -83,7 +83,7 @@ def _named_by_proxy(database: Database, settings: Settings, trusted: Proxy, requ
     return who
 
 
-def authorise(database: Database, who: Who, route: Route, parts: Mapping[str, str]) -> Who:
+def authorise(database: Database, who: Requester, route: Route, parts: Mapping[str, str]) -> Requester:
     """Refuse a route that the sender may not use, or whose path parameters (`parts`) name what they may not see.
 
     Return the sender, limited to the owners for whom they have the route's right.
@@ -103,5 +103,5 @@ def authorise(database: Database, who: Who, route: Route, parts: Mapping[str, st
     if route.all_owners and who.owners is not None:
         raise Refusal(403, "this concerns the systems of all owners, and your access is limited to some", "yours are listed under Systems")
     for what, name in parts.items():
-        visibility.check_visible(database, who, what, decoded(name))
+        visibility.check_visible(database, who, what, decode_segment(name))
     return who

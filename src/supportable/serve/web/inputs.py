@@ -57,7 +57,7 @@ class Input(NamedTuple):
     """The heading of the choices after the `usual` ones."""
 
 
-def labelled(values: Sequence[str]) -> dict[str, str]:
+def label_choices(values: Sequence[str]) -> dict[str, str]:
     """Return choices whose labels are their values, with spaces for hyphens."""
     return {value: value.replace("-", " ") for value in values}
 
@@ -129,7 +129,7 @@ def _parse_flag(sent: Any, _input: Input) -> bool:
     return str(sent).lower() == "true"
 
 
-def object_of(sent: Any) -> dict[str, Any]:
+def parse_json_object(sent: Any) -> dict[str, Any]:
     """Return a JSON object, given as one or as text."""
     try:
         parsed = json.loads(sent) if isinstance(sent, str | bytes) else sent
@@ -182,7 +182,7 @@ _PARSERS: dict[str, Callable[[Any, Input], Any]] = {
     "moment": lambda sent, field: parse_time(_parse_text(sent, field), datetime.now().astimezone()),
     "number": _parse_number,
     "flag": _parse_flag,
-    "object": lambda sent, _: object_of(sent),
+    "object": lambda sent, _: parse_json_object(sent),
     "list": _parse_list,
     "file": _parse_files,
     "files": _parse_files,

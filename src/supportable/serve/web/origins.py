@@ -22,13 +22,13 @@ _ADDRESS_MAX = 45
 # Such as `localhost`, `127.0.0.1:8000` or `[::1]:8000`.
 _LOOPBACK = re.compile(r"(?i)(?:localhost|127\.0\.0\.1|\[::1\])(?::([0-9]{1,5}))?")
 
-POLICY = (
+CONTENT_POLICY = (
     "default-src 'none'; script-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; "
     "frame-ancestors 'none'; style-src 'self'"
 )
 """The content security policy. `style-src` must stay last: a page that shows a report appends the hash of its style sheet."""
 _HEADERS = {
-    "content-security-policy": POLICY,
+    "content-security-policy": CONTENT_POLICY,
     "x-content-type-options": "nosniff",
     # With `no-referrer` browsers would send `Origin: null` with our own forms.
     "referrer-policy": "same-origin",
