@@ -20,12 +20,12 @@ from jinja2 import FileSystemBytecodeCache
 
 from supportable.advisor import Advisor
 from supportable.answer.status import VERDICT
-from supportable.browser.subject import File, Subject, subject_of
+from supportable.browser.subject import BoxContent, ChosenFile, subject_of
 from supportable.browser.views import (
     DEMAND_INPUTS,
     PLAN_INPUTS,
-    VALUES,
-    Step,
+    VALUES_BY_VIEW,
+    PageRequest,
     View,
     about_the_box,
     address,
@@ -57,7 +57,7 @@ from supportable.serve.views.templates import environment
 from supportable.serve.web.inputs import Input, check_inputs, label_choices
 
 
-class Saved(StrEnum):
+class SavedFile(StrEnum):
     """The files that can be saved, by their names."""
 
     REPORT = "supportable-report.html"
@@ -84,7 +84,7 @@ _INPUTS = (
     PLANNED,
     *PLAN_INPUTS,
     *DEMAND_INPUTS,
-    Input("save", "File", choices=label_choices(list(Saved))),
+    Input("save", "File", choices=label_choices(list(SavedFile))),
 )
 
 
@@ -94,9 +94,9 @@ class Session:
     def __init__(self, templates: Path | None = None) -> None:
         self._advisor = Advisor()
         self._templates = environment(FileSystemBytecodeCache(str(templates)) if templates else None)
-        self._templates.globals |= {"address": address, "View": View, "Saved": Saved}
+        self._templates.globals |= {"address": address, "View": View, "Saved": SavedFile}
         self._box_number: int | None = None
-        self._subject = Subject("")
+        self._subject = BoxContent("")
 
     def reply(self, request: str, read: Callable[[int], bytes | None]) -> str:
         """Reply to a JSON request with `box` and `inputs`, in JSON with `html` and `style`, or with `file` and `text`.
@@ -119,27 +119,27 @@ class Session:
         except SupportableError as error:
             return json.dumps({"html": self._render(sent={}, refused=error, view=None), "style": ""})
 
-    def _subject_of(self, box: Mapping[str, Any], read: Callable[[int], bytes | None]) -> Subject:
+    def _subject_of(self, box: Mapping[str, Any], read: Callable[[int], bytes | None]) -> BoxContent:
         if box["number"] != self._box_number:
             as_of = check_inputs(box, (AS_OF,), strict=False)["as_of"]
-            files = [File(file["name"], file["size"], partial(read, index)) for index, file in enumerate(box["files"])]
+            files = [ChosenFile(file["name"], file["size"], partial(read, index)) for index, file in enumerate(box["files"])]
             self._subject = subject_of(self._advisor, box["text"], files, as_of)
             self._box_number = box["number"]
         return self._subject
 
-    def _reply_to(self, subject: Subject, inputs: Mapping[str, str]) -> dict[str, str]:
+    def _reply_to(self, subject: BoxContent, inputs: Mapping[str, str]) -> dict[str, str]:
         try:
             request = self._read_step(subject, inputs)
             if request.given["save"]:
                 return {"file": request.given["save"], "text": _file_text(request)}
-            return self._show(request, inputs, refused=None, values=VALUES[View(request.given["view"])](request))
+            return self._show(request, inputs, refused=None, values=VALUES_BY_VIEW[View(request.given["view"])](request))
         except SupportableError as error:
             request = self._read_step(subject, {field.name: inputs.get(field.name, "") for field in _SCREEN_INPUTS})
             # The answer stays on the screen with its forms. Any other view would fail again, so only its form is shown.
-            values = VALUES[View.ANSWER](request) if request.given["view"] == View.ANSWER else {}
+            values = VALUES_BY_VIEW[View.ANSWER](request) if request.given["view"] == View.ANSWER else {}
             return self._show(request, inputs, error, values)
 
-    def _read_step(self, subject: Subject, inputs: Mapping[str, str]) -> Step:
+    def _read_step(self, subject: BoxContent, inputs: Mapping[str, str]) -> PageRequest:
         """Validate the inputs, and answer for the system, with any answer that the user has just typed or pasted as a command's output."""
         given = check_inputs(inputs, _INPUTS, strict=False)
         advice = subject.advice(self._advisor, answers_of(given), given["rule"])
@@ -149,9 +149,11 @@ class Session:
             typed = typed_answer(given, advice)
         if typed:
             advice = subject.advice(self._advisor, with_later_answers(advice.answers, typed), given["rule"])
-        return Step(self._advisor, subject, advice, given)
+        return PageRequest(self._advisor, subject, advice, given)
 
-    def _show(self, request: Step, inputs: Mapping[str, str], refused: SupportableError | None, values: dict[str, Any]) -> dict[str, str]:
+    def _show(
+        self, request: PageRequest, inputs: Mapping[str, str], refused: SupportableError | None, values: dict[str, Any]
+    ) -> dict[str, str]:
         view, advice = View(request.given["view"]), request.advice
         # The other tabs are offered only for a system that got a verdict: the facts of any other text may have been misread.
         is_system = advice.answer.kind == VERDICT and not request.given["rule"] and has_facts(advice.judgement.deployment)
@@ -164,18 +166,18 @@ class Session:
         return self._templates.get_template("browser/result.html.jinja").render(values)
 
 
-def _file_text(request: Step) -> str:
-    match Saved(request.given["save"]):
-        case Saved.REPORT:
+def _file_text(request: PageRequest) -> str:
+    match SavedFile(request.given["save"]):
+        case SavedFile.REPORT:
             return request.advice.render("html")
-        case Saved.PLAN:
+        case SavedFile.PLAN:
             return plan_report(request)["html"]
-        case Saved.CHANGE:
+        case SavedFile.CHANGE:
             return change_report(request)
-        case Saved.ADVICE:
+        case SavedFile.ADVICE:
             return demand_report(request)
-        case Saved.FACTS:
-            return request.advice.deployment_file(Saved.FACTS)
+        case SavedFile.FACTS:
+            return request.advice.deployment_file(SavedFile.FACTS)
 
 
 def start(templates: str) -> Callable[[str, Callable[[int], Any]], str]:

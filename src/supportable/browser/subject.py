@@ -41,13 +41,13 @@ from supportable.serve.work.tasks import UNPACKED_MAX, refuse_several_systems
 from supportable.words_and_files import with_words
 
 TEXT_ALONE = "text"
-"""The name of a part of the box (see `Subject.part`): its words without its files."""
+"""The name of a part of the box (see `BoxContent.part`): its words without its files."""
 SHORTER = "shorter"
 """The name of a part of the box: its question without the words that prevented a verdict."""
 _INPUT_HINT = "add the files that a collector writes on each node, paste the output of a command, or describe the system in words"
 
 
-class File(NamedTuple):
+class ChosenFile(NamedTuple):
     """A file that the user chose. `read` returns `None` if the browser cannot read it."""
 
     name: str
@@ -55,7 +55,7 @@ class File(NamedTuple):
     read: Callable[[], bytes | None]
 
 
-class Subject(NamedTuple):
+class BoxContent(NamedTuple):
     """A system, given as `words`, as `evidence`, or as evidence that includes the words beside it.
 
     `opening` are the inputs of the view that the text asks for.
@@ -72,7 +72,7 @@ class Subject(NamedTuple):
     systems: tuple[Reading, ...] = ()
     """The evidence of each system, if there are several. Only a `part` then has an answer."""
 
-    def part(self, advisor: Advisor, name: str) -> Subject:
+    def part(self, advisor: Advisor, name: str) -> BoxContent:
         """Return the question for `TEXT_ALONE` or `SHORTER`, or one of several systems by its number from 1."""
         if name == TEXT_ALONE:
             return _subject_of_question(advisor, self.words, self.as_of).subject
@@ -103,17 +103,17 @@ class Subject(NamedTuple):
 class _Question(NamedTuple):
     """The subject that words give as a question. `is_answered` if it gets a verdict with every word understood, or opens another tab."""
 
-    subject: Subject
+    subject: BoxContent
     is_answered: bool
 
 
-def subject_of(advisor: Advisor, text: str, files: Sequence[File], as_of: str) -> Subject:
+def subject_of(advisor: Advisor, text: str, files: Sequence[ChosenFile], as_of: str) -> BoxContent:
     """Return what the box holds. Its text is a question unless files come with it or a reader finds facts in it."""
     text = text.encode(errors="replace").decode()  # A browser's string can hold half of a surrogate pair.
     words = " ".join(redact_typed(text).split())
     if not words and not files:
         raise UsageError("there is nothing to check yet", hint=_INPUT_HINT)
-    pasted = [File(PASTED, len(text), text.encode)] if words else []
+    pasted = [ChosenFile(PASTED, len(text), text.encode)] if words else []
     if files:
         typed = split_text(text)
         all_files = [*files, *pasted] if typed.output else files
@@ -135,13 +135,13 @@ def subject_of(advisor: Advisor, text: str, files: Sequence[File], as_of: str) -
     return question
 
 
-def _subject_of_evidence(advisor: Advisor, reading: Reading, words: str, as_of: str) -> Subject:
+def _subject_of_evidence(advisor: Advisor, reading: Reading, words: str, as_of: str) -> BoxContent:
     if reading.systems:
-        return Subject(as_of, words, systems=reading.systems)
+        return BoxContent(as_of, words, systems=reading.systems)
     return _subject_with_words(advisor, _require_facts(reading), words, as_of)
 
 
-def _subject_with_words(advisor: Advisor, reading: Reading, words: str, as_of: str) -> Subject:
+def _subject_with_words(advisor: Advisor, reading: Reading, words: str, as_of: str) -> BoxContent:
     combined = with_words(reading, words, today=advisor.question(as_of or None).as_of)
     if combined.changes:
         opening = _change_inputs(combined.changes)
@@ -151,7 +151,7 @@ def _subject_with_words(advisor: Advisor, reading: Reading, words: str, as_of: s
         opening = {"view": "demand"}
     else:
         opening = {}
-    return Subject(combined.day or as_of, words, combined.reading, opening, lookup=combined.lookup)
+    return BoxContent(combined.day or as_of, words, combined.reading, opening, lookup=combined.lookup)
 
 
 def _change_inputs(changes: Sequence[str]) -> dict[str, str]:
@@ -166,30 +166,30 @@ def _subject_of_question(advisor: Advisor, words: str, as_of: str) -> _Question:
     """Read words as a planned change, else as a demand of support, else as a plain question."""
     change = asked_change(words)
     if change is not None and cluster_asked(change, advisor.question(as_of or None).as_of) is not None:
-        return _Question(Subject(as_of, change.system, opening=_change_inputs(change.changes)), is_answered=True)
+        return _Question(BoxContent(as_of, change.system, opening=_change_inputs(change.changes)), is_answered=True)
     advice = advisor.ask(words, as_of=as_of or None)
     demand = advice.answer.demand
     if demand is not None and demand.words:
-        return _Question(Subject(advice.judgement.as_of, demand.words, opening=_demand_inputs(demand)), is_answered=True)
+        return _Question(BoxContent(advice.judgement.as_of, demand.words, opening=_demand_inputs(demand)), is_answered=True)
     is_unclear_demand = find_asked_demand(words) and not read_asked_demand(words)
     if is_unclear_demand:
         with suppress(SupportableError):
             return _Question(_subject_for_all_demands(advisor, words, advice.judgement.as_of), is_answered=True)
     is_answered = advice.answer.kind == VERDICT and not advice.answer.not_understood
-    return _Question(Subject(as_of, words, plain=advice), is_answered)
+    return _Question(BoxContent(as_of, words, plain=advice), is_answered)
 
 
-def _subject_for_all_demands(advisor: Advisor, words: str, as_of: str) -> Subject:
+def _subject_for_all_demands(advisor: Advisor, words: str, as_of: str) -> BoxContent:
     """For a demand that was only partly understood, return its system, opened at the table of all that support may and may not demand."""
     # Imported lazily: the rules of a case take long to load.
     from supportable.case.advice.reported import read_report
 
     question = advisor.question(as_of)
     report = read_report(words, question, advisor.packs(question), for_table=True)
-    return Subject(as_of, report.description, opening={"view": "demand", "component": report.component, "issuer": report.issuer})
+    return BoxContent(as_of, report.description, opening={"view": "demand", "component": report.component, "issuer": report.issuer})
 
 
-def _read(files: Sequence[File]) -> Reading:
+def _read(files: Sequence[ChosenFile]) -> Reading:
     size = sum(file.size for file in files)
     if size > intake.EVIDENCE_MAX:
         largest = max(files, key=lambda file: file.size)

@@ -5,7 +5,7 @@
 - Change: what a planned change, such as an upgrade, would do.
 - Demand: whether the vendor's support may demand something, such as removing a third party's product.
 
-`VALUES` has a function for each tab. It takes one request, and returns the values for `result.html.jinja`.
+`VALUES_BY_VIEW` has a function for each tab. It takes one request, and returns the values for `result.html.jinja`.
 The functions named `..._report` make the files that the user can save.
 """
 
@@ -22,7 +22,7 @@ from supportable.advisor import Advice, Advisor
 from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.ask.added_facts import context_facts
 from supportable.ask.demands.kinds import DEMAND_WORDS
-from supportable.browser.subject import SHORTER, TEXT_ALONE, Subject
+from supportable.browser.subject import SHORTER, TEXT_ALONE, BoxContent
 from supportable.change.make import compare_change
 from supportable.change.requested import read_request
 from supportable.errors import UsageError
@@ -62,11 +62,11 @@ DEMAND_INPUTS = (
 )
 
 
-class Step(NamedTuple):
+class PageRequest(NamedTuple):
     """One request: the system, its answer with all that the user has stated so far, and the validated inputs of the form."""
 
     advisor: Advisor
-    subject: Subject
+    subject: BoxContent
     advice: Advice
     given: Mapping[str, Any]
 
@@ -97,7 +97,7 @@ def _policy_page(pack: str) -> str:
     return f"policies/policy-{pack}.html"
 
 
-def overview(advisor: Advisor, box: Subject) -> dict[str, Any]:
+def overview(advisor: Advisor, box: BoxContent) -> dict[str, Any]:
     """Return the title and the answer of each of several systems, and the files that belong to none."""
     systems = []
     for number, reading in enumerate(box.systems, 1):
@@ -109,7 +109,7 @@ def overview(advisor: Advisor, box: Subject) -> dict[str, Any]:
     return {"systems": systems, "left": unread_by_all, "has_words": bool(box.words)}
 
 
-def about_the_box(request: Step) -> dict[str, Any]:
+def about_the_box(request: PageRequest) -> dict[str, Any]:
     """Return the values that say which part of the box is shown, and how it was read."""
     subject, deployment = request.subject, request.advice.judgement.deployment
     values: dict[str, Any] = {"is_text_alone": request.given["part"] == TEXT_ALONE, "title": system_title(deployment)}
@@ -120,7 +120,7 @@ def about_the_box(request: Step) -> dict[str, Any]:
     return values
 
 
-def _answer_tab(request: Step) -> dict[str, Any]:
+def _answer_tab(request: PageRequest) -> dict[str, Any]:
     advice, rule, part = request.advice, request.given["rule"], request.given["part"]
     values = answer_values(request.advisor, advice, FormTarget("#", {**request.kept, "rule": rule}, is_saved=False), _policy_page)
     undo_links = [(text, address(rule=rule, part=part, answers=json.dumps(rest))) for text, rest in answers_to_undo(advice.answers)]
@@ -138,7 +138,7 @@ def _without_partial_form(row: FactRow) -> FactRow:
     return row._replace(form=None) if row.items and row.sources else row
 
 
-def plan_report(request: Step) -> tasks.ReportTexts:
+def plan_report(request: PageRequest) -> tasks.ReportTexts:
     """Return the plan in each format. Without evidence, the words may also say what the plan should achieve."""
     question, until = request.question, request.given["until"]
     requested = None if request.subject.evidence else read_request(request.subject.words, question)
@@ -153,7 +153,7 @@ def plan_report(request: Step) -> tasks.ReportTexts:
     return tasks.plan(reading, question, until=until, path=order, in_place=in_place, ignore_unread=ignore_unread, requested=requested)
 
 
-def _refuse_deciding_unknown_words(request: Step, reading: Reading, as_of: str) -> None:
+def _refuse_deciding_unknown_words(request: PageRequest, reading: Reading, as_of: str) -> None:
     """A plan ignores words that were not recognised. Raise `UsageError` if the answer's status would differ without them."""
     deployment = reading.deployment
     unrecognised = [f"`{word.typed}`" for word in deployment.parsed_phrases if word.is_unread]
@@ -166,7 +166,7 @@ def _refuse_deciding_unknown_words(request: Step, reading: Reading, as_of: str) 
         raise UsageError(message, hint="write it differently, or leave it out if it is irrelevant")
 
 
-def _plan_tab(request: Step) -> dict[str, Any]:
+def _plan_tab(request: PageRequest) -> dict[str, Any]:
     report, deployment = plan_report(request), request.reading.deployment
     style, parts = report_parts(report["html"])
     questions, assumed = json.loads(report.get(tasks.OPEN_QUESTIONS, "[[], []]"))
@@ -181,11 +181,11 @@ def _plan_tab(request: Step) -> dict[str, Any]:
     }
 
 
-def _change_tab(request: Step) -> dict[str, Any]:
+def _change_tab(request: PageRequest) -> dict[str, Any]:
     return comparison_values(request.advisor, request.question, request.reading, request.given["planned"])
 
 
-def change_report(request: Step) -> str:
+def change_report(request: PageRequest) -> str:
     """Return the comparison as the command prints it."""
     changes = changes_in(request.given["planned"])
     if not changes:
@@ -195,7 +195,7 @@ def change_report(request: Step) -> str:
     ).render()
 
 
-def demand_report(request: Step) -> str:
+def demand_report(request: PageRequest) -> str:
     """Return the whole advice and its reply as the command prints them."""
     from supportable.case.advice.advice_forms import as_text
 
@@ -204,7 +204,7 @@ def demand_report(request: Step) -> str:
     return as_text(_demand_tab(request)["demand"], _TEXT_WIDTH, full=True)
 
 
-def _demand_tab(request: Step) -> dict[str, Any]:
+def _demand_tab(request: PageRequest) -> dict[str, Any]:
     """Return the advice on the chosen demand or, before one is chosen, the table of all kinds of demand."""
     # Imported lazily: the rules of a case take long to load, and other views do not need them.
     from supportable.case.advice import advice_forms, table_forms
@@ -225,7 +225,7 @@ def form_fields(view: View) -> tuple[Input, ...]:
     return tuple(field._replace(choices=kinds) if field.name == "component_kind" else field for field in fields)
 
 
-VALUES: dict[View, Callable[[Step], dict[str, Any]]] = {
+VALUES_BY_VIEW: dict[View, Callable[[PageRequest], dict[str, Any]]] = {
     View.ANSWER: _answer_tab,
     View.PLAN: _plan_tab,
     View.CHANGE: _change_tab,

@@ -26,7 +26,7 @@ from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import PlanSummary
 from supportable.policy.engine.clauses import Basis
 
-PLACES = 2
+PLACES_SHOWN = 2
 """How many locations of a problem are shown, unless all are requested."""
 
 
@@ -50,7 +50,7 @@ def _problem_reply(problem: Problem, *, full: bool) -> Reply:
         "source_note": problem.source_note,
         "source_age": problem.source_age(full=full),
         "tested": problem.tested,
-        "where": places if full else places[:PLACES],
+        "where": places if full else places[:PLACES_SHOWN],
     }
     if full:
         reply |= {"quotation": problem.words, "author": problem.author, "document": problem.document, "address": problem.address}
@@ -155,7 +155,7 @@ def facts_in_words(deployment: Deployment) -> Iterator[str]:
     yield from dict.fromkeys(f"program: {program.describe()}" for program in deployment.programs)
 
 
-def list_choices_of_steps(summary: PlanSummary, *, full: bool) -> Iterator[list[Reply]]:
+def list_steps_by_detail(summary: PlanSummary, *, full: bool) -> Iterator[list[Reply]]:
     """Yield the steps with less and less detail: the instructions that are due, only the warnings, and only the titles.
 
     A checklist (`how`) is given whole or not at all, so the tool takes the first of these that fits its reply.

@@ -31,8 +31,8 @@ FACTS_MAX, EVIDENCE_MAX, FILES_MAX, ITEMS_MAX, DEPTH_MAX = 32_000, 1_000_000, 50
 _FILE_NAME_MAX = 200
 VALUES_LISTED = 12
 """A hint lists the values of a field only if it has at most this many."""
-NAME = "my cluster"
-UNREAD = "facts"
+DEFAULT_NAME = "my cluster"
+UNRECOGNISED_PLACE = "facts"
 """The location reported for unrecognised words."""
 _QUOTED = re.compile(r"`([^`]*)`")
 _PROGRAM = re.compile(r"[A-Za-z][\w-]* ")
@@ -43,9 +43,9 @@ def reading_of(facts: Mapping[str, Any] | None, evidence: str | Mapping[str, str
     if not facts and not evidence:
         raise UsageError("no facts or evidence given", hint="pass `facts`; `supportable facts --fields` finds their names")
     tree, node_facts = _split_facts(facts or {}, has_evidence=bool(evidence))
-    reading = Reading(deployment_from(tree, name=NAME), (), ())
+    reading = Reading(deployment_from(tree, name=DEFAULT_NAME), (), ())
     if evidence:
-        fact_files = {"facts.json": json.dumps({"deployment": NAME, **tree}).encode()} if tree else {}
+        fact_files = {"facts.json": json.dumps({"deployment": DEFAULT_NAME, **tree}).encode()} if tree else {}
         reading = _read_evidence(fact_files, _evidence_files(evidence))
     deployment = with_answers(reading.deployment, node_facts)
     for name, listing in deployment.listings.items():
@@ -74,7 +74,7 @@ def _split_facts(facts: Mapping[str, Any], *, has_evidence: bool) -> tuple[dict[
 def _read_evidence(fact_files: Mapping[str, bytes], texts: Mapping[str, bytes]) -> Reading:
     """Read the stated facts and the `texts` of the evidence as files. Quotations are cut from errors and notes on unread files."""
     try:
-        reading = read_files([*fact_files.items(), *texts.items()], name=NAME, bytes_max=4 * EVIDENCE_MAX)
+        reading = read_files([*fact_files.items(), *texts.items()], name=DEFAULT_NAME, bytes_max=4 * EVIDENCE_MAX)
     except WrittenEvidenceError as error:
         problems = [problem._replace(message=_hide_quotes(problem.message, texts)) for problem in error.problems[:20]]
         raise DeploymentFileError(problems) from None
@@ -151,14 +151,14 @@ def _nest_workload(facts: Mapping[str, Any]) -> dict[str, Any]:
 def unrecognised_in(facts: Mapping[str, Any]) -> list[ErrorDetail]:
     """Return the words in facts that were not recognised, each with what to write instead. An assistant can try again."""
     tree, node_facts = _split_facts(facts, has_evidence=False)
-    deployment = with_answers(deployment_from(tree, name=NAME), node_facts)
+    deployment = with_answers(deployment_from(tree, name=DEFAULT_NAME), node_facts)
     accepted = list_accepted_words(deployment)
     if list_uncovered_systems(deployment):  # A node has no release, and the words name an operating system that no pack knows.
         return []
     problems = []
     for phrase in deployment.parsed_phrases:
         if phrase.is_unread and phrase not in accepted and not _is_only_ambiguous(phrase.typed):
-            problems.append(ErrorDetail(f"`{phrase.typed}` was not recognised", Place(UNREAD), _suggest_replacement(phrase)))
+            problems.append(ErrorDetail(f"`{phrase.typed}` was not recognised", Place(UNRECOGNISED_PLACE), _suggest_replacement(phrase)))
     return list(dict.fromkeys(problems))
 
 
@@ -168,7 +168,7 @@ def _is_only_ambiguous(text: str) -> bool:
     return bool(parsed.ambiguities) and not parsed.unread_spans
 
 
-def whole_reading_of(facts: Mapping[str, Any]) -> Reading:
+def strict_reading_of(facts: Mapping[str, Any]) -> Reading:
     """Return facts as one deployment; raise `DeploymentFileError` if a word was not recognised."""
     reading = reading_of(facts)
     if problems := unrecognised_in(facts):

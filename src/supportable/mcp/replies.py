@@ -37,16 +37,16 @@ def as_text(reply: object) -> str:
     return json.dumps(reply, ensure_ascii=False, separators=(",", ":"))
 
 
-def tidied(value: Any, longest: int | None = TEXT_MAX) -> Any:
+def tidy_reply(value: Any, longest: int | None = TEXT_MAX) -> Any:
     """Return plain values without empty members, with tool names in place of commands, and with long strings truncated.
 
-    >>> tidied({"hint": "All fields: `supportable facts --fields`", "fix": None, "met": False, "rows": ()})
+    >>> tidy_reply({"hint": "All fields: `supportable facts --fields`", "fix": None, "met": False, "rows": ()})
     {'hint': 'All fields: `find_fields`', 'met': False}
     """
     if isinstance(value, Mapping):
-        return {tidied(key): tidied(member, longest) for key, member in value.items() if member not in (None, "", (), [], {})}
+        return {tidy_reply(key): tidy_reply(member, longest) for key, member in value.items() if member not in (None, "", (), [], {})}
     if isinstance(value, list | tuple):
-        return [tidied(item, longest) for item in value]
+        return [tidy_reply(item, longest) for item in value]
     if not isinstance(value, str):
         return value
     if not value.isascii():
@@ -58,7 +58,7 @@ def tidied(value: Any, longest: int | None = TEXT_MAX) -> Any:
     return value if longest is None or len(value) <= longest else f"{value[:longest]}…"
 
 
-def truncated_to_fit(
+def truncate_to_fit(
     reply: Reply, *, first: Collection[str] = (), before_all: str = "", room: int | None = REPLY_BYTES_MAX, how: str = FULL
 ) -> Reply:
     """Return a tidied reply with its lists truncated to fit `room`. `more` counts the omitted items, and says `how` to get them.
@@ -66,10 +66,10 @@ def truncated_to_fit(
     Each list gets one item, then the lists in `first` get all of theirs, then the others take turns.
     The list `before_all` gets all its items before any other gets one.
 
-    >>> truncated_to_fit({"rows": ["a" * 50] * 4}, room=400)["more"]
+    >>> truncate_to_fit({"rows": ["a" * 50] * 4}, room=400)["more"]
     {'rows': 2, 'how': 'pass full: true'}
     """
-    full_reply: Reply = tidied(reply, longest=room and TEXT_MAX)  # Without a limit on the room, strings stay whole too.
+    full_reply: Reply = tidy_reply(reply, longest=room and TEXT_MAX)  # Without a limit on the room, strings stay whole too.
     if room is None or size_of(full_reply) <= room:
         return full_reply
     lists = {key: value for key, value in full_reply.items() if isinstance(value, list)}

@@ -22,15 +22,15 @@ from supportable.change.make import compare_change
 from supportable.errors import ErrorDetail, SupportableError, UsageError
 from supportable.evidence.names import issuer_called, issuer_name
 from supportable.evidence.read import Reading
-from supportable.mcp.answers import answer_reply, change_reply, facts_in_words, focus_reply, list_choices_of_steps, question_reply
-from supportable.mcp.arguments import UNREAD, reading_of, unrecognised_in, whole_reading_of
-from supportable.mcp.replies import REPLY_BYTES_MAX, Reply, size_of, truncated_to_fit
+from supportable.mcp.answers import answer_reply, change_reply, facts_in_words, focus_reply, list_steps_by_detail, question_reply
+from supportable.mcp.arguments import UNRECOGNISED_PLACE, reading_of, strict_reading_of, unrecognised_in
+from supportable.mcp.replies import REPLY_BYTES_MAX, Reply, size_of, truncate_to_fit
 from supportable.plan import make
 from supportable.plan.output.summary import summary_of
 from supportable.reference.coverage import Subject
 from supportable.reference.versions import VersionRule
 
-RULES, FIELDS, VALUES, ROWS, SOURCES = 8, 12, 8, 4, 2
+RULES_SHOWN, FIELDS_SHOWN, VALUES_SHOWN, ROWS_SHOWN, SOURCES_SHOWN = 8, 12, 8, 4, 2
 """How many items are shown, unless more are requested."""
 NODES_PLANNED = 64
 """The most nodes for which a plan is made."""
@@ -50,9 +50,9 @@ class Tools:
 
     def search_rules(self, query: str, product: str = "", as_of: str | None = None, limit: int | None = None) -> Reply:
         """Return the closest rules in brief."""
-        rules = self._advisor.search(query, product=product, limit=limit or RULES, as_of=as_of)
+        rules = self._advisor.search(query, product=product, limit=limit or RULES_SHOWN, as_of=as_of)
         note = "Closest rules, not a verdict. If none applies, the policies may not cover the question." if rules else "No rule matches."
-        return truncated_to_fit(
+        return truncate_to_fit(
             {"note": note, "rules": [*map(_rule_in_brief, rules)]}, room=None if limit else REPLY_BYTES_MAX, how="pass limit"
         )
 
@@ -80,16 +80,16 @@ class Tools:
                 "rows": rule.rows,
                 "applies_if": details.applies,
             }
-            rules.append(truncated_to_fit(reply, first=("rows",), room=None if full else REPLY_BYTES_MAX - 40))
+            rules.append(truncate_to_fit(reply, first=("rows",), room=None if full else REPLY_BYTES_MAX - 40))
         return {"rules": rules}
 
     def find_fields(self, words: str, product: str = "", full: bool = False) -> Reply:
         """Return the fields and topics that can express something."""
         fields = []
-        for field in self._advisor.fields(words, product=product, limit=FIELDS):
-            values = _first_few(field.values, VALUES, "more", full=full)
+        for field in self._advisor.fields(words, product=product, limit=FIELDS_SHOWN):
+            values = _first_few(field.values, VALUES_SHOWN, "more", full=full)
             fields.append({"name": field.name, "meaning": field.meaning, "values": values, "example": field.example, "rules": field.rules})
-        return truncated_to_fit({"fields": fields, "note": "" if fields else "No field or topic matches."}, room=_list_room(full))
+        return truncate_to_fit({"fields": fields, "note": "" if fields else "No field or topic matches."}, room=_list_room(full))
 
     def check(
         self,
@@ -113,7 +113,7 @@ class Tools:
                 "problems": [*map(_problem_reply, unrecognised_in(facts or {}))],
                 **self._check_change(reading, change, as_of, full=full),
             }
-            return truncated_to_fit(reply, first=("problems", "newly_failing", "in_place_why", "also_needed"), room=_room(full))
+            return truncate_to_fit(reply, first=("problems", "newly_failing", "in_place_why", "also_needed"), room=_room(full))
         advice = self._advisor.check(reading, as_of=as_of, focus=[focus] if isinstance(focus, str) else focus)
         answer = advice.answer
         later_sources = advice.later_sources
@@ -133,7 +133,7 @@ class Tools:
             "until": answer.until,
             "dates_as_of": answer.policy_data.dates_as_of,
             "note": " ".join(notes),
-            "later_sources": _first_few(later_sources, SOURCES, "more", full=full),
+            "later_sources": _first_few(later_sources, SOURCES_SHOWN, "more", full=full),
             "not_judged": answer.not_judged,
             "not_understood": answer.not_understood,
             "unread": _unread_files(reading),
@@ -143,7 +143,7 @@ class Tools:
         reply |= focus_reply(advice) if advice.focus else answer_reply(advice, full=full)
         if evidence:
             reply["facts_read"] = list(facts_in_words(reading.deployment))
-        return truncated_to_fit(
+        return truncate_to_fit(
             reply, first=("problems", "findings", "stack", "not_judged", "focus_rules", "not_covered", "unread"), room=_room(full)
         )
 
@@ -170,11 +170,11 @@ class Tools:
             notes.append("Its life cycle is not known.")
         notes += age_warnings(self._advisor.question(as_of).as_of)
         main_list = "compatibility" if with_ else "life_cycle"
-        return truncated_to_fit({"note": " ".join(notes), **lists}, first=(main_list,), room=_room(full))
+        return truncate_to_fit({"note": " ".join(notes), **lists}, first=(main_list,), room=_room(full))
 
     def plan(self, facts: Facts, as_of: str | None = None, full: bool = False, in_place: bool = False) -> Reply:
         """Return the steps to full support."""
-        reading = whole_reading_of(facts)
+        reading = strict_reading_of(facts)
         if len(reading.deployment.nodes) > NODES_PLANNED:
             hint = "call `check` with all nodes first, because their number matters; then plan for one node of each kind"
             raise UsageError(f"this tool plans for up to {NODES_PLANNED} nodes", hint=hint)
@@ -197,8 +197,8 @@ class Tools:
             "note": "full: true adds the checklist, way back, estimate and source of each step." if has_more_detail else "",
         }
         # Take the most detail with which no step is cut off.
-        for steps in list_choices_of_steps(summary, full=full):
-            fitted_reply = truncated_to_fit(reply | {"steps": steps}, first=("steps", "obstacles"), room=_room(full))
+        for steps in list_steps_by_detail(summary, full=full):
+            fitted_reply = truncate_to_fit(reply | {"steps": steps}, first=("steps", "obstacles"), room=_room(full))
             if "steps" not in fitted_reply.get("more", ()):
                 break
         return fitted_reply
@@ -217,7 +217,7 @@ class Tools:
         question = self._advisor.question(as_of)
         about = component_given(component or kind, kind, maker) if kind else component
         process = support_process(
-            whole_reading_of(facts), question, self._advisor.packs(question), component=about, issuer=issuer_called(vendor)
+            strict_reading_of(facts), question, self._advisor.packs(question), component=about, issuer=issuer_called(vendor)
         )
         duties = []
         for duty in process.duties:
@@ -241,7 +241,7 @@ class Tools:
             "note": "" if duties else "No rule describes this vendor's support process for this case.",
             "other_components": [other.name for other in process.other_components],
         }
-        return truncated_to_fit(reply, first=("duties",), room=_room(full))
+        return truncate_to_fit(reply, first=("duties",), room=_room(full))
 
     def advise_on_demand(
         self,
@@ -258,7 +258,7 @@ class Tools:
 
         Without a `demand`, return a table of all kinds.
         """
-        reading = whole_reading_of(facts)
+        reading = strict_reading_of(facts)
         if not demand:
             table = self._advisor.list_rulings(reading, component=component, kind=kind, maker=maker, issuer=vendor, as_of=as_of)
             return _describe_table(table, full=full)
@@ -280,7 +280,7 @@ class Tools:
             ]
             reply["system"] = advice.system
         letter = {"reply": advice.reply}
-        return truncated_to_fit(reply, first=("rules",), room=None if full else REPLY_BYTES_MAX - size_of(letter)) | letter
+        return truncate_to_fit(reply, first=("rules",), room=None if full else REPLY_BYTES_MAX - size_of(letter)) | letter
 
     def coverage(self, product: str = "", full: bool = False, about: str = "") -> Reply:
         """Return the subjects, years and gaps of a product, or the vendors of all."""
@@ -288,7 +288,7 @@ class Tools:
         if about:
             note = "Known gaps that mention it." if coverage.gaps else "No known gap mentions it."
             note += " Whether a rule covers it is another question: call search_rules."
-            return truncated_to_fit({"note": note, "gaps": coverage.gaps}, room=_list_room(full))
+            return truncate_to_fit({"note": note, "gaps": coverage.gaps}, room=_list_room(full))
         if product or full:
             subjects = [
                 f"{issuer_name(subject.issuer)}: {subject.subject} ({_describe_extent([subject])})" for subject in coverage.subjects
@@ -296,12 +296,12 @@ class Tools:
             read_on = max((subject.retrieved for subject in coverage.subjects), default="")
             note = "" if subjects else "No rule covers it."
             reply = {"note": note, "releases": coverage.releases, "read_on": read_on, "subjects": subjects, "gaps": coverage.gaps}
-            return truncated_to_fit(reply, room=_list_room(full), how="pass about, or full: true")
+            return truncate_to_fit(reply, room=_list_room(full), how="pass about, or full: true")
         by_issuer: dict[str, list[Subject]] = {}
         for subject in coverage.subjects:
             by_issuer.setdefault(subject.issuer, []).append(subject)
         vendors = [f"{issuer_name(issuer)} ({_describe_extent(issuers_subjects)})" for issuer, issuers_subjects in by_issuer.items()]
-        return truncated_to_fit(
+        return truncate_to_fit(
             {"vendors": vendors, "known_gaps": len(coverage.gaps), "note": "Name a product or vendor for its subjects and gaps."}
         )
 
@@ -312,13 +312,13 @@ class Tools:
         words = " ".join(in_backticks)[:200]
         nearest_examples = [field.example for field in self._advisor.fields(words, limit=4)] if words else []
         reply = {"problems": [*map(_problem_reply, error.problems)], "nearest": nearest_examples, "note": _NO_FIELD if mistakes else ""}
-        return truncated_to_fit(reply, first=("problems",), how="fix these first")
+        return truncate_to_fit(reply, first=("problems",), how="fix these first")
 
 
 def _is_mistake_in_facts(problem: ErrorDetail) -> bool:
     """A place in `facts` has no line, unlike one in a file. Unrecognised words already have their own hint."""
     place = problem.place
-    return place is not None and place.line is None and place.file != UNREAD
+    return place is not None and place.line is None and place.file != UNRECOGNISED_PLACE
 
 
 def _unread_files(reading: Reading) -> list[str]:
@@ -355,7 +355,7 @@ def _describe_table(table: DemandTable, *, full: bool) -> Reply:
         "notes": [*table.notes, *table_forms.remarks(table)],
         "choices": [choice.name for choice in table.choices],
     }
-    return truncated_to_fit(reply, before_all="rulings", room=_room(full))
+    return truncate_to_fit(reply, before_all="rulings", room=_room(full))
 
 
 def _cited_rule_reply(rule: CitedRule, *, full: bool) -> Reply:
@@ -384,7 +384,7 @@ def _problem_reply(problem: ErrorDetail) -> Reply:
 
 def _version_rule(version_rule: VersionRule, *, full: bool) -> Reply:
     rule = version_rule.rule
-    rows = _first_few(rule.rows, ROWS, "more rows", full=full)
+    rows = _first_few(rule.rows, ROWS_SHOWN, "more rows", full=full)
     brief = {"id": rule.clause, "text": rule.text, "for": rule.applies_to}
     return {**brief, "met": version_rule.met, "rows": rows, "no_row": version_rule.unlisted, "point": version_rule.point}
 

@@ -18,7 +18,7 @@ from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
 from supportable.mcp.answers import answer_reply
-from supportable.mcp.replies import REPLY_BYTES_MAX, Reply, truncated_to_fit
+from supportable.mcp.replies import REPLY_BYTES_MAX, Reply, truncate_to_fit
 from supportable.serve.refusals import Refusal, missing_package
 from supportable.serve.storage import names, selection
 from supportable.serve.storage.database import open_database
@@ -55,7 +55,7 @@ def find_systems(call: Call, limit: int = 0, **filters: str) -> Reply:
     briefs = [_summarise(call, system) for system in selection.list_systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
     note = "Answers are being updated; these may be out of date." if systems.list_pending(call, wait=False) else ""
     reply = {"count": sum(statuses.values()), "statuses": statuses, "note": note, "systems": briefs}
-    return truncated_to_fit(reply, room=None if limit else REPLY_BYTES_MAX, how="pass limit")
+    return truncate_to_fit(reply, room=None if limit else REPLY_BYTES_MAX, how="pass limit")
 
 
 def get_system(call: Call, system: str, full: bool = False) -> Reply:
@@ -65,7 +65,7 @@ def get_system(call: Call, system: str, full: bool = False) -> Reply:
     row = rows[0] if rows else _system_named(call, system)
     advice = deployments.advice_for(call, systems.load_evidence(call, row))
     reply = {**_summarise(call, row), **answer_reply(advice, full=full)}
-    return truncated_to_fit(reply, first=("findings",), room=None if full else REPLY_BYTES_MAX)
+    return truncate_to_fit(reply, first=("findings",), room=None if full else REPLY_BYTES_MAX)
 
 
 def _system_named(call: Call, name: str) -> AnsweredSystem:
