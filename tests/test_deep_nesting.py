@@ -3,7 +3,7 @@
 import pytest
 
 from supportable import Advisor, SupportableError
-from supportable.case.log.events import EventError, parse
+from supportable.case.log.events import EventError, parse_strict_json
 from supportable.files.settings import settings_of
 from supportable.mcp.arguments import _check_size
 from supportable.mcp.server import _clean_arguments
@@ -51,7 +51,7 @@ CALLS = {
     "MCP, as text": lambda: list(_clean_arguments({"facts": brackets(VERY_DEEP)}, {"properties": {"facts": {"description": ""}}})),
     "MCP": lambda: _check_size(nest(DEEP)),
     "library": lambda: Advisor().check(nest(DEEP)),
-    "case log": lambda: parse(brackets(VERY_DEEP)),
+    "case log": lambda: parse_strict_json(brackets(VERY_DEEP)),
 }
 
 

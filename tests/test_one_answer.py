@@ -161,7 +161,7 @@ def test_case(checked, origin):
     for entry in checked:
         issuers = [verdict.issuer for verdict in entry.judgement.verdicts if verdict.applies]
         for issuer in [name for name in entry.judgement.answer.involved if name in issuers][-1:]:
-            case = casework.open_case(store, casework.Opening(entry.reading, "it hangs", QUESTION, issuer=issuer), f"{DAY}T12:00:00Z")
+            case = casework.open_case(store, casework.CaseOpening(entry.reading, "it hangs", QUESTION, issuer=issuer), f"{DAY}T12:00:00Z")
             reported[entry.name] = case.answer["overall"]["status"], text.opened(case).splitlines()[1]
             speaking.append(entry)
             assert text.show(case).splitlines()[2] == reported[entry.name][1]

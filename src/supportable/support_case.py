@@ -13,29 +13,29 @@ from supportable.advisor import Advisor, as_component, read_described
 from supportable.case import casework
 from supportable.case.advice.case_table import make_case_table
 from supportable.case.advice.table import DemandTable
-from supportable.case.casework import Opening
+from supportable.case.casework import CaseOpening
 from supportable.case.duties.actions import PROVIDER
 from supportable.case.duties.case_policy import question_of
 from supportable.case.duties.ruling import Allowed
-from supportable.case.entries import TypedRecord, make_closing, make_record, moment, now, person, word
+from supportable.case.entries import TypedRecord, find_author, make_closing, make_record, normalise_choice, now_in_utc, parse_entry_time
 from supportable.case.environments import judge_environment
 from supportable.case.letters import letter_forms
 from supportable.case.letters.letter import write_letter
-from supportable.case.letters.letter_due import KINDS, choose_letter
+from supportable.case.letters.letter_due import LETTER_KINDS, choose_letter
 from supportable.case.letters.letter_parts import person_from
 from supportable.case.loading import load_case
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.command_types import Command, EntryDetails, Perform, Reply, Try
+from supportable.case.log.command_types import CaseCommand, EntryDetails, PerformAct, RecordReply, RecordTrials
 from supportable.case.log.date_input import parse_date
 from supportable.case.log.input_checks import require_one_of
-from supportable.case.log.next_step import Step
+from supportable.case.log.next_step import NextStep
 from supportable.case.output.shortfalls import find_shortfall
 from supportable.case.output.text import trial_hint
 from supportable.case.output.trial_words import describe_reference
-from supportable.case.short_texts import within
+from supportable.case.short_texts import truncate
 from supportable.case.stores.places import open_store, users_store
 from supportable.case.stores.store import CaseStore
-from supportable.case.words import doubt_words, event_words
+from supportable.case.words import describe_doubt, describe_event
 from supportable.errors import CaseError
 from supportable.evidence.given import System
 from supportable.evidence.names import issuer_called
@@ -56,7 +56,7 @@ class CaseEntry(NamedTuple):
     """Why a demand is questionable, or that no rule is known for it. Neither is a breach."""
 
     def __repr__(self) -> str:
-        return f"<CaseEntry {self.number}: {within('; '.join((self.text, *self.objections, *self.missing, *self.doubts)), 250)!r}>"
+        return f"<CaseEntry {self.number}: {truncate('; '.join((self.text, *self.objections, *self.missing, *self.doubts)), 250)!r}>"
 
 
 class Case:
@@ -96,7 +96,7 @@ class Case:
         question = require_type("advisor", advisor, Advisor, "an `Advisor`").question(as_of, known)
         with advisor.scope(), _connect(store) as cases:
             suspect = as_component(component, kind, maker)
-            opening = Opening(
+            opening = CaseOpening(
                 issue=as_text("issue", issue),
                 question=question,
                 related=_as_word("related", related),
@@ -107,7 +107,7 @@ class Case:
                 suspects=(suspect,) if suspect else (),
                 paths=read_described(system, question),
             )
-            opened = casework.open_case(cases, opening, now(), EntryDetails(person(None)))
+            opened = casework.open_case(cases, opening, now_in_utc(), EntryDetails(find_author(None)))
         return cls(advisor, opened.id, store=store)
 
     def record(self, what: str, *words: str, outcome: str = "", basis: str = "", by: str = PROVIDER, at: Time = None) -> CaseEntry:
@@ -117,7 +117,7 @@ class Case:
 
     def act(self, party: str, act: str, text: str = "", *, at: Time = None) -> CaseEntry:
         """Record what the customer or a vendor did. An action that the policy does not allow is recorded too, with its objections."""
-        return self._add(Perform(_as_word("party", party), as_text("act", act), _as_time(at), as_optional_text("text", text)))
+        return self._add(PerformAct(_as_word("party", party), as_text("act", act), _as_time(at), as_optional_text("text", text)))
 
     def trial(
         self, lab: System, outcome: str, *, count: int = 1, name: str = "", vouched_by: str = "", by: str = PROVIDER, at: Time = None
@@ -128,14 +128,16 @@ class Case:
         with self._load() as (store, case):
             reading = read_described(lab, question_of(case.opening))
             environment, contents = judge_environment(case, store, reading, name, "reference", cache, vouched=bool(vouched_by))
-        trials = Try(
+        trials = RecordTrials(
             environment, _as_word("outcome", outcome), _as_word("by", by), _as_time(at), as_integer("count", count), vouched_by=vouched_by
         )
         return self._add(trials, contents)
 
     def reply(self, party: str, answer: str, text: str = "", *, at: Time = None) -> CaseEntry:
         """Record the other vendor's reply: accepted, rejected, or that it needs information."""
-        return self._add(Reply(_as_word("party", party), _as_word("answer", answer), _as_time(at), text=as_optional_text("text", text)))
+        return self._add(
+            RecordReply(_as_word("party", party), _as_word("answer", answer), _as_time(at), text=as_optional_text("text", text))
+        )
 
     def close(self, end: str, text: str = "", *, at: Time = None) -> CaseEntry:
         """Close the case as resolved, referred, withdrawn or unresolved."""
@@ -153,7 +155,7 @@ class Case:
         require_one_of(demand, tuple(results), "kind of demand in this case")
         return results[demand]
 
-    def next_step(self) -> Step | None:
+    def next_step(self) -> NextStep | None:
         """Return who should do what next, or `None` if the case is closed."""
         with self._load() as (_, case):
             return case.next_step()
@@ -161,24 +163,26 @@ class Case:
     def letter(self, kind: str = "", *, form: str = "text", sender: str = "", to: str = "") -> str:
         """Draft a letter, by default the latest that is due, as text, markdown or eml. If it is not due, the error says when it is."""
         if kind := _as_word("kind", kind):
-            require_one_of(kind, KINDS, "kind of letter")
-        require_one_of(as_text("form", form), tuple(letter_forms.FORMS), "format of a letter")
+            require_one_of(kind, LETTER_KINDS, "kind of letter")
+        require_one_of(as_text("form", form), tuple(letter_forms.LETTER_FORMATS), "format of a letter")
         people = person_from(as_text("sender", sender)), person_from(as_text("to", to))
         with self._load() as (_, case):
             choice = choose_letter(case, kind, self._component)
             if choice.due is None:
                 problem = f"the letter `{kind}` is not due" if kind else "no letter is due"
                 raise CaseError(f"{problem} in case `{self.id}`", hint=" ".join(choice.not_yet))
-            return letter_forms.FORMS[form].write(write_letter(case, choice.due, *people))
+            return letter_forms.LETTER_FORMATS[form].write(write_letter(case, choice.due, *people))
 
-    def _add(self, command: Command, contents: dict[str, bytes] | None = None) -> CaseEntry:
+    def _add(self, command: CaseCommand, contents: dict[str, bytes] | None = None) -> CaseEntry:
         with self._load() as (store, case):
-            return _describe_last_entry(casework.add(store, case, command, now(), contents, EntryDetails(person(None))))
+            return _describe_last_entry(
+                casework.record_entry(store, case, command, now_in_utc(), contents, EntryDetails(find_author(None)))
+            )
 
     @contextmanager
     def _load(self) -> Iterator[tuple[CaseStore, CaseFile]]:
         with self._advisor.scope(), _connect(self._store) as store:
-            yield store, load_case(store, self.id, self._advisor.question().cache).about(self._component)
+            yield store, load_case(store, self.id, self._advisor.question().cache).view_for(self._component)
 
     def __repr__(self) -> str:
         return f"<Case {self.id!r}>"
@@ -195,8 +199,8 @@ def _describe_last_entry(case: CaseFile) -> CaseEntry:
             missing.append(f'{trial_hint(case)[0]} `trial(LAB, "not-appeared")`')
     if event.kind == "tried" and not (lab := case.ledger.environments[event.body["environment"]["name"]]).is_reference:
         missing += describe_reference(lab)
-    doubts = [doubt_words(action, case.opening["issuer"]) for action in case.in_doubt() if action.number == event.number]
-    return CaseEntry(event.number, event_words(event), tuple(objections), tuple(missing), tuple(doubts))
+    doubts = [describe_doubt(action, case.opening["issuer"]) for action in case.in_doubt() if action.number == event.number]
+    return CaseEntry(event.number, describe_event(event), tuple(objections), tuple(missing), tuple(doubts))
 
 
 def _connect(where: str | Path | None) -> closing[CaseStore]:
@@ -207,9 +211,9 @@ def _connect(where: str | Path | None) -> closing[CaseStore]:
 
 
 def _as_word(name: str, value: object) -> str:
-    return word(as_text(name, value))
+    return normalise_choice(as_text(name, value))
 
 
 def _as_time(at: Time) -> str:
     text = at.isoformat() if isinstance(at, date) else at
-    return moment(None if text is None else as_text("at", text), now())
+    return parse_entry_time(None if text is None else as_text("at", text), now_in_utc())

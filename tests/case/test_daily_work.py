@@ -13,8 +13,8 @@ import pytest
 
 from cases import FULL, at, duties, opened, recorded
 from prerequisites import POSTGRESQL
-from supportable.case.log.command_types import Arrive, Ask, Close, Record, Reopen, Try
-from supportable.case.log.commands import handle
+from supportable.case.log.command_types import CloseCase, FulfilRequest, MakeRequest, RecordEntry, RecordTrials, ReopenCase
+from supportable.case.log.commands import make_event
 from supportable.case.log.date_input import parse_date, parse_time
 from supportable.case.log.state import ledger_of
 
@@ -230,29 +230,37 @@ def test_a_fast_clock_does_not_override_later_entries():
     """An entry that is written after one from a fast clock takes effect after it."""
     log = opened()
     for command in (
-        Record("effort", "customer", at(50), {"effort": "restart", "outcome": "pending"}),
-        Record("effort", "customer", at(1), {"effort": "restart", "outcome": "not-resolved"}),
-        Close("resolved", "customer", at(52)),
-        Reopen("again", "customer", at(3)),
-        Close("withdrawn", "customer", at(4)),
+        RecordEntry("effort", "customer", at(50), {"effort": "restart", "outcome": "pending"}),
+        RecordEntry("effort", "customer", at(1), {"effort": "restart", "outcome": "not-resolved"}),
+        CloseCase("resolved", "customer", at(52)),
+        ReopenCase("again", "customer", at(3)),
+        CloseCase("withdrawn", "customer", at(4)),
     ):
-        log = (*log, handle(log, duties(), command, command.when))
+        log = (*log, make_event(log, duties(), command, command.when))
 
     assert (ledger_of(log).state.efforts, ledger_of(log).state.end) == ("failed", "withdrawn")
 
 
 def test_an_arrival_dated_before_its_request_fulfils_it():
     """An arrival settles its request whichever is dated first."""
-    assert ledger_of(recorded(opened(), Ask("customer", "logs", "support-provider", at(9)), Arrive("customer", at(1)))).requests[0].met == 3
+    assert (
+        ledger_of(recorded(opened(), MakeRequest("customer", "logs", "support-provider", at(9)), FulfilRequest("customer", at(1))))
+        .requests[0]
+        .met
+        == 3
+    )
 
 
 def test_vouching_covers_every_trial_of_the_environment():
     """A trial in which the issue appeared counts whether it is dated before or after the environment was vouched for."""
     unknown = FULL._replace(level="")
-    vouched = Try(unknown._replace(vouched=True), "not-appeared", "customer", at(2))
+    vouched = RecordTrials(unknown._replace(vouched=True), "not-appeared", "customer", at(2))
 
     for minute in (1, 3):
-        assert ledger_of(recorded(opened(), vouched, Try(unknown, "appeared", "customer", at(minute)))).state.reproduction == "reproduced"
+        assert (
+            ledger_of(recorded(opened(), vouched, RecordTrials(unknown, "appeared", "customer", at(minute)))).state.reproduction
+            == "reproduced"
+        )
 
 
 def test_due_dates_are_in_the_future_and_event_times_in_the_past():

@@ -18,16 +18,16 @@ from cases import objections
 from shipped import CACHE, shipped_packs
 from supportable.ask.demands.kinds import Demand
 from supportable.case.advice.related import NEW_CASE
-from supportable.case.duties.actions import ACT_OF, ACTS, PROVIDER, act_for, applies_to
+from supportable.case.duties.actions import ACT_BY_DEMAND, ACTS, PROVIDER, act_for, applies_to
 from supportable.case.duties.answers import vendor_answer
-from supportable.case.duties.case_policy import Policy, duties_of
+from supportable.case.duties.case_policy import CasePolicy, duties_of
 from supportable.case.duties.new_facts import component_given, with_components
 from supportable.case.duties.objections import NOT_PROVIDED, NOT_SHOWN, Objection
-from supportable.case.duties.rules import Duty, State
+from supportable.case.duties.rules import CaseState, Duty
 from supportable.case.duties.ruling import Allowed, ruling_on
-from supportable.case.log.command_types import Perform
-from supportable.case.log.commands import begin, handle
-from supportable.case.log.compliance import actions_in_doubt, conduct
+from supportable.case.log.command_types import PerformAct
+from supportable.case.log.commands import make_event, make_opening_event
+from supportable.case.log.compliance import actions_in_doubt, find_compliance_problems
 from supportable.evidence.read import read_files
 from supportable.facts.component import Component
 from supportable.facts.component_tables import component_kinds
@@ -44,12 +44,12 @@ MAIL = Path(__file__).parents[1] / "scenarios" / "cases" / "mail.yaml"
 COMMANDS = [line for line in (RELEASED / "commands.txt").read_text().splitlines() if not line.startswith("#")]
 QUESTION = PolicyQuery(as_of="2026-12-26", known="2026-12-26", cache=CACHE)
 STATES = (
-    State(),
-    State(related="yes"),
-    State(related="yes", attribution="suspected", basis=True, efforts="failed", vendor=True),
-    State(related="yes", attribution="shown", basis=True, without="gone"),
-    State(related="yes", attribution="unrelated", efforts="resolved", without="appears", known_issue=True),
-    State(related="yes", removal="done"),
+    CaseState(),
+    CaseState(related="yes"),
+    CaseState(related="yes", attribution="suspected", basis=True, efforts="failed", has_other_vendor=True),
+    CaseState(related="yes", attribution="shown", basis=True, test_without="gone"),
+    CaseState(related="yes", attribution="unrelated", efforts="resolved", test_without="appears", known_issue=True),
+    CaseState(related="yes", removal_stage="done"),
 )
 
 
@@ -74,7 +74,7 @@ def every_situation() -> list[tuple[str, Component, tuple[Duty, ...]]]:
         reading = read_files({"system.yaml": f"deployment: system\n{yaml.safe_dump(yaml.safe_load(system))}".encode()})
         deployment = with_components(reading, [suspect]).deployment
         for verdict in (verdict for verdict in judge(deployment, packs) if verdict.applies):
-            policy = Policy(verdict.issuer, tuple(compiled for compiled in packs if compiled.pack.issuer == verdict.issuer))
+            policy = CasePolicy(verdict.issuer, tuple(compiled for compiled in packs if compiled.pack.issuer == verdict.issuer))
             component = next((own for own in components_of(deployment) if own.id == suspect.id), suspect)
             duties = duties_of(verdict, deployment, policy, vendor_answer(verdict, QUESTION), component)
             found.append(
@@ -88,7 +88,7 @@ def every_objection() -> Iterator[tuple[str, Component, Objection | None]]:
     for issuer, component, duties in every_situation():
         yield issuer, component, None
         for act, state in product(ACTS, STATES):
-            for party in {PROVIDER, "customer", component.party}.intersection(ACTS[act].by if applies_to(act, component) else ()):
+            for party in {PROVIDER, "customer", component.party}.intersection(ACTS[act].parties if applies_to(act, component) else ()):
                 yield from ((issuer, component, held) for held in objections(duties, state, party, act, component))
 
 
@@ -98,11 +98,11 @@ def test_advice_and_a_case_with_the_same_facts_agree():
     Where the case knows no rule the advice is "unknown", or depends on a fact or stage. "No" needs more than an unrecorded condition.
     """
     when, results = "2026-12-26T10:00:00Z", set()
-    opened = begin("c", when, {"title": "an issue", "related": "yes", "when": when})
+    opened = make_opening_event("c", when, {"title": "an issue", "related": "yes", "when": when})
     for (issuer, component, duties), demand in product(every_situation(), Demand):
-        act = act_for(ACT_OF[demand], component)
-        log = (opened, handle((opened,), duties, Perform(PROVIDER, act, when), when, component=component))
-        objected = [problem.objection for problem in conduct(log, duties, "", component=component)]
+        act = act_for(ACT_BY_DEMAND[demand], component)
+        log = (opened, make_event((opened,), duties, PerformAct(PROVIDER, act, when), when, component=component))
+        objected = [problem.objection for problem in find_compliance_problems(log, duties, "", component=component)]
         has_no_rule = any(action.ruling.has_no_rule for action in actions_in_doubt(log, duties, (), component))
         ruling, where = ruling_on(duties, NEW_CASE, act, component), (issuer, component.id, demand)
         results.add(ruling.allowed)
@@ -130,7 +130,7 @@ def test_each_objection_cites_a_current_document_of_that_vendor_on_this_subject(
         document = pack.document(clause.citation.document)
         is_complete = not set(document.complete_for).isdisjoint(component.kinds)
         is_about_act = act_for(clause.act, component) == objection.act and clause.modality in ("may", "must-not", "should-not")
-        is_broken_promise = clause.act == ACTS[objection.act].denies and clause.modality in ("must", "should", "will-try")
+        is_broken_promise = clause.act == ACTS[objection.act].refuses and clause.modality in ("must", "should", "will-try")
         documents.add(document.id)
 
         assert pack.issuer == issuer, objection

@@ -10,7 +10,7 @@ import pytest
 
 from supportable import Advisor, Case, SupportableError
 from supportable.ask.demands.kinds import Demand
-from supportable.case.duties.actions import ACT_OF
+from supportable.case.duties.actions import ACT_BY_DEMAND
 
 ROOT = Path(__file__).parents[2]
 SYSTEM, DAY = "Exchange SE with SIOS LifeKeeper", "2026-12-28"
@@ -32,7 +32,7 @@ def unwrapped(text: str) -> str:
 
 @pytest.mark.system("a long scenario of cases")
 def test_each_word_of_the_table_records_its_action(case, typed):
-    assert set(ACT_OF) == set(Demand)
+    assert set(ACT_BY_DEMAND) == set(Demand)
     for row in case.advise().rulings:
         recorded = json.loads(typed(f"case act c microsoft {row.demand} --format json").stdout)
 

@@ -12,12 +12,12 @@ import pytest
 from cases import FULL, at, duties, opened, recorded
 from shipped import CACHE
 from supportable.ask.system_description import read_description
-from supportable.case.casework import Opening, open_case, store_at
+from supportable.case.casework import CaseOpening, open_case, store_at
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, REMOVAL_REQUESTS
 from supportable.case.duties.ruling import Allowed, ruling_on
 from supportable.case.letters.letter_due import choose_letter
-from supportable.case.log.command_types import Close, Perform, Record, Try
-from supportable.case.log.compliance import conduct
+from supportable.case.log.command_types import CloseCase, PerformAct, RecordEntry, RecordTrials
+from supportable.case.log.compliance import find_compliance_problems
 from supportable.case.log.state import ledger_of
 from supportable.policy.question import PolicyQuery
 
@@ -37,11 +37,14 @@ COMPLYING = {
 }
 """The demands with which a command complies."""
 ENTRIES = (
-    *(Perform(PROVIDER, act, at(1)) for acts in COMPLYING.values() for act in acts),
-    *(Perform(CUSTOMER, act, at(1)) for act in ("decline-removal", "remove-component", "restore-component")),
-    *(Record("effort", PROVIDER, at(1), {"effort": "restart", "outcome": outcome}) for outcome in ("pending", "not-resolved")),
-    *(Record("attribution", PROVIDER, at(1), {"attribution": cause, "basis": "a dump"}) for cause in ("suspected", "shown", "unrelated")),
-    Try(FULL, "not-appeared", PROVIDER, at(1), 29),
+    *(PerformAct(PROVIDER, act, at(1)) for acts in COMPLYING.values() for act in acts),
+    *(PerformAct(CUSTOMER, act, at(1)) for act in ("decline-removal", "remove-component", "restore-component")),
+    *(RecordEntry("effort", PROVIDER, at(1), {"effort": "restart", "outcome": outcome}) for outcome in ("pending", "not-resolved")),
+    *(
+        RecordEntry("attribution", PROVIDER, at(1), {"attribution": cause, "basis": "a dump"})
+        for cause in ("suspected", "shown", "unrelated")
+    ),
+    RecordTrials(FULL, "not-appeared", PROVIDER, at(1), 29),
 )
 
 
@@ -52,7 +55,7 @@ def test_a_case_never_proposes_to_comply_with_a_forbidden_demand(system, tmp_pat
     question = PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)
     reading = read_description(f"{system} with Veritas Cluster Server", question)
     store = store_at(str(tmp_path / "cases.sqlite"))
-    new = open_case(store, Opening(reading, "Databases dismount", question, related="yes"), at(0))
+    new = open_case(store, CaseOpening(reading, "Databases dismount", question, related="yes"), at(0))
     store.close()
     choices, objections, complied = random.Random(1), 0, 0
     for _ in range(200):
@@ -120,8 +123,8 @@ def test_an_ended_lab_counts_neither_for_a_current_system_nor_with_another_fault
 
 def test_a_duty_is_called_not_met_only_if_the_record_shows_it():
     """Nobody recorded whether the customer engaged the vendor. Both keep the kind that programs read."""
-    acts = [Perform(PROVIDER, act, at(1)) for act in ("refer-to-cluster-vendor", "refuse-to-assist-with-vendor")]
-    log = recorded(opened(), *acts, Close("referred", PROVIDER, at(2)))
-    labels = {held.act: held.label for _, _, held in conduct(log, duties(), DAY) if held.kind == "not met"}
+    acts = [PerformAct(PROVIDER, act, at(1)) for act in ("refer-to-cluster-vendor", "refuse-to-assist-with-vendor")]
+    log = recorded(opened(), *acts, CloseCase("referred", PROVIDER, at(2)))
+    labels = {held.act: held.label for _, _, held in find_compliance_problems(log, duties(), DAY) if held.kind == "not met"}
 
     assert (labels["engage-vendor"], labels["assist-customer-with-vendor"]) == ("not recorded", "not met")

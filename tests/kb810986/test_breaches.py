@@ -8,13 +8,13 @@ import pytest
 
 from shipped import shipped_packs
 from supportable.case.duties.actions import ACTS, word_for
-from supportable.case.duties.rules import Duty, State
+from supportable.case.duties.rules import CaseState, Duty
 from supportable.case.duties.ruling import ruling_on
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.truth import TRUE
 
 GUIDE = Path(__file__).parents[2] / "docs" / "guide" / "kb810986.md"
-EVERY_DUTY_BEGUN = State(related="yes", basis=True, vendor=True, information=True, changed=True)
+EVERY_DUTY_BEGUN = CaseState(related="yes", basis=True, has_other_vendor=True, has_asked_for_information=True, changed=True)
 STATES = (EVERY_DUTY_BEGUN, EVERY_DUTY_BEGUN._replace(attribution="unrelated", efforts="resolved", reproduction="reproduced"))
 """In the second, the record contradicts every permission."""
 

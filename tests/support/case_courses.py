@@ -16,14 +16,14 @@ from command_runs import this_process
 from prerequisites import INPUTS
 from shipped import CACHE
 from supportable.case import casework
-from supportable.case.duties.actions import ACT_OF, ACTS, PROVIDER
-from supportable.case.duties.rules import ATTRIBUTIONS, EFFORTS
+from supportable.case.duties.actions import ACT_BY_DEMAND, ACTS, PROVIDER
+from supportable.case.duties.rules import ATTRIBUTIONS, EFFORT_OUTCOMES
 from supportable.case.loading import load_case
 from supportable.case.log.addressing import check_component_is_named, with_party_ids
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.command_types import Command
-from supportable.case.log.commands import REPLIES, handle
-from supportable.case.log.next_step import Step
+from supportable.case.log.command_types import CaseCommand
+from supportable.case.log.commands import VENDOR_REPLIES, make_event
+from supportable.case.log.next_step import NextStep
 from supportable.case.log.record_details import REPRODUCTIONS
 from supportable.case.log.state import ledger_of
 from supportable.case.output import brief
@@ -31,7 +31,7 @@ from supportable.facts.truth import FALSE
 
 DAY = "2026-12-30"
 NOW = f"{DAY}T12:00:00Z"
-OUTCOMES = (("yes", "no"), ATTRIBUTIONS, EFFORTS, REPRODUCTIONS, REPLIES)
+OUTCOMES = (("yes", "no"), ATTRIBUTIONS, EFFORT_OUTCOMES, REPRODUCTIONS, VENDOR_REPLIES)
 Words = tuple[str, ...]
 
 
@@ -40,7 +40,7 @@ class Stage:
     """A state of a case, the shortest course to it, and the stages whose next step leads to it."""
 
     case: CaseFile
-    step: Step | None
+    step: NextStep | None
     course: tuple[Words, ...] = ()
     origins: list[Stage] = field(default_factory=list)
     was_followed: bool = False
@@ -49,7 +49,7 @@ class Stage:
     @property
     def key(self) -> tuple:
         ledger = self.case.ledger
-        answer = ledger.replied and ledger.replied.answer
+        answer = ledger.vendor_reply and ledger.vendor_reply.answer
         return ledger.state, ledger.came_back, answer, self.step and self.step.words
 
     @cached_property
@@ -69,7 +69,7 @@ def split(command: str) -> Words:
     """Return the words of a command, with a demand under the name that it has in packs and logs."""
     words = shlex.split(command)[2:]
     if words[0] == "act":
-        words[3] = ACT_OF.get(words[3], words[3])
+        words[3] = ACT_BY_DEMAND.get(words[3], words[3])
     return tuple(words)
 
 
@@ -93,7 +93,7 @@ class Desk:
         """The `system` is a description, or a compressed export of a case, of which only the opening is used."""
         self._store = str(folder / "cases.sqlite")
         self._free_text = {"LAB": lab, "PATH": str(INPUTS / "kb810986" / "lab.yaml"), "NUMBER": "4711"}
-        self._parsed: dict[Words, list[Command]] = {}
+        self._parsed: dict[Words, list[CaseCommand]] = {}
         if isinstance(system, Path):
             (folder / "c.jsonl").write_bytes(lzma.decompress(system.read_bytes()))
             self.run("import", str(folder / "c.jsonl"))
@@ -114,13 +114,13 @@ class Desk:
         assert done.returncode == 0, (words, done.stderr)
         return done.stdout
 
-    def _parse(self, words: Words) -> list[Command]:
+    def _parse(self, words: Words) -> list[CaseCommand]:
         def stop(_store, _case, commands, *_):
             raise _Parsed(*commands)
 
         if words not in self._parsed:
             try:
-                with patch.object(casework, "add_all", stop):
+                with patch.object(casework, "record_entries", stop):
                     self.run(*(self._free_text.get(word, word) for word in words), "--at", NOW)
             except _Parsed as parsed:
                 self._parsed[words] = list(parsed.args)
@@ -129,7 +129,7 @@ class Desk:
     def enter(self, stage: Stage, words: Words) -> Stage:
         case, log = stage.case, stage.case.log
         for command in self._parse(words):
-            event = handle(log, case.duties, with_party_ids(case, command), NOW, component=case.component)
+            event = make_event(log, case.duties, with_party_ids(case, command), NOW, component=case.component)
             check_component_is_named(case, event)
             log = (*log, event)
         case = case._replace(log=log, ledger=ledger_of(log, case.component))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sqlite3
 from typing import Any
 
-from supportable.case.log.events import Event, append
+from supportable.case.log.events import Event, chain_event
 
 AT = "2026-11-25T15:46:00Z"
 TABLES = ("events", "contents", "case_contents")
@@ -14,7 +14,7 @@ TABLES = ("events", "contents", "case_contents")
 def log_of(case: str, count: int, log: tuple[Event, ...] = (), said: str = "") -> tuple[Event, ...]:
     """Append `count` events to a log."""
     for number in range(len(log) + 1, len(log) + count + 1):
-        log += (append(log, case, AT, "tried", {"number": number, "rate": 0.05, "said": said}),)
+        log += (chain_event(log, case, AT, "tried", {"number": number, "rate": 0.05, "said": said}),)
     return log
 
 

@@ -8,12 +8,12 @@ from hypothesis import strategies as st
 
 from shipped import shipped_packs
 from supportable import judge
-from supportable.case.duties.case_policy import Policy, duties_of
-from supportable.case.duties.rules import ATTRIBUTIONS, EFFORTS, Duty
+from supportable.case.duties.case_policy import CasePolicy, duties_of
+from supportable.case.duties.rules import ATTRIBUTIONS, EFFORT_OUTCOMES, Duty
 from supportable.case.duties.ruling import ruling_on
 from supportable.case.log.act_names import acts_of
-from supportable.case.log.command_types import Close, Perform, Record, Try
-from supportable.case.log.commands import begin, handle
+from supportable.case.log.command_types import CloseCase, PerformAct, RecordEntry, RecordTrials
+from supportable.case.log.commands import make_event, make_opening_event
 from supportable.case.log.events import Event
 from supportable.case.log.ledger import Environment
 from supportable.facts.component import CLUSTER_SERVICE
@@ -34,7 +34,7 @@ def duties(release: str = "2007", service: str = "veritas-cluster-server") -> tu
     deployment = deployment_of("mail", {name: Known(value) for name, value in facts.items()})
     packs = shipped_packs()
     verdict = judge(deployment, packs, documents=["KB810986"])[0]
-    return duties_of(verdict, deployment, Policy("microsoft", tuple(prepare(packs, ["KB810986"]))))
+    return duties_of(verdict, deployment, CasePolicy("microsoft", tuple(prepare(packs, ["KB810986"]))))
 
 
 def objections(duties, state, party, act, component=CLUSTER_SERVICE):
@@ -44,7 +44,7 @@ def objections(duties, state, party, act, component=CLUSTER_SERVICE):
 
 def opened(related: str = "yes") -> tuple[Event, ...]:
     """The log of a new case."""
-    return (begin("c", SINCE, {"title": "x", "related": related, "when": SINCE}),)
+    return (make_opening_event("c", SINCE, {"title": "x", "related": related, "when": SINCE}),)
 
 
 def at(minute: int) -> str:
@@ -55,7 +55,7 @@ def at(minute: int) -> str:
 def recorded(log, *commands, duties_of_case=None):
     """The log after these commands, each recorded at its own time."""
     for command in commands:
-        log = (*log, handle(log, duties_of_case if duties_of_case is not None else duties(), command, "2009-04-01T00:00:00Z"))
+        log = (*log, make_event(log, duties_of_case if duties_of_case is not None else duties(), command, "2009-04-01T00:00:00Z"))
     return log
 
 
@@ -68,21 +68,23 @@ def commands(minute: int):
     when = st.just(at(minute))
     acts = st.sampled_from([(party, act) for party in PARTIES for act in acts_of(party, duties())])
     return st.one_of(
-        st.builds(lambda act, text: Perform(*act, at(minute), text), acts, st.text()),
+        st.builds(lambda act, text: PerformAct(*act, at(minute), text), acts, st.text()),
         st.builds(
-            lambda name, outcome: Record("effort", "support-provider", at(minute), {"effort": name, "outcome": outcome}),
+            lambda name, outcome: RecordEntry("effort", "support-provider", at(minute), {"effort": name, "outcome": outcome}),
             st.sampled_from(["restart", "update"]),
-            st.sampled_from(EFFORTS),
+            st.sampled_from(EFFORT_OUTCOMES),
         ),
         st.builds(
-            lambda attribution, basis: Record("attribution", "support-provider", at(minute), {"attribution": attribution, "basis": basis}),
+            lambda attribution, basis: RecordEntry(
+                "attribution", "support-provider", at(minute), {"attribution": attribution, "basis": basis}
+            ),
             st.sampled_from(ATTRIBUTIONS),
             st.sampled_from(["", "a dump"]),
         ),
-        st.sampled_from(["yes", "no", "unknown"]).map(lambda answer: Record("related", "customer", at(minute), {"related": answer})),
-        st.sampled_from(["vendor", "change", "note"]).map(lambda what: Record(what, "customer", at(minute), {"text": "y"})),
+        st.sampled_from(["yes", "no", "unknown"]).map(lambda answer: RecordEntry("related", "customer", at(minute), {"related": answer})),
+        st.sampled_from(["vendor", "change", "note"]).map(lambda what: RecordEntry(what, "customer", at(minute), {"text": "y"})),
         st.builds(
-            Try,
+            RecordTrials,
             st.sampled_from([FULL, PARTS, SUBJECT]),
             st.sampled_from(["appeared", "not-appeared", "no-outcome"]),
             st.just("support-provider"),
@@ -100,5 +102,5 @@ def logs(draw, least: int = 0):
         log = recorded(log, draw(commands(minute)))
     if draw(st.booleans()):
         end = draw(st.sampled_from(["resolved", "referred", "unresolved"]))
-        log = recorded(log, Close(end, "support-provider", at(100)))
+        log = recorded(log, CloseCase(end, "support-provider", at(100)))
     return log

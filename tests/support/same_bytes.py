@@ -36,7 +36,7 @@ if __name__ == "__main__":
     # Reading every pack takes longer than most of what is done with them.
     packs.load_pack = cache(packs.load_pack)
     # The log of a case has the moment of each entry, and a salt that nobody can guess: one for all.
-    entries.now = lambda: "2026-01-31T09:00:00Z"
+    entries.now_in_utc = lambda: "2026-01-31T09:00:00Z"
     casework.token_hex = lambda size: "5a" * size
     lines = json.loads(Path(sys.argv[1]).read_text())
     Path(sys.argv[2]).write_text(json.dumps([run(line) for line in lines]))

@@ -24,15 +24,15 @@ import time_machine
 from case_courses import DAY, NOW, Desk, Stage, Words, walk_states
 from cases import objections
 from supportable.case.advice.case_table import make_case_table
-from supportable.case.duties.actions import ACT_OF, CUSTOMER, PROVIDER, REMOVAL_REQUESTS, act_for
+from supportable.case.duties.actions import ACT_BY_DEMAND, CUSTOMER, PROVIDER, REMOVAL_REQUESTS, act_for
 from supportable.case.duties.objections import AGAINST, NOT_MET
-from supportable.case.duties.rules import State, after_act
+from supportable.case.duties.rules import CaseState, after_act
 from supportable.case.duties.ruling import Allowed, Excuse, ruling_on
 from supportable.case.letters.letter import write_letter
 from supportable.case.letters.letter_due import OBJECTION, choose_letter, letters_due
-from supportable.case.log.command_types import Close, Perform
-from supportable.case.log.commands import handle
-from supportable.case.log.compliance import conduct, next_acts
+from supportable.case.log.command_types import CloseCase, PerformAct
+from supportable.case.log.commands import make_event
+from supportable.case.log.compliance import find_compliance_problems, group_duties_by_party
 from supportable.case.rehearsal.exploration import moves
 
 pytestmark = pytest.mark.system("a sweep")
@@ -53,9 +53,9 @@ SYSTEMS = {
     "module": (f"{RHEL} and DRBD", RHEL),
 }
 """Each system, with a fully supported lab for it."""
-SUPPORTS_ACTS = (*ACT_OF.values(), "suggest-removal", "end-help", "refuse-to-assist-with-vendor")
+SUPPORTS_ACTS = (*ACT_BY_DEMAND.values(), "suggest-removal", "end-help", "refuse-to-assist-with-vendor")
 SURPRISES = (
-    *(("act", "c", PROVIDER, act) for act in (*ACT_OF.values(), "suggest-removal", "end-help")),
+    *(("act", "c", PROVIDER, act) for act in (*ACT_BY_DEMAND.values(), "suggest-removal", "end-help")),
     ("act", "c", CUSTOMER, "engage-vendor"),
     ("record", "c", "reproduction", "appeared"),
 )
@@ -105,16 +105,16 @@ def allowed_by_the_article(stage: Stage) -> set[str]:
         allowed |= {REFER, "suggest-removal"}
     if state.efforts == "failed" and state.attribution in ("suspected", "shown"):
         allowed |= {"request-removal", "suggest-removal", "require-removal-for-help"}
-        if state.removal == "declined":
+        if state.removal_stage == "declined":
             allowed |= {REFER, "end-help", "refuse-help"}
     if state.attribution == "shown":
         allowed |= {REFER, "end-help", "refuse-help"}
-    return allowed & {REFER} if state.removal == "done" else allowed
+    return allowed & {REFER} if state.removal_stage == "done" else allowed
 
 
 def suggested_acts(stage: Stage) -> Iterator[tuple[str, str]]:
     for verb, _, *rest in stage.suggested:
-        if verb == "refer" or ACT_OF["refer"] in rest:
+        if verb == "refer" or ACT_BY_DEMAND["refer"] in rest:
             yield PROVIDER, stage.case.component.referral
         elif verb == "act":
             yield rest[0], rest[1]
@@ -127,7 +127,7 @@ def check_step(stage: Stage) -> Iterator[str]:
     if state.attribution == "unrelated" and any(act in against_component for _, act in acts):
         yield "the step pursues a component that was ruled out"
     blames = any(words[2:4] in (("attribution", "suspected"), ("attribution", "shown")) for words in stage.suggested)
-    if blames and (state.without == "appears" or "appeared" in results_in_lab(stage)):
+    if blames and (state.test_without == "appears" or "appeared" in results_in_lab(stage)):
         yield "the step blames a component without which the issue appears"
     for party, act in acts:
         if party == PROVIDER and ruling_on(case.duties, state, act, case.component).objections:
@@ -136,7 +136,7 @@ def check_step(stage: Stage) -> Iterator[str]:
             yield f"`rehearse` lacks the suggested {act}"
 
 
-def is_rehearsed(act: str, state: State, duties) -> bool:
+def is_rehearsed(act: str, state: CaseState, duties) -> bool:
     # A step ignores an earlier demand that was not allowed.
     return any(move.what == act for move, _ in moves(state._replace(done=state.done - {(PROVIDER, act)}), duties))
 
@@ -152,7 +152,7 @@ def check_step_by_article(stage: Stage) -> Iterator[str]:
             yield f"the step is {act}, which the article does not allow"
     if stage.suggested[0][0] == "arrived" and stage.step.party == PROVIDER:
         yield "support is made the liaison with the vendor"
-    is_undetermined = state.attribution in ("unknown", "suspected") and state.removal != "done"
+    is_undetermined = state.attribution in ("unknown", "suspected") and state.removal_stage != "done"
     if is_undetermined and not any(words[0] == "trial" for words in (*stage.suggested, *stage.offered)):
         yield "support may reproduce the issue, but no command records that"
     is_settled = state.attribution == "unrelated" or state.efforts == "resolved"
@@ -160,7 +160,7 @@ def check_step_by_article(stage: Stage) -> Iterator[str]:
         yield "the step omits that the issue appeared in the lab"
     follows_removal = len(stage.course) > 1 and "remove-component" in stage.course[-2]
     is_cured = follows_removal and not {"resolved", "not-appeared"}.isdisjoint(stage.course[-1])
-    if is_cured and stage.suggested[0][0] == "close" and not state.vendor and state.related != "no":
+    if is_cured and stage.suggested[0][0] == "close" and not state.has_other_vendor and state.related != "no":
         yield "a removal that resolved the issue does not lead to the vendor"
 
 
@@ -201,7 +201,7 @@ def check_offered_letters(stage: Stage, due_letters) -> Iterator[str]:
 
 def check_removal(stage: Stage) -> Iterator[str]:
     closes = any(words[0] == "close" for words in stage.suggested)
-    if closes and stage.case.ledger.state.removal == "done" and (CUSTOMER, "restore-component") not in suggested_acts(stage):
+    if closes and stage.case.ledger.state.removal_stage == "done" and (CUSTOMER, "restore-component") not in suggested_acts(stage):
         yield "the case ends with its component silently removed"
 
 
@@ -227,10 +227,10 @@ def check_commands_agree(desk: Desk, system: str, *, is_under_article: bool) -> 
     worst = (rehearsal["worst"] or {"end": ""})["end"]
     if worst.startswith("resolved"):
         yield "the worst outcome is a solution"
-    for demand in ACT_OF if system != DAG else ("refuse", "update"):
-        act = act_for(ACT_OF[demand], case.component)
+    for demand in ACT_BY_DEMAND if system != DAG else ("refuse", "update"):
+        act = act_for(ACT_BY_DEMAND[demand], case.component)
         advised = json.loads(desk.run("advise", system, "--demand", demand, *options))["advice"]["allowed"]
-        if advised != ruling_on(case.duties, State(related="yes"), act, case.component).allowed:
+        if advised != ruling_on(case.duties, CaseState(related="yes"), act, case.component).allowed:
             yield f"`advise` and the case disagree on {act}"
         if (advised, possible.get(act)) in ((Allowed.NO, True), (Allowed.YES, False)):
             yield f"`advise` and `rehearse` disagree on {act}"
@@ -322,15 +322,15 @@ def check_agreement(stage: Stage, *, by_article: bool) -> Iterator[str]:
         if by_article and acts:
             yield from (f"{place} lacks the {kind}" for place in offers if place != "the step" and acts.isdisjoint(offers[place]))
     remove = next((row for row in rows if row.demand == "remove"), None)
-    if remove and remove.text.startswith("Done") != (state.removal == "done"):
+    if remove and remove.text.startswith("Done") != (state.removal_stage == "done"):
         yield "the table does not show whether the removal is done"
 
 
 def check_recorded_demand(stage: Stage, row, *, by_article: bool) -> Iterator[str]:
     """Record the demand of a row, and compare what the case says of it."""
     case = stage.case
-    log = (*case.log, handle(case.log, case.duties, Perform(PROVIDER, row.act, NOW), NOW, component=case.component))
-    problems = conduct(log, case.duties, "", component=case.component)
+    log = (*case.log, make_event(case.log, case.duties, PerformAct(PROVIDER, row.act, NOW), NOW, component=case.component))
+    problems = find_compliance_problems(log, case.duties, "", component=case.component)
     held = [problem.objection for problem in problems if problem.number == len(log)]
     is_owed = case.ruling_on(row.act).excuse is not Excuse.NO_HELP_OWED
     if (row.allowed is Allowed.NO and is_owed and not held) or (held and row.allowed in (Allowed.YES, Allowed.UNKNOWN)):
@@ -350,11 +350,11 @@ def check_accusations(stage: Stage, *, has_ended: bool) -> Iterator[str]:
     """
     state = stage.case.ledger.state
     has_grounds = state.efforts == "failed" and state.attribution in ("suspected", "shown")
-    is_cleared = state.attribution == "unrelated" or state.without == "appears" or state.reproduction == "reproduced"
+    is_cleared = state.attribution == "unrelated" or state.test_without == "appears" or state.reproduction == "reproduced"
     has_help_ended = has_ended or state.attribution == "shown"
-    may_wait = has_grounds and state.removal in ("requested", "declined")
-    went_with_removal = state.without == "gone" and state.removal == "done" and not is_cleared
-    may_refer = (has_grounds and state.removal != "done") or (state.reproduction == "not-reproduced" and not is_cleared)
+    may_wait = has_grounds and state.removal_stage in ("requested", "declined")
+    went_with_removal = state.test_without == "gone" and state.removal_stage == "done" and not is_cleared
+    may_refer = (has_grounds and state.removal_stage != "done") or (state.reproduction == "not-reproduced" and not is_cleared)
     for is_referred in (False, True):
         may_stop = has_help_ended or may_wait or went_with_removal or (is_referred and may_refer)
         is_breach = dict.fromkeys((act_for(act, stage.case.component) for act in SUPPORTS_ACTS), False) | {
@@ -378,11 +378,11 @@ def check_accusations(stage: Stage, *, has_ended: bool) -> Iterator[str]:
 def check_duties_after_removal(stage: Stage) -> Iterator[str]:
     """Apart from asking for it, the same is owed and allowed as without the removal, with and without a referral."""
     for is_referred in (False, True):
-        state = stage.case.ledger.state._replace(vendor=is_referred)
+        state = stage.case.ledger.state._replace(has_other_vendor=is_referred)
         before, after = (
             {
                 (side.party, duty.clause.modality, duty.clause.act)
-                for side in next_acts(state._replace(removal=removal), stage.case.duties)
+                for side in group_duties_by_party(state._replace(removal_stage=removal), stage.case.duties)
                 for duty in side.now
                 if duty.clause.act not in REMOVAL_REQUESTS or duty.clause.modality != "may"
             }
@@ -393,7 +393,7 @@ def check_duties_after_removal(stage: Stage) -> Iterator[str]:
 
 def check_reopened(stage: Stage) -> Iterator[str]:
     state = stage.case.ledger.state
-    if state.efforts == "resolved" or state.without == "gone":
+    if state.efforts == "resolved" or state.test_without == "gone":
         yield "a reopened case relies on the finding that closed it"
 
 
@@ -408,7 +408,7 @@ def find_disagreements(folder: Path, system: str | Path, lab: str, *, by_article
         found += [(fault, stage) for fault in check_agreement(stage, by_article=by_article)]
         if by_article:
             found += [(fault, stage) for fault in check_accusations(stage, has_ended=system == UNDER_THE_ARTICLE["ended"][0])]
-        if by_article and stage.case.ledger.state.removal == "none":
+        if by_article and stage.case.ledger.state.removal_stage == "none":
             found += [(fault, stage) for fault in check_duties_after_removal(stage)]
     return len(stages) + len(reopened), {fault: describe(stage.course) for fault, stage in reversed(found)}
 
@@ -441,12 +441,12 @@ RUNS = (*combinations(SUPPORTS_ACTS, 2), REMARKS)
 
 def find_accusations(case, acts, *, then_close: bool = False) -> set[str]:
     """Record acts of support, and return those that `conduct` calls a breach. Closing the case adds the promises that were broken."""
-    commands = [Perform(PROVIDER, act_for(act, case.component), NOW) for act in acts]
+    commands = [PerformAct(PROVIDER, act_for(act, case.component), NOW) for act in acts]
     log = case.log
-    closing = [Close("unresolved", PROVIDER, NOW)] if then_close else []
+    closing = [CloseCase("unresolved", PROVIDER, NOW)] if then_close else []
     for command in (*commands, *closing):
-        log = (*log, handle(log, case.duties, command, NOW, component=case.component))
-    problems = conduct(log, case.duties, DAY, component=case.component)
+        log = (*log, make_event(log, case.duties, command, NOW, component=case.component))
+    problems = find_compliance_problems(log, case.duties, DAY, component=case.component)
     of_these_acts = [problem.objection for problem in problems if not 0 < problem.number <= len(case.log)]
     return {objection.act for objection in of_these_acts if objection.party == PROVIDER and objection.label in (AGAINST, NOT_MET)}
 
@@ -472,7 +472,7 @@ def name_course(stage: Stage) -> str:
 def test_the_order_of_supports_acts_never_decides_whether_there_is_a_breach(name, states_by_system, sweep):
     faults: dict[str, str] = {}
     related = [stage for stage in states_by_system(name) if stage.case.ledger.state.related == "yes"]
-    for stage in sweep.of(related, sample=24, key=name_course, kind=lambda stage: stage.case.ledger.state.removal):
+    for stage in sweep.of(related, sample=24, key=name_course, kind=lambda stage: stage.case.ledger.state.removal_stage):
         for run in RUNS:
             results = {frozenset(find_accusations(stage.case, order)) for order in permutations(run)}
             if len(results) > 1:

@@ -197,11 +197,11 @@ def change_report(request: PageRequest) -> str:
 
 def demand_report(request: PageRequest) -> str:
     """Return the whole advice and its reply as the command prints them."""
-    from supportable.case.advice.advice_forms import as_text
+    from supportable.case.advice.advice_forms import render_advice
 
     if not request.given["demand"]:
         raise UsageError("there is no advice to save", hint="choose what support told you first")
-    return as_text(_demand_tab(request)["demand"], _TEXT_WIDTH, full=True)
+    return render_advice(_demand_tab(request)["demand"], _TEXT_WIDTH, full=True)
 
 
 def _demand_tab(request: PageRequest) -> dict[str, Any]:

@@ -76,6 +76,6 @@ def warn_of_stored_secrets(store: CaseStore, name: str) -> Iterator[str]:
             yield f"event {event.number} has a secret that cannot be erased: change the password"
 
 
-def files_of(case: CaseFile) -> Mapping[str, str]:
+def list_attachments(case: CaseFile) -> Mapping[str, str]:
     """Return the digest of each attachment, keyed by event number and file name."""
     return {f"{event.number}-{name}": digest for event in case.log for name, digest in event.body.get("files", ())}

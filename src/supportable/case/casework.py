@@ -17,9 +17,9 @@ from secrets import token_hex
 from typing import Any, NamedTuple
 
 from supportable.case.duties.answers import vendor_answer
-from supportable.case.duties.case_policy import Policy, select_policy, stored_levels, stored_policy
+from supportable.case.duties.case_policy import CasePolicy, select_policy, stored_levels, stored_policy
 from supportable.case.duties.new_facts import suspect_ids, with_components
-from supportable.case.erasure import restored, without_texts
+from supportable.case.erasure import refill_emptied_events, without_texts
 from supportable.case.loading import (
     CheckedEvidence,
     ContentsWithNew,
@@ -32,15 +32,15 @@ from supportable.case.loading import (
 )
 from supportable.case.log.addressing import check_component_is_named, view_for_command, with_party_ids
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.command_types import Command, EntryDetails, Erase, Record
-from supportable.case.log.commands import begin, handle
-from supportable.case.log.events import Event, canonical
+from supportable.case.log.command_types import CaseCommand, EntryDetails, EraseTexts, RecordEntry
+from supportable.case.log.commands import make_event, make_opening_event
+from supportable.case.log.events import Event, canonical_json
 from supportable.case.log.state import ledger_of
 from supportable.case.stores import files
 from supportable.case.stores.places import open_store
-from supportable.case.stores.store import CaseStore, Removal
+from supportable.case.stores.store import CaseStore, Erasure
 from supportable.case.stores.store import verify_case as verify_stored
-from supportable.case.summaries import summary
+from supportable.case.summaries import summarise_case
 from supportable.errors import CaseConflict, CaseError, ErrorDetail, Place, UsageError, reason_of
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.component import Component
@@ -58,7 +58,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import Verdict, judge
 
 
-class Opening(NamedTuple):
+class CaseOpening(NamedTuple):
     """The input for a new case. `issuer`, the vendor whose policy counts, may be empty if only one applies.
 
     `paths` is the evidence, and `question` selects the documents and dates of the policy. An empty `name` is generated.
@@ -85,7 +85,11 @@ NO_ENTRY_DETAILS = EntryDetails()
 
 
 def open_case(
-    store: CaseStore, opening: Opening, at: str, entry_details: EntryDetails = NO_ENTRY_DETAILS, contents: Mapping[str, bytes] | None = None
+    store: CaseStore,
+    opening: CaseOpening,
+    at: str,
+    entry_details: EntryDetails = NO_ENTRY_DETAILS,
+    contents: Mapping[str, bytes] | None = None,
 ) -> CaseFile:
     """Check the evidence and open a case that stores the deployment, the policy and the verdict."""
     reading = with_components(keep_worst_instance(read_for_case(opening.paths), opening.question), opening.suspects)
@@ -114,21 +118,21 @@ def open_case(
 
     if opening.name and any(row.case == opening.name for row in store.cases()):
         raise CaseError(f"case `{opening.name}` already exists", hint="choose another name, or omit it to have one generated")
-    event = begin(name, at, body, token_hex(16), entry_details)
+    event = make_opening_event(name, at, body, token_hex(16), entry_details)
     case = build_case((event,), [CheckedEvidence(deployment, verdict, answer)], policy)
-    blobs = {sha256(data).hexdigest(): data for data in (canonical(snapshot_of(deployment)), *copies.values())}
-    store.append((event,), summary(case), {**blobs, **(contents or {})})
+    blobs = {sha256(data).hexdigest(): data for data in (canonical_json(snapshot_of(deployment)), *copies.values())}
+    store.append((event,), summarise_case(case), {**blobs, **(contents or {})})
     return case._replace(store=store.option)
 
 
-def _describe_issue(opening: Opening, at: str) -> dict[str, Any]:
+def _describe_issue(opening: CaseOpening, at: str) -> dict[str, Any]:
     title: dict[str, Any] = {"title": opening.issue}
     if opening.may_lack_issue and not opening.issue:
         title = {"title": "[Issue not described yet]", "lacks_issue": True}
     return {**title, "related": opening.related, "when": opening.when or at}
 
 
-def _describe_policy(policy: Policy, question: PolicyQuery, copies: Mapping[str, bytes]) -> dict[str, Any]:
+def _describe_policy(policy: CasePolicy, question: PolicyQuery, copies: Mapping[str, bytes]) -> dict[str, Any]:
     """Return the fields from which `stored_policy` loads the same policy again. `copies` has the bytes of each pack, by its id."""
     fields: dict[str, Any] = {"issuer": policy.issuer, "packs": _pack_references(policy.compiled, copies)}
     if policy.others:
@@ -158,7 +162,7 @@ def read_for_case(paths: Sequence[Path | str] | Reading) -> Reading:
 
 def evidence_fields(reading: Reading, verdict: Verdict, answer: Mapping[str, Any] | None) -> dict[str, Any]:
     """Return the event fields that record evidence and its result."""
-    digest = sha256(canonical(snapshot_of(reading.deployment))).hexdigest()
+    digest = sha256(canonical_json(snapshot_of(reading.deployment))).hexdigest()
     return {
         "deployment": {"name": reading.deployment.name, "digest": digest},
         "verdict": {**stored_levels(verdict), "label": verdict.label},
@@ -183,35 +187,35 @@ def _next_name(store: CaseStore, deployment: str) -> str:
 
 
 _WRITE_ATTEMPTS = 20
-"""The number of attempts to write a `Record` when other writers conflict with it."""
+"""The number of attempts to write a `RecordEntry` when other writers conflict with it."""
 
 
-def add(
+def record_entry(
     store: CaseStore,
     case: CaseFile,
-    command: Command,
+    command: CaseCommand,
     at: str,
     contents: Mapping[str, bytes] | None = None,
     entry_details: EntryDetails = NO_ENTRY_DETAILS,
 ) -> CaseFile:
     """Record a command and return the updated case.
 
-    After a write conflict a `Record` is retried. Other commands are not, because they may no longer be appropriate.
+    After a write conflict a `RecordEntry` is retried. Other commands are not, because they may no longer be appropriate.
     """
     for attempt in range(_WRITE_ATTEMPTS):
         try:
-            return add_all(store, case, (command,), at, contents, entry_details)
+            return record_entries(store, case, (command,), at, contents, entry_details)
         except CaseConflict:
-            if not isinstance(command, Record) or attempt == _WRITE_ATTEMPTS - 1:
+            if not isinstance(command, RecordEntry) or attempt == _WRITE_ATTEMPTS - 1:
                 raise
             case = with_longer_log(store, case, read_log(store, case.id))
     raise AssertionError("the last try raises")
 
 
-def add_all(
+def record_entries(
     store: CaseStore,
     case: CaseFile,
-    commands: Iterable[Command],
+    commands: Iterable[CaseCommand],
     at: str,
     contents: Mapping[str, bytes] | None = None,
     entry_details: EntryDetails = NO_ENTRY_DETAILS,
@@ -221,25 +225,25 @@ def add_all(
     for number, command in enumerate(all_commands, 1):
         case = view_for_command(case, command)
         details = entry_details if number == len(all_commands) else EntryDetails(entry_details.person)
-        event = handle(log, case.duties, with_party_ids(case, command), at, token_hex(16), details, case.component, case.store)
+        event = make_event(log, case.duties, with_party_ids(case, command), at, token_hex(16), details, case.component, case.store)
         check_component_is_named(case, event)
         log = (*log, event)
     updated = with_longer_log(ContentsWithNew(store, contents or {}), case, log)
-    store.append(log[len(case.log) :], summary(updated), contents)
+    store.append(log[len(case.log) :], summarise_case(updated), contents)
     return updated
 
 
-def forget(
-    store: CaseStore, case: CaseFile, command: Erase, at: str, removal: Removal, entry_details: EntryDetails = NO_ENTRY_DETAILS
+def erase_texts(
+    store: CaseStore, case: CaseFile, command: EraseTexts, at: str, removal: Erasure, entry_details: EntryDetails = NO_ENTRY_DETAILS
 ) -> CaseFile:
     """Erase text from a case and record the erasure in the same transaction."""
-    log = (*without_texts(case.log, removal), handle(case.log, case.duties, command, at, token_hex(16), entry_details))
+    log = (*without_texts(case.log, removal), make_event(case.log, case.duties, command, at, token_hex(16), entry_details))
     updated = case._replace(log=log, ledger=ledger_of(log, case.component))
-    store.append(log[-1:], summary(updated), None, removal)
+    store.append(log[-1:], summarise_case(updated), None, removal)
     return updated
 
 
-class Verified(NamedTuple):
+class VerificationResult(NamedTuple):
     """The result of verifying a case: its last event, the problems found, and its erasure events."""
 
     case: str
@@ -249,7 +253,7 @@ class Verified(NamedTuple):
     removed: tuple[Event, ...] = ()
 
 
-def verify_case(store: CaseStore, name: str, receipt: str, cache: Path | None) -> Verified:
+def verify_case(store: CaseStore, name: str, receipt: str, cache: Path | None) -> VerificationResult:
     """Verify a stored case, optionally against a receipt (`NUMBER:DIGEST`), and recompute its verdict."""
     count, digest = _parse_receipt(receipt)
     problems = verify_stored(store, name, digest, count)
@@ -259,7 +263,7 @@ def verify_case(store: CaseStore, name: str, receipt: str, cache: Path | None) -
         case = load_case(store, name, cache)
         problems += _compare_verdicts(case)
         removed = tuple(event for event in case.log if event.kind == "removed")
-    return Verified(case=name, number=number, digest=head, problems=tuple(problems), removed=removed)
+    return VerificationResult(case=name, number=number, digest=head, problems=tuple(problems), removed=removed)
 
 
 def _compare_verdicts(case: CaseFile) -> list[ErrorDetail]:
@@ -291,12 +295,12 @@ def export_case(store: CaseStore, name: str) -> str:
     return "".join(f"{line}\n" for line in files.export_case(store, name))
 
 
-def import_case(store: CaseStore, path: Path, cache: Path | None = None) -> files.Imported:
+def import_case(store: CaseStore, path: Path, cache: Path | None = None) -> files.ImportResult:
     """Verify an exported case and store it atomically."""
 
     def summarise(events: Sequence[Event], contents: Mapping[str, bytes]) -> dict[str, Any]:
-        log, overlay = restored(events), ContentsWithNew(store, contents)
-        return summary(case_from_log(overlay, log, stored_policy(overlay, log[0].body, cache)))
+        log, overlay = refill_emptied_events(events), ContentsWithNew(store, contents)
+        return summarise_case(case_from_log(overlay, log, stored_policy(overlay, log[0].body, cache)))
 
     try:
         lines = StringIO(decode(path.read_bytes()), newline=None)

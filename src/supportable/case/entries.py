@@ -15,8 +15,8 @@ from typing import Any, NamedTuple
 
 from supportable.case.duties.actions import ACTS, CUSTOMER, PROVIDER
 from supportable.case.duties.grounds import GROUNDS, NO_GROUND
-from supportable.case.duties.rules import ATTRIBUTIONS, ENDS, RELATED
-from supportable.case.log.command_types import Ask, Close, Record
+from supportable.case.duties.rules import ATTRIBUTIONS, CASE_ENDS, RELATED_ANSWERS
+from supportable.case.log.command_types import CloseCase, MakeRequest, RecordEntry
 from supportable.case.log.commands import EVERY_TIME
 from supportable.case.log.date_input import parse_time
 from supportable.case.log.input_checks import require_one_of
@@ -25,7 +25,7 @@ from supportable.errors import UsageError
 from supportable.policy.engine.clauses import PARTIES
 from supportable.trials.goal import GOAL_KEYS
 
-RECORDS = {
+USAGE_BY_RECORD_KIND = {
     "effort": "WHAT --outcome resolved|not-resolved|pending",
     "attribution": "unrelated|unknown|suspected|shown --basis TEXT",
     "reproduction": "appeared|not-appeared (without the component)",
@@ -60,51 +60,51 @@ class TypedRecord(NamedTuple):
     evidence: tuple[tuple[str, str], ...] = ()
 
 
-def word(typed: str) -> str:
+def normalise_choice(typed: str) -> str:
     """Normalise a typed choice to lower case with hyphens.
 
-    >>> word("Not resolved")
+    >>> normalise_choice("Not resolved")
     'not-resolved'
     """
     return "-".join(typed.lower().split())
 
 
-def person(typed: str | None) -> str:
+def find_author(typed: str | None) -> str:
     """Return the author of an entry."""
     if typed is not None:
         return typed
     return next((os.environ[name] for name in ("SUPPORTABLE_PERSON", "USER", "LOGNAME", "USERNAME") if os.environ.get(name)), "")
 
 
-def now() -> str:
+def now_in_utc() -> str:
     """Return the current time in the log's UTC format."""
     return datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
-def moment(typed: str | None, now: str) -> str:
+def parse_entry_time(typed: str | None, now: str) -> str:
     """Convert a typed time to the log's UTC format, defaulting to `now`."""
     return now if typed is None else parse_time(typed, datetime.now().astimezone())
 
 
-def make_closing(end: str, by: str, when: str, text: str) -> Close:
+def make_closing(end: str, by: str, when: str, text: str) -> CloseCase:
     """Return the entry that closes a case. Without `by`, the provider closes it, or the customer withdraws it."""
-    require_one_of(end, ENDS, "way to end a case")
+    require_one_of(end, CASE_ENDS, "way to end a case")
     usual_party = CUSTOMER if end == "withdrawn" else PROVIDER
-    return Close(end, by or usual_party, when, text)
+    return CloseCase(end, by or usual_party, when, text)
 
 
-def make_record(typed: TypedRecord, by: str, when: str, *, read_due: Callable[[str], str]) -> Record | Ask:
+def make_record(typed: TypedRecord, by: str, when: str, *, read_due: Callable[[str], str]) -> RecordEntry | MakeRequest:
     """Return the entry for a record. `read_due` turns the date of a deadline into YYYY-MM-DD."""
     if typed.what != "deadline":
-        return Record(typed.what, by, when, {"text": typed.text, **_read_details(typed)})
+        return RecordEntry(typed.what, by, when, {"text": typed.text, **_read_details(typed)})
     if len(typed.words) != 3:
         raise UsageError("a deadline needs a party, an action and a date", hint="for example: deadline customer engage-vendor 2026-12-01")
     party, act, due = typed.words
     require_one_of(party, PARTIES, "party")
     if act not in ACTS:
         # A deadline for anything other than a known action is a request.
-        return Ask(party, _with_text(act, typed.text), by, when, read_due(due))
-    return Record(typed.what, by, when, {"text": typed.text, "party": party, "act": act, "until": read_due(due)})
+        return MakeRequest(party, _with_text(act, typed.text), by, when, read_due(due))
+    return RecordEntry(typed.what, by, when, {"text": typed.text, "party": party, "act": act, "until": read_due(due)})
 
 
 def _with_text(words: str, text: str) -> str:
@@ -114,7 +114,7 @@ def _with_text(words: str, text: str) -> str:
 def _read_details(typed: TypedRecord) -> dict[str, Any]:
     words = " ".join(typed.words)
     if typed.what in ("attribution", "reproduction", "known-issue", "related", "priority", "goal"):
-        words = word(words)
+        words = normalise_choice(words)
     match typed.what:
         case "effort":
             return {"effort": words, "outcome": typed.outcome or "pending"}
@@ -128,7 +128,7 @@ def _read_details(typed: TypedRecord) -> dict[str, Any]:
         case "known-issue":
             return {"known": words}
         case "related":
-            require_one_of(words, RELATED, "answer")
+            require_one_of(words, RELATED_ANSWERS, "answer")
             return {"related": words}
         case "goal":
             return EVERY_TIME if words == "every-time" else _parse_goal(typed.words)

@@ -17,12 +17,12 @@ from typing import Any, NamedTuple
 from supportable.answer.output.unchecked_words import find_clauses
 from supportable.case.casework import read_for_case
 from supportable.case.duties.answers import result_apart_from_end, vendor_answer
-from supportable.case.duties.case_policy import by_policy, level_word, question_of, stored_deployment
+from supportable.case.duties.case_policy import level_word, question_of, stored_deployment, verdict_under
 from supportable.case.duties.components import has_cluster_service
 from supportable.case.duties.outcomes import LIMITED, NOT_SUPPORTED, SUPPORTED
 from supportable.case.duties.rules import NOT_REPRODUCED
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.events import canonical
+from supportable.case.log.events import canonical_json
 from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
 from supportable.case.log.timeline import entries_of
 from supportable.case.stores.store import CaseStore
@@ -39,7 +39,7 @@ from supportable.instances import keep_worst_instance
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import Verdict
 
-LEVELS = {SUPPORTED: "full", LIMITED: "limited", NOT_SUPPORTED: "unsupported"}
+LEVEL_BY_STATUS = {SUPPORTED: "full", LIMITED: "limited", NOT_SUPPORTED: "unsupported"}
 """The support level for each status of an answer. An open answer has none."""
 
 
@@ -64,11 +64,11 @@ def judge_environment(
     reading = keep_worst_instance(read_for_case(paths), question_of(case.opening, PolicyQuery(cache=cache)))
     deployment = drop_words_of_absence(reading.deployment, case.components)
     policy = case.policy
-    verdict = by_policy(deployment, policy)
+    verdict = verdict_under(deployment, policy)
     answer = vendor_answer(verdict, question_of(case.opening), policy.others)
     support = _find_support(verdict, answer)
     if case.has_ended and (partial_result := result_apart_from_end(verdict, question_of(case.opening))):
-        level = LEVELS.get(partial_result.status, UNDECIDED_LEVEL)
+        level = LEVEL_BY_STATUS.get(partial_result.status, UNDECIDED_LEVEL)
         assumptions = [assumption.text for assumption in partial_result.assumed] if level == "full" else []
         questions = tuple(question.text for question in partial_result.questions)
         why = partial_result.objection.problem.text if partial_result.objection else support.why
@@ -95,7 +95,7 @@ def judge_environment(
         missing=missing,
         apart_from_end=support.apart_from_end,
         vouched=vouched,
-        without=_list_absent_components(case, components_of(deployment, policy.issuer)),
+        absent_components=_list_absent_components(case, components_of(deployment, policy.issuer)),
         lacks=tuple(_list_unmet_lab_needs(case, deployment)),
     )
     return environment, {digest: snapshot}
@@ -111,7 +111,7 @@ def _find_support(verdict: Verdict, answer: Mapping[str, Any] | None) -> _Suppor
         requirements = [finding for finding in verdict.findings if finding.clause.kind == "requirement"]
         missing_fields = dict.fromkeys(read.field for finding in requirements for read in finding.missing)
         return _Support(level, why, missing=() if level else tuple(missing_fields))
-    level = LEVELS.get(answer["status"])
+    level = LEVEL_BY_STATUS.get(answer["status"])
     if level == "full":
         return _Support(level, why, supposed=tuple(answer["assumed"]))
     if level:
@@ -150,8 +150,8 @@ def _snapshot_of(environment: Deployment, case: CaseFile, store: CaseStore) -> b
     """Return the bytes that a case stores of an environment. If the same facts are already stored in an older format, return those."""
     # Up to 0.8.0, only the programs that run were stored. The first forms had no `other_names` either.
     earlier = environment.with_programs(environment.list_running_programs())
-    forms = {canonical(snapshot_of(form)) for form in (environment, earlier, earlier._replace(other_names=()))}
+    forms = {canonical_json(snapshot_of(form)) for form in (environment, earlier, earlier._replace(other_names=()))}
     for stored in case.ledger.environments.values():
-        if canonical(snapshot_of(stored_deployment(store, stored.digest))) in forms:
+        if canonical_json(snapshot_of(stored_deployment(store, stored.digest))) in forms:
             return store.content(stored.digest)
-    return canonical(snapshot_of(environment))
+    return canonical_json(snapshot_of(environment))

@@ -12,14 +12,14 @@ from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.case.casework import NO_ENTRY_DETAILS, add, evidence_fields, read_for_case
+from supportable.case.casework import NO_ENTRY_DETAILS, evidence_fields, read_for_case, record_entry
 from supportable.case.duties.answers import overall_of, vendor_answer, vendor_line, waivers_of
-from supportable.case.duties.case_policy import by_policy, every_pack, question_of, select_policy
-from supportable.case.duties.components import describe_component, renamed
-from supportable.case.duties.new_facts import replaced
+from supportable.case.duties.case_policy import every_pack, question_of, select_policy, verdict_under
+from supportable.case.duties.components import describe_component, with_former_ids
+from supportable.case.duties.new_facts import describe_replaced_facts
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.command_types import EntryDetails, Judge
-from supportable.case.log.events import canonical
+from supportable.case.log.command_types import AddEvidence, EntryDetails
+from supportable.case.log.events import canonical_json
 from supportable.case.stores.store import CaseStore
 from supportable.errors import SupportableError
 from supportable.evidence.read import Reading
@@ -33,7 +33,7 @@ from supportable.policy.engine.clauses import Clause
 from supportable.policy.question import PolicyQuery
 
 
-class Change(NamedTuple):
+class DutyChange(NamedTuple):
     """A duty that started (`now`) or stopped being in effect."""
 
     party: str
@@ -47,13 +47,13 @@ class EvidenceComparison(NamedTuple):
 
     before: str
     after: str
-    changes: tuple[Change, ...]
+    changes: tuple[DutyChange, ...]
     today: str = ""
     remarks: tuple[str, ...] = ()
     """Notes on replaced facts and unreadable files."""
 
 
-def judge_again(
+def add_evidence(
     store: CaseStore,
     case: CaseFile,
     paths: Sequence[Path | str] | Reading,
@@ -68,13 +68,15 @@ def judge_again(
     policy, question = case.policy, question_of(case.opening, today)
     reading = keep_worst_instance(read_for_case(paths), question)
     deployment = with_reading(case.deployment, reading)
-    verdict = by_policy(deployment, policy)
+    verdict = verdict_under(deployment, policy)
     waivers = waivers_of(case.answer, reading.waivers)
     answer = vendor_answer(verdict, question, policy.others, every=every_pack(policy, question), waivers=waivers)
     fields = evidence_fields(reading._replace(deployment=deployment), verdict, answer)
-    fields["third_party"] = [component.plain() for component in renamed(case.components, components_of(deployment, policy.issuer))]
-    snapshot = canonical(snapshot_of(deployment))
-    after = add(store, case, Judge(fields, by, when), at, {sha256(snapshot).hexdigest(): snapshot, **(contents or {})}, entry_details)
+    fields["third_party"] = [component.plain() for component in with_former_ids(case.components, components_of(deployment, policy.issuer))]
+    snapshot = canonical_json(snapshot_of(deployment))
+    after = record_entry(
+        store, case, AddEvidence(fields, by, when), at, {sha256(snapshot).hexdigest(): snapshot, **(contents or {})}, entry_details
+    )
     remarks = _list_remarks(case, after, deployment, reading)
     if answer is not None and (vendor_remark := vendor_line(answer, policy.issuer)):
         remarks = (vendor_remark, *remarks)
@@ -90,7 +92,7 @@ def judge_again(
 
 def _list_remarks(before: CaseFile, after: CaseFile, deployment: Deployment, reading: Reading) -> tuple[str, ...]:
     """Name the facts that were replaced, the files that were not read, and the third-party components that are new."""
-    remarks = list(replaced(before.deployment, deployment))
+    remarks = list(describe_replaced_facts(before.deployment, deployment))
     remarks += [f"not read: {file}: {reason}" for file, reason in reading.unread]
     old_ids = {component.id for component in before.components}
     remarks += [f"third party: {describe_component(component)}" for component in after.components if component.id not in old_ids]
@@ -113,14 +115,14 @@ def _headline_by_todays_policy(case: CaseFile, today: PolicyQuery) -> str:
     return "" if answer is None or answer["status"] == case.answer["status"] else str(answer["headline"])
 
 
-def _find_changes(before: CaseFile, after: CaseFile) -> Iterator[Change]:
+def _find_changes(before: CaseFile, after: CaseFile) -> Iterator[DutyChange]:
     old, new = _duties_in_effect(before), _duties_in_effect(after)
     for key, clause in new.items():
         if key not in old:
-            yield Change(clause.party, now=True, clause=clause, component=after.component)
+            yield DutyChange(clause.party, now=True, clause=clause, component=after.component)
     for key, clause in old.items():
         if key not in new:
-            yield Change(clause.party, now=False, clause=clause, component=after.component)
+            yield DutyChange(clause.party, now=False, clause=clause, component=after.component)
 
 
 def _duties_in_effect(case: CaseFile) -> dict[tuple[str, str, str], Clause]:

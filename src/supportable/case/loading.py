@@ -13,10 +13,18 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.case.duties.answers import vendor_answer
-from supportable.case.duties.case_policy import Contents, Policy, by_policy, duties_of, question_of, stored_deployment, stored_policy
+from supportable.case.duties.case_policy import (
+    CasePolicy,
+    ContentSource,
+    duties_of,
+    question_of,
+    stored_deployment,
+    stored_policy,
+    verdict_under,
+)
 from supportable.case.duties.components import components_in
 from supportable.case.duties.rules import Duty
-from supportable.case.erasure import restored
+from supportable.case.erasure import refill_emptied_events
 from supportable.case.log.case_file import CaseFile, ComponentDuties
 from supportable.case.log.causes import causes_of
 from supportable.case.log.events import Event
@@ -40,7 +48,7 @@ class CheckedEvidence(NamedTuple):
 class ContentsWithNew(NamedTuple):
     """The contents of a store, plus those about to be written."""
 
-    store: Contents
+    store: ContentSource
     new: Mapping[str, bytes]
 
     def content(self, digest: str) -> bytes:
@@ -55,7 +63,7 @@ def load_case(store: CaseStore, name: str, cache: Path | None) -> CaseFile:
 
 def read_log(store: CaseStore, name: str) -> tuple[Event, ...]:
     """Return a log as it may be shown. Secrets that earlier versions stored are redacted on reading, because the hashes cover them."""
-    return tuple(event._replace(body=redact_values(event.body)) for event in restored(store.events(name)))
+    return tuple(event._replace(body=redact_values(event.body)) for event in refill_emptied_events(store.events(name)))
 
 
 def latest_evidence(log: Sequence[Event]) -> Mapping[str, Any]:
@@ -70,24 +78,24 @@ def _evidence_of(log: Sequence[Event]) -> list[Mapping[str, Any]]:
     return [log[0].body, *(event.body for event in later_evidence if event.number not in retracted)]
 
 
-def with_longer_log(store: Contents, case: CaseFile, log: tuple[Event, ...]) -> CaseFile:
+def with_longer_log(store: ContentSource, case: CaseFile, log: tuple[Event, ...]) -> CaseFile:
     """Update a case for a longer log. The duties are recomputed if the log has new evidence."""
     if any(event.kind == "judged" for event in log):
-        return case_from_log(store, log, case.policy).about(case.component)._replace(store=case.store)
+        return case_from_log(store, log, case.policy).view_for(case.component)._replace(store=case.store)
     ledger = ledger_of(log, case.component)
     return case._replace(log=log, ledger=ledger, causes=causes_of(store, ledger))
 
 
-def case_from_log(store: Contents, log: tuple[Event, ...], policy: Policy) -> CaseFile:
+def case_from_log(store: ContentSource, log: tuple[Event, ...], policy: CasePolicy) -> CaseFile:
     """Check each piece of evidence in a log under the policy, and build the case."""
     checks = [_check_evidence(store, log[0].body, evidence, policy) for evidence in _evidence_of(log)]
     case = build_case(log, checks, policy)
     return case._replace(causes=causes_of(store, case.ledger))
 
 
-def _check_evidence(store: Contents, opening: Mapping[str, Any], evidence: Mapping[str, Any], policy: Policy) -> CheckedEvidence:
+def _check_evidence(store: ContentSource, opening: Mapping[str, Any], evidence: Mapping[str, Any], policy: CasePolicy) -> CheckedEvidence:
     deployment = stored_deployment(store, evidence["deployment"]["digest"])
-    verdict = by_policy(deployment, policy)
+    verdict = verdict_under(deployment, policy)
     if "answer" in evidence:
         return CheckedEvidence(deployment, verdict, evidence["answer"])
     # Cases from earlier versions have no stored answer. Their duties still depend on the known facts alone.
@@ -97,24 +105,24 @@ def _check_evidence(store: Contents, opening: Mapping[str, Any], evidence: Mappi
     return CheckedEvidence(deployment, verdict, answer)
 
 
-def build_case(log: tuple[Event, ...], checks: Sequence[CheckedEvidence], policy: Policy) -> CaseFile:
+def build_case(log: tuple[Event, ...], checks: Sequence[CheckedEvidence], policy: CasePolicy) -> CaseFile:
     """Build the case, as seen for its default component. `checks` has the result of each piece of evidence, the oldest first."""
     # Entries about the cluster service are always possible, even if it is not third-party.
     components = {CLUSTER_SERVICE.id: CLUSTER_SERVICE} | {component.id: component for component in components_in(entries_of(log))}
     by_component = tuple(_find_duties(log, checks, policy, component) for component in components.values())
     latest, ledger = checks[-1], ledger_of(log)
     case = CaseFile(log[0].case, log, latest.deployment, latest.verdict, (), ledger, policy, latest.answer, component_duties=by_component)
-    return case.about(ledger.component)
+    return case.view_for(ledger.component)
 
 
-def _find_duties(log: Sequence[Event], checks: Sequence[CheckedEvidence], policy: Policy, component: Component) -> ComponentDuties:
+def _find_duties(log: Sequence[Event], checks: Sequence[CheckedEvidence], policy: CasePolicy, component: Component) -> ComponentDuties:
     as_of = log[0].body["as_of"]
     duty_sets = [duties_of(check.verdict, check.deployment, policy, check.answer, component, as_of) for check in checks]
-    if len(duty_sets) > 1 and ledger_of(log, component).state.removal == "done":
+    if len(duty_sets) > 1 and ledger_of(log, component).state.removal_stage == "done":
         duty_sets = list(accumulate(duty_sets, duties_after_removal))
     # Each set of duties holds until the next evidence arrives.
     superseded_at = [str(evidence["when"]) for evidence in _evidence_of(log)[1:]]
-    return ComponentDuties(component, duty_sets[-1], earlier=tuple(zip(superseded_at, duty_sets, strict=False)))
+    return ComponentDuties(component, duty_sets[-1], earlier_duties=tuple(zip(superseded_at, duty_sets, strict=False)))
 
 
 def duties_after_removal(earlier: tuple[Duty, ...], later: tuple[Duty, ...]) -> tuple[Duty, ...]:

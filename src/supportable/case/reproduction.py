@@ -14,10 +14,10 @@ from typing import NamedTuple
 from supportable import checking
 from supportable.answer.judgement import Judgement
 from supportable.case import casework
-from supportable.case.environments import LEVELS, judge_environment
+from supportable.case.environments import LEVEL_BY_STATUS, judge_environment
 from supportable.case.loading import load_case
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.command_types import EntryDetails, Record, Try
+from supportable.case.log.command_types import EntryDetails, RecordEntry, RecordTrials
 from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
@@ -27,10 +27,10 @@ from supportable.trials.lab_file import Lab, read_lab
 from supportable.trials.perform import Progress, perform
 from supportable.trials.trial import Trial
 
-Progressing = Callable[[Progress], None]
+ProgressCallback = Callable[[Progress], None]
 
 
-class Run(NamedTuple):
+class LabRun(NamedTuple):
     """The results of a lab run. `recorded` is the number of trials newly added to the case."""
 
     lab: Lab
@@ -38,7 +38,9 @@ class Run(NamedTuple):
     recorded: int
 
 
-def run_lab(path: Path, folder: Path, on_progress: Progressing, now: Callable[[], str], seed: int, cache: Path | None, today: str) -> Run:
+def run_lab(
+    path: Path, folder: Path, on_progress: ProgressCallback, now: Callable[[], str], seed: int, cache: Path | None, today: str
+) -> LabRun:
     """Run the trials that are missing from `folder`, and evaluate all trials.
 
     `seed` determines the order if neither the lab file nor an earlier run provides one.
@@ -62,9 +64,9 @@ def _describe_environment(judgement: Judgement, name: str, role: str) -> Environ
     level = min(decided_levels).word if levels and len(decided_levels) == len(levels) else ""
     apart_level = ""
     if (answer := judgement.answer) is not None:
-        level = level or LEVELS.get(answer.status, "")
+        level = level or LEVEL_BY_STATUS.get(answer.status, "")
         if answer.apart_from_end:
-            apart_level = LEVELS.get(answer.apart_from_end.status, UNDECIDED_LEVEL)
+            apart_level = LEVEL_BY_STATUS.get(answer.apart_from_end.status, UNDECIDED_LEVEL)
     return Environment(name, role, judgement.deployment.name, digest="", level=level, apart_from_end=apart_level)
 
 
@@ -74,12 +76,12 @@ def run_lab_for_case(
     store: CaseStore,
     name: str,
     by: str,
-    on_progress: Progressing,
+    on_progress: ProgressCallback,
     now: Callable[[], str],
     seed: int,
     cache: Path | None,
     entry_details: EntryDetails = casework.NO_ENTRY_DETAILS,
-) -> tuple[Run, CaseFile]:
+) -> tuple[LabRun, CaseFile]:
     """Run the trials that are missing from `folder`, and record the new ones in a case."""
     lab = _check_and_seed(read_lab(path), seed)
     case = load_case(store, name, cache)
@@ -89,7 +91,9 @@ def run_lab_for_case(
         message = f"the goal of `{lab.name}` differs from the goal of the trials already recorded in case `{name}`"
         raise CaseError(message, hint=f"set `goal: {{{goal_text}}}` in the lab file")
     if goal != case_goal:
-        case = casework.add(store, case, Record(what="goal", by=by, when=now(), details=goal.to_json()), now(), None, entry_details)
+        case = casework.record_entry(
+            store, case, RecordEntry(what="goal", by=by, when=now(), details=goal.to_json()), now(), None, entry_details
+        )
     environments: dict[str, Environment] = {}
     contents: dict[str, bytes] = {}
     for lab_environment in lab.environments:
@@ -102,7 +106,7 @@ def run_lab_for_case(
     recorded = {(attempt.environment, attempt.when, attempt.outcome) for attempt in case.ledger.attempts}
     new_trials = [trial for trial in trials if (trial.environment, trial.at, trial.outcome) not in recorded]
     commands = [
-        Try(
+        RecordTrials(
             environments[trial.environment],
             trial.outcome,
             by,
@@ -114,7 +118,7 @@ def run_lab_for_case(
         for trial in new_trials
     ]
     if commands:
-        case = casework.add_all(store, case, commands, now(), contents, entry_details)
+        case = casework.record_entries(store, case, commands, now(), contents, entry_details)
     return _evaluate_trials(lab, tuple(environments.values()), trials, len(commands)), case
 
 
@@ -127,9 +131,9 @@ def _make_stop_condition(goal: TrialThresholds) -> Callable[[str, tuple[str, ...
     return lambda _environment, outcomes: decide(outcomes, goal).outcome != UNDECIDED
 
 
-def _evaluate_trials(lab: Lab, environments: tuple[Environment, ...], trials: Sequence[Trial], recorded: int) -> Run:
+def _evaluate_trials(lab: Lab, environments: tuple[Environment, ...], trials: Sequence[Trial], recorded: int) -> LabRun:
     results = []
     for environment in environments:
         outcomes = (trial.outcome for trial in trials if trial.environment == environment.name)
         results.append((environment, decide(outcomes, lab.goal)))
-    return Run(lab, tuple(results), recorded)
+    return LabRun(lab, tuple(results), recorded)

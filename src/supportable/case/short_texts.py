@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.pages.words import printable
 
-CUT = "…"
+ELLIPSIS = "…"
 
 
 def one_line(text: str) -> str:
@@ -16,14 +16,14 @@ def one_line(text: str) -> str:
     return printable(" ".join(text.split()))
 
 
-def within(text: str, limit: int) -> str:
+def truncate(text: str, limit: int) -> str:
     """Truncate text to `limit` UTF-16 code units. Java counts length this way, and it never undercounts characters.
 
-    >>> within("abcdef", 4), within("abcd", 4)
+    >>> truncate("abcdef", 4), truncate("abcd", 4)
     ('abc…', 'abcd')
     """
     units = text.encode("utf-16-le")
-    return text if len(units) <= 2 * limit else units[: 2 * (limit - 1)].decode("utf-16-le", "ignore").rstrip() + CUT
+    return text if len(units) <= 2 * limit else units[: 2 * (limit - 1)].decode("utf-16-le", "ignore").rstrip() + ELLIPSIS
 
 
 def first_words(text: str, limit: int) -> str:
@@ -33,8 +33,8 @@ def first_words(text: str, limit: int) -> str:
     'one, two…'
     """
     words = one_line(text).split()
-    shortened = " ".join(words) if len(words) <= limit else " ".join(words[:limit]).rstrip(",;:.") + CUT
-    return within(shortened, 30 + 12 * limit)
+    shortened = " ".join(words) if len(words) <= limit else " ".join(words[:limit]).rstrip(",;:.") + ELLIPSIS
+    return truncate(shortened, 30 + 12 * limit)
 
 
 def without_remark(text: str) -> str:

@@ -11,12 +11,12 @@ from pathlib import Path
 from typing import Any
 
 from supportable.case.duties.answers import overall_of
-from supportable.case.erasure import restored
+from supportable.case.erasure import refill_emptied_events
 from supportable.case.loading import latest_evidence, load_case
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import Event
 from supportable.case.log.ledger import Ledger
-from supportable.case.log.next_step import Step, next_step
+from supportable.case.log.next_step import NextStep, next_step
 from supportable.case.log.state import ledger_of
 from supportable.case.log.timeline import opening_of
 from supportable.case.printed_commands import with_store
@@ -28,14 +28,14 @@ SUMMARY_VERSION = 9
 """Raise it when a stored case can get another next step than the one in its summary."""
 
 
-def summary(case: CaseFile) -> dict[str, Any]:
+def summarise_case(case: CaseFile) -> dict[str, Any]:
     """Return the summary that lets case lists avoid reading the log."""
     # The next reader may reach the store by another path.
     step = case._replace(store="").next_step()
     return _build_summary(case.log, case.ledger, step, case.answer) | {"version": SUMMARY_VERSION}
 
 
-def listed(store: CaseStore) -> tuple[CaseRow, ...]:
+def list_cases(store: CaseStore) -> tuple[CaseRow, ...]:
     """Return all cases for a list. Summaries written by an earlier version are rebuilt from the log."""
     rows = []
     for row in store.cases():
@@ -54,7 +54,7 @@ def with_present_step(store: CaseStore, row: CaseRow, cache: Path | None) -> Cas
     if not is_outdated(row):
         return row
     try:
-        return row._replace(summary=summary(load_case(store, row.case, cache)))
+        return row._replace(summary=summarise_case(load_case(store, row.case, cache)))
     except SupportableError:
         return row
 
@@ -71,12 +71,12 @@ def with_store_in_commands(store: CaseStore, row: CaseRow) -> CaseRow:
 
 def _summary_of_log(log: Sequence[Event]) -> dict[str, Any]:
     """Summarise a case without loading its policy. The next step is therefore never one that needs the policy's permission."""
-    log = restored(log)
+    log = refill_emptied_events(log)
     ledger, answer = ledger_of(log), latest_evidence(log).get("answer")
     return _build_summary(log, ledger, next_step(log[0].case, ledger, (), answer), answer)
 
 
-def _build_summary(log: Sequence[Event], ledger: Ledger, step: Step | None, answer: Mapping[str, Any] | None) -> dict[str, Any]:
+def _build_summary(log: Sequence[Event], ledger: Ledger, step: NextStep | None, answer: Mapping[str, Any] | None) -> dict[str, Any]:
     opening = opening_of(log)
     status: str | None = None
     overall: str | None = None

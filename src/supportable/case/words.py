@@ -18,7 +18,7 @@ from supportable.case.duties.answers import overall_of
 from supportable.case.duties.components import component_of
 from supportable.case.duties.grounds import describe_grounds
 from supportable.case.duties.objections import is_disclaimer
-from supportable.case.duties.rules import DutyStatus, State, describe_conditions, is_our_reading
+from supportable.case.duties.rules import CaseState, DutyStatus, describe_conditions, is_our_reading
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.causes import describe_causes
 from supportable.case.log.compliance import ActionInDoubt, PartyDuties
@@ -39,7 +39,7 @@ TimeFormatter = Callable[[str], str]
 """Formats a UTC log time in the reader's time zone."""
 
 
-MODAL = {
+MODAL_VERBS = {
     "must": "must",
     "must-not": "must not",
     "may": "may",
@@ -78,7 +78,7 @@ def duty_words(clause: Clause, component: Component) -> str:
     would_overstate = is_disclaimer(clause) or (clause.modality, clause.act) == ("may", "require-removal-for-help")
     if clause.act not in ACTS or would_overstate:
         return clause.says.rstrip(".")
-    return printable(f"{MODAL[clause.modality]} {act_words(clause.act, component)}")
+    return printable(f"{MODAL_VERBS[clause.modality]} {act_words(clause.act, component)}")
 
 
 def duty_sentence(clause: Clause, issuer: str, component: Component) -> str:
@@ -108,7 +108,7 @@ def caveat(clause: Clause, pack: Pack | None) -> str:
     return "; ".join(filter(None, (OUR_READING, replaced_note(clause, pack))))
 
 
-def doubt_words(action: ActionInDoubt, issuer: str) -> str:
+def describe_doubt(action: ActionInDoubt, issuer: str) -> str:
     """Say why an action is questionable, or that no rule is known for it."""
     if action.ruling.is_questionable:
         reason = action.ruling.moot or action.ruling.excuse
@@ -117,7 +117,7 @@ def doubt_words(action: ActionInDoubt, issuer: str) -> str:
     return f"no rule is known: we know no current words of {party} that allow or forbid this here"
 
 
-def sources_of(*verdicts: Verdict) -> dict[str, Pack]:
+def packs_by_clause(*verdicts: Verdict) -> dict[str, Pack]:
     """Return the pack of each clause of some verdicts."""
     return {finding.clause.id: finding.pack for verdict in verdicts for finding in verdict.findings}
 
@@ -166,13 +166,13 @@ _STATE_WORDS: dict[str, tuple[str, dict[Any, str]]] = {
 
 def status_rows(case: CaseFile) -> Iterator[tuple[str, str, int]]:
     """Yield the label and value of each part of the state, with the event that last set it (0 for none)."""
-    return ((label, phrase, case.ledger.shown.get(key, 0)) for key, label, phrase in _describe_state(case))
+    return ((label, phrase, case.ledger.last_set_by.get(key, 0)) for key, label, phrase in _describe_state(case))
 
 
 def cause_rows(case: CaseFile) -> list[tuple[str, str]]:
     """Return the label and value of the cause, and of what was seen or decided about the component."""
     shown_keys = {"attribution", "without", "known_issue"}
-    if case.ledger.state.removal in ("declined", "done"):
+    if case.ledger.state.removal_stage in ("declined", "done"):
         shown_keys.add("removal")
     return [(label, phrase) for key, label, phrase in _describe_state(case) if key in shown_keys]
 
@@ -199,13 +199,13 @@ def _qualify_cause(phrase: str, case: CaseFile) -> str:
     return by_trials if state.attribution == "unknown" else f"{by_trials}; recorded: {phrase}"
 
 
-def in_order(log: Sequence[Event]) -> list[Event]:
+def in_time_order(log: Sequence[Event]) -> list[Event]:
     """Return events in the order in which things happened."""
     sort_keys = order_of(log)
     return sorted(log, key=lambda event: sort_keys[event.number])
 
 
-def event_words(event: Event) -> str:
+def describe_event(event: Event) -> str:
     """Return an event as a sentence."""
     body = event.body
     component = component_of(event.kind, body) or CLUSTER_SERVICE
@@ -311,7 +311,7 @@ def _describe_record(body: Mapping[str, Any], component: Component, text: str) -
         case "ticket":
             return f"ticket number: {printable(body['ticket'])}{text}"
         case "goal":
-            return "reproduction goal: " + goal_words(TrialThresholds.from_json(body)) + text
+            return "reproduction goal: " + describe_goal(TrialThresholds.from_json(body)) + text
     return f"note{text}"
 
 
@@ -338,15 +338,15 @@ def parties_without_duties(case: CaseFile, duties_by_party: Sequence[PartyDuties
     return tuple(name for name in candidates if name not in with_duties)
 
 
-def goal_words(goal: TrialThresholds) -> str:
+def describe_goal(goal: TrialThresholds) -> str:
     """Return the goal of a reproduction as a sentence."""
     background = f", above a background of {goal.background:g}" if goal.background else ""
     return f"detect a rate of at least {goal.rate:g}{background}, alpha {goal.alpha:g}, beta {goal.beta:g}"
 
 
-def known_so_far(case: CaseFile) -> str:
+def describe_findings(case: CaseFile) -> str:
     """Summarise the recorded findings in one line."""
-    initial, current = State().by_key(), case.ledger.state.by_key()
+    initial, current = CaseState().by_key(), case.ledger.state.by_key()
     findings = []
     for key, label, phrase in _describe_state(case):
         if current[key] != initial[key] or (key == "attribution" and case.causes):
@@ -359,7 +359,7 @@ def provider_name(party: str, issuer: str, component: Component = CLUSTER_SERVIC
     return issuer_name(issuer) if party == PROVIDER else party_name(party, component=component)
 
 
-def missing_for(verdict: Verdict) -> dict[str, tuple[str, ...]]:
+def missing_facts_by_clause(verdict: Verdict) -> dict[str, tuple[str, ...]]:
     """For each clause that may or may not apply, return the missing facts."""
     missing = {}
     for finding in verdict.findings:
@@ -373,18 +373,18 @@ CONDITION_LABELS = {"record": "first record that", "against": "not until", "miss
 
 def unmet_conditions(duty: DutyStatus, missing: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[str, str]]:
     """Yield the reasons why a duty is not in effect, each with its key in `CONDITION_LABELS`."""
-    for name, truth in duty.lacking:
+    for name, truth in duty.open_conditions:
         yield "record" if truth is UNKNOWN else "against", printable(describe_conditions([name], duty.component))
     if duty.applies is UNKNOWN:
         yield "missing", ", ".join(missing.get(duty.clause.id, ())) or "the facts that the rule depends on"
 
 
-def ended_by(duty: DutyStatus) -> str:
+def describe_duty_end(duty: DutyStatus) -> str:
     """Return what ended a duty."""
     return printable(duty.component.fill(duty.ended))
 
 
-REMOVED = "{component} was removed; to check the changed deployment:"
+REMOVED_COMPONENT_HINT = "{component} was removed; to check the changed deployment:"
 
 
 def opening_command(store: str) -> str:

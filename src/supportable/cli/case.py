@@ -18,11 +18,11 @@ from functools import partial
 from pathlib import Path
 
 from supportable.case import casework, summaries
-from supportable.case.attachments import files_of, warn_of_stored_secrets
-from supportable.case.casework import Opening
+from supportable.case.attachments import list_attachments, warn_of_stored_secrets
+from supportable.case.casework import CaseOpening
 from supportable.case.duties.new_facts import component_given
-from supportable.case.duties.rules import RELATED
-from supportable.case.entries import moment, now, person, word
+from supportable.case.duties.rules import RELATED_ANSWERS
+from supportable.case.entries import find_author, normalise_choice, now_in_utc, parse_entry_time
 from supportable.case.log.addressing import require_party, resolve_party
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails
@@ -106,13 +106,13 @@ def _open_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--related",
         metavar="ANSWER",
-        type=word,
+        type=normalise_choice,
         default="unknown",
-        help=f"whether the issue involves {OWN_PRODUCT}: {', '.join(RELATED)} (default: unknown)",
+        help=f"whether the issue involves {OWN_PRODUCT}: {', '.join(RELATED_ANSWERS)} (default: unknown)",
     )
     parser.add_argument("--name", metavar="CASE", default="", help="the id of the case (default: the deployment's name and a number)")
     parser.add_argument("--owner", metavar="NAME", default="", help="the owner of the case")
-    parser.add_argument("--priority", metavar="WORD", type=word, default="", help=f"{', '.join(PRIORITIES)} (default: normal)")
+    parser.add_argument("--priority", metavar="WORD", type=normalise_choice, default="", help=f"{', '.join(PRIORITIES)} (default: normal)")
     parser.add_argument("--ticket", metavar="NUMBER", default="", help="the number of the case in your ticket system")
     parser.add_argument(
         "--component",
@@ -130,19 +130,19 @@ def _open_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _open(options: argparse.Namespace) -> int:
-    current_time = now()
+    current_time = now_in_utc()
     question = read_policy_query(options)
-    require_choice(options.related, RELATED, "answer")
+    require_choice(options.related, RELATED_ANSWERS, "answer")
     if options.priority:
         require_choice(options.priority, PRIORITIES, "priority")
-    opening = Opening(
+    opening = CaseOpening(
         paths=_read_system_with_notes(options.paths, question),
         issue=options.issue,
         question=question,
         related=options.related,
         name=options.name,
         issuer=options.issuer,
-        when=moment(options.at, current_time),
+        when=parse_entry_time(options.at, current_time),
         owner=options.owner,
         priority=options.priority,
         ticket=options.ticket,
@@ -151,7 +151,7 @@ def _open(options: argparse.Namespace) -> int:
     files, contents = read_attached(options)
     with open_store(options) as store:
         earlier_cases = store.cases()
-        case = casework.open_case(store, opening, current_time, EntryDetails(person(options.person), files), contents)
+        case = casework.open_case(store, opening, current_time, EntryDetails(find_author(options.person), files), contents)
     print_report(case_reports(options).opened(case))
     duplicate_summary = {"title": case.opening["title"], "deployment": case.deployment.name, "status": "open"}
     for row in earlier_cases:
@@ -188,11 +188,11 @@ def _list_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _list(options: argparse.Namespace) -> int:
-    owner = options.owner or (person(None) if options.mine else None)
+    owner = options.owner or (find_author(None) if options.mine else None)
     if owner == "":
         raise UsageError("your user name is not known", hint="set SUPPORTABLE_PERSON to your name, or use `--owner NAME`")
     with open_store(options) as store:
-        rows = [with_present_step(store, row, pack_cache()) for row in summaries.listed(store)]
+        rows = [with_present_step(store, row, pack_cache()) for row in summaries.list_cases(store)]
         rows = [with_store_in_commands(store, row) for row in rows]
     matching = [row for row in rows if brief.matches_filters(row.summary, today(), owner=owner, is_open=options.open, late=options.late)]
     print_report(case_reports(options).listing(brief.by_urgency(matching, today()), _shown_location(options), today(), store.option))
@@ -215,7 +215,7 @@ def _show(options: argparse.Namespace) -> int:
 def _next_arguments(parser: argparse.ArgumentParser) -> None:
     case_arguments(parser)
     parser.add_argument(
-        "--party", metavar="PARTY", type=word, default="", help=f"only this party: a vendor's name, or {', '.join(PARTIES)}"
+        "--party", metavar="PARTY", type=normalise_choice, default="", help=f"only this party: a vendor's name, or {', '.join(PARTIES)}"
     )
     parser.add_argument("--all", action="store_true", help="also show future and ended duties, with their conditions")
 
@@ -321,7 +321,11 @@ def _packet_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
     recipients = ", ".join(packets.RECIPIENTS)
     parser.add_argument(
-        "--to", metavar="PARTY", type=word, default="maker", help=f"the recipient: {recipients} (default: the component's vendor)"
+        "--to",
+        metavar="PARTY",
+        type=normalise_choice,
+        default="maker",
+        help=f"the recipient: {recipients} (default: the component's vendor)",
     )
     component_argument(parser)
     parser.add_argument("-o", "--output", metavar="FILE", required=True, help="the ZIP file to write")
@@ -348,16 +352,16 @@ def _packet(options: argparse.Namespace) -> int:
         case = _view_for_recipient(load_named_case(store, options), options.to)
         recipient = resolve_party(case, options.to)
         require_choice(recipient, packets.RECIPIENTS, "packet recipient")
-        build = partial(packets.packet, store, case, recipient, options.keep_names)
+        build = partial(packets.build_packet, store, case, recipient, options.keep_names)
         packet = build(omit_typed=options.typed_text == "omit")
         can_ask = options.typed_text is None and sys.stdin.isatty() and sys.stderr.isatty()
         if can_ask and packet.typed_text and not _ask_to_include(packet.typed_text):
             packet = build(omit_typed=True)
-    packets.save(packet, output, mapping, options.force)
+    packets.save_packet(packet, output, mapping, options.force)
     # Imported late, because only a packet needs the page templates.
     from supportable.case.packets import packet_files
 
-    print_report(packet_files.describe(packet, options.output, options.format))
+    print_report(packet_files.describe_packet(packet, options.output, options.format))
     for line in remind_of_issue(case):
         print_note(line)
     return MET
@@ -380,7 +384,7 @@ def _ask_to_include(typed_text: Sequence[str]) -> bool:
 
 def _view_for_recipient(case: CaseFile, recipient: str) -> CaseFile:
     """Return the case as it concerns the recipient, who may be the vendor of another component than the one in question."""
-    views = (case, *(case.about(component) for component in case.components))
+    views = (case, *(case.view_for(component) for component in case.components))
     for view in views:
         if resolve_party(view, recipient) in packets.RECIPIENTS:
             return view
@@ -396,7 +400,7 @@ def _files_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _files(options: argparse.Namespace) -> int:
     with open_store(options) as store:
-        digests = files_of(load_named_case(store, options))
+        digests = list_attachments(load_named_case(store, options))
         _note_secrets(store, options.case)
         to_save = []
         if options.output:

@@ -20,10 +20,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from supportable.case import casework
 from supportable.case.duties.new_facts import component_given
-from supportable.case.entries import now, person
+from supportable.case.entries import find_author, now_in_utc
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails
-from supportable.case.output.json import SCHEMA, case_of
+from supportable.case.output.json import SCHEMA, case_to_json
 from supportable.cli import case_entries
 from supportable.cli.case_shared import (
     TEXT_OR_JSON,
@@ -49,7 +49,7 @@ from supportable.policy.load import compiled_packs
 if TYPE_CHECKING:
     from supportable.answer.judgement import Judgement
     from supportable.case.advice.advice import DemandAdvice
-    from supportable.case.advice.choices import Doubts
+    from supportable.case.advice.choices import MailDoubts
     from supportable.case.advice.table import DemandTable
     from supportable.case.mail.mail_facts import MailFacts
     from supportable.evidence.read import Reading
@@ -85,7 +85,7 @@ class _AdviceSubject(NamedTuple):
     reading: Reading
     component: Component | str
     issuer: str
-    doubts: Doubts
+    doubts: MailDoubts
 
 
 def _advise(options: argparse.Namespace) -> int:
@@ -132,7 +132,7 @@ def _advise_in_case(options: argparse.Namespace) -> int:
         lines += component_lines(case, width())
     if case.ledger.state.is_open:
         lines += ["To record it:" if options.demand else "To record a demand, use its word:", printable(f"  {record}")]
-    _print(options, {"advice": None, **table_forms.plain(table)}, lines)
+    _print(options, {"advice": None, **table_forms.table_to_json(table)}, lines)
     return MET
 
 
@@ -141,18 +141,18 @@ def _show_advice(options: argparse.Namespace, mail: MailFacts | None, reading: R
     from supportable.case.advice.opening import open_case_from
 
     note_unknown_cluster(reading)
-    document: dict[str, Any] = {"advice": advice_forms.plain(advice)}
+    document: dict[str, Any] = {"advice": advice_forms.advice_to_json(advice)}
     if mail:
         document["mail"] = mail.plain()
-    lines = advice_forms.as_text(advice, width(), mail, full=options.full).splitlines()
+    lines = advice_forms.render_advice(advice, width(), mail, full=options.full).splitlines()
     case = None
     # With `choices`, the user must first say which product or vendor is meant.
     if options.open and not advice.choices:
-        opening = casework.Opening(reading, options.issue, read_policy_query(options), name=options.name)
+        opening = casework.CaseOpening(reading, options.issue, read_policy_query(options), name=options.name)
         if mail:
             opening = opening._replace(issue=options.issue or mail.issue, when=mail.sent, ticket=mail.ticket)
         with open_store(options) as store:
-            case = open_case_from(store, advice, opening, now(), EntryDetails(person(None)))
+            case = open_case_from(store, advice, opening, now_in_utc(), EntryDetails(find_author(None)))
         lines += ["", "A case was opened, and the demand recorded:"]
     _print(options, document, lines, case)
     return MET
@@ -184,12 +184,12 @@ def _answer_unclear_demand(options: argparse.Namespace, mail: MailFacts | None) 
     reading, table, lines = _make_table(options, mail)
     case = None
     if options.open and not table.choices:
-        opening = casework.Opening(reading, options.issue, read_policy_query(options), name=options.name)
+        opening = casework.CaseOpening(reading, options.issue, read_policy_query(options), name=options.name)
         with open_store(options) as store:
-            case = open_unclear_case(store, table, split_report(text).said or text, opening, now(), EntryDetails(person(None)))
+            case = open_unclear_case(store, table, split_report(text).said or text, opening, now_in_utc(), EntryDetails(find_author(None)))
         lines += ["", "A case was opened with a note of these words. No demand was recorded:"]
-    guessed = {**advice_forms.plain(advice), "guessed": True, "reply": ""}
-    _print(options, {"advice": guessed, **table_forms.plain(table)}, lines, case)
+    guessed = {**advice_forms.advice_to_json(advice), "guessed": True, "reply": ""}
+    _print(options, {"advice": guessed, **table_forms.table_to_json(table)}, lines, case)
     return MET
 
 
@@ -209,7 +209,7 @@ def _show_table(options: argparse.Namespace, mail: MailFacts | None, error: Usag
         sentence = f"There is no advice yet: {failure.message}; {failure.hint or 'give the system too'}."
         lines += wrap_lines(printable(sentence), width(), 0, 2)
     else:
-        document |= table_forms.plain(table)
+        document |= table_forms.table_to_json(table)
         lines += table_lines
     _print(options, document, lines)
     if error and (options.open or options.format == "json"):
@@ -287,7 +287,7 @@ def _read_subject(
 ) -> _AdviceSubject:
     """Read the system, the component and the vendor from the description, the files or the mail. The options take precedence."""
     from supportable.case.advice.advice_in_words import meant_in_mail, reading_of_mail
-    from supportable.case.advice.choices import NO_DOUBTS
+    from supportable.case.advice.choices import NO_MAIL_DOUBTS
     from supportable.case.advice.reported import read_report
 
     question = read_policy_query(options)
@@ -295,9 +295,9 @@ def _read_subject(
     component = component_given(options.component, options.kind, options.maker) if is_described else str(options.component)
     if text := _read_description(options):
         report = read_report(text, question, packs, options.issuer, for_table=for_table)
-        return _AdviceSubject(report.reading, component or report.component, report.issuer, NO_DOUBTS)
+        return _AdviceSubject(report.reading, component or report.component, report.issuer, NO_MAIL_DOUBTS)
     if mail is None:
-        return _AdviceSubject(read_case_system(options.system, question), component, options.issuer, NO_DOUBTS)
+        return _AdviceSubject(read_case_system(options.system, question), component, options.issuer, NO_MAIL_DOUBTS)
     reading = read_case_system(options.system, question) if options.system else reading_of_mail(mail, question)
     issuer = options.issuer or mail.issuer
     mail_component, doubts = meant_in_mail(mail, reading, question, packs, issuer, has_system=bool(options.system))
@@ -338,20 +338,20 @@ def _check_options(options: argparse.Namespace) -> None:
 
 def _read_mail(path: Path, demand: str) -> MailFacts:
     from supportable.case.mail.mail import BYTES_MAX, read_mail
-    from supportable.case.mail.mail_facts import facts_of
+    from supportable.case.mail.mail_facts import read_mail_facts
 
     try:
         with path.open("rb") as file:
             data = file.read(BYTES_MAX + 1)
     except OSError as error:
         raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", hint="specify a saved mail: .eml, .msg or text") from None
-    return facts_of(read_mail(data, str(path)), demand)
+    return read_mail_facts(read_mail(data, str(path)), demand)
 
 
 def _print(options: argparse.Namespace, document: Mapping[str, Any], lines: list[str], case: CaseFile | None = None) -> None:
     """Print `document` as JSON or `lines` as text, with the case that `--open` opened, if any."""
     if case is not None:
-        document = {**document, "case": case_of(case)}
+        document = {**document, "case": case_to_json(case)}
         lines = [*lines, "", *case_reports(options).opened(case).splitlines(), *remind_of_issue(case)]
     elif options.open:
         document = {**document, "case": None}

@@ -16,16 +16,36 @@ from pathlib import Path
 
 from supportable.case import casework, erasure, evidence
 from supportable.case.attachments import file_digest
-from supportable.case.duties.actions import ACT_OF
+from supportable.case.duties.actions import ACT_BY_DEMAND
 from supportable.case.duties.case_policy import question_of
-from supportable.case.duties.new_facts import component_given, listing, read_field_values, suspect_ids
-from supportable.case.duties.rules import EFFORTS, ENDS
-from supportable.case.entries import RECORDS, TypedRecord, make_closing, make_record, moment, now, person, word
+from supportable.case.duties.new_facts import component_given, evidence_for_components, read_field_values, suspect_ids
+from supportable.case.duties.rules import CASE_ENDS, EFFORT_OUTCOMES
+from supportable.case.entries import (
+    USAGE_BY_RECORD_KIND,
+    TypedRecord,
+    find_author,
+    make_closing,
+    make_record,
+    normalise_choice,
+    now_in_utc,
+    parse_entry_time,
+)
 from supportable.case.environments import judge_environment
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.command_types import Arrive, Ask, Correct, EntryDetails, Erase, Perform, Record, Reopen, Reply, Try
-from supportable.case.log.command_types import Command as Entry
-from supportable.case.log.commands import EVERY_TIME, REPLIES, ROLES
+from supportable.case.log.command_types import CaseCommand as Entry
+from supportable.case.log.command_types import (
+    EntryDetails,
+    EraseTexts,
+    FulfilRequest,
+    MakeRequest,
+    PerformAct,
+    RecordEntry,
+    RecordReply,
+    RecordTrials,
+    ReopenCase,
+    RetractEntry,
+)
+from supportable.case.log.commands import EVERY_TIME, ROLES, VENDOR_REPLIES
 from supportable.case.log.date_input import local_time, parse_date
 from supportable.case.log.state import reproduction_of
 from supportable.cli.case_shared import (
@@ -75,7 +95,7 @@ def _case_argument(parser: argparse.ArgumentParser) -> None:
 
 def _reporting_party_argument(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
-        "--by", metavar="PARTY", type=word, default="support-provider", help="the reporting party (default: support-provider)"
+        "--by", metavar="PARTY", type=normalise_choice, default="support-provider", help="the reporting party (default: support-provider)"
     )
 
 
@@ -83,28 +103,32 @@ def _add_entry(options: argparse.Namespace, entry: Entry, at: str) -> int:
     """Add an entry with its author and attachments, and print the result."""
     files, contents = read_attached(options)
     with open_store(options) as store:
-        case = casework.add(store, load_named_case(store, options), entry, at, contents, EntryDetails(person(options.person), files))
+        case = casework.record_entry(
+            store, load_named_case(store, options), entry, at, contents, EntryDetails(find_author(options.person), files)
+        )
     return _print_recorded(options, case)
 
 
 def _record_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("what", metavar="WHAT", help="; ".join(f"{name} {form}" for name, form in RECORDS.items()))
+    parser.add_argument("what", metavar="WHAT", help="; ".join(f"{name} {form}" for name, form in USAGE_BY_RECORD_KIND.items()))
     parser.add_argument("words", metavar="WORD", nargs="+", help="the value to record, in the form shown above")
     _reporting_party_argument(parser)
-    parser.add_argument("--outcome", metavar="OUTCOME", type=word, help=f"for `effort`: {', '.join(EFFORTS)} (default: pending)")
+    parser.add_argument(
+        "--outcome", metavar="OUTCOME", type=normalise_choice, help=f"for `effort`: {', '.join(EFFORT_OUTCOMES)} (default: pending)"
+    )
     parser.add_argument("--basis", metavar="TEXT", default="", help="for `attribution`: the evidence for this finding")
     parser.add_argument("--text", metavar="TEXT", default="", help="additional details")
     entry_arguments(parser)
 
 
 def _record(options: argparse.Namespace) -> int:
-    require_choice(options.what, tuple(RECORDS), "kind of record")
+    require_choice(options.what, tuple(USAGE_BY_RECORD_KIND), "kind of record")
     for option, kind in (("outcome", "effort"), ("basis", "attribution")):
         if getattr(options, option) and options.what != kind:
             print_note(f"`--{option}` was ignored: it applies only to a record of an {kind}")
-    at = now()
-    when = moment(options.at, at)
+    at = now_in_utc()
+    when = parse_entry_time(options.at, at)
     file_digests = tuple(file_digest(Path(file)) for file in options.files if options.what == "attribution")
     typed = TypedRecord(options.what, options.words, options.outcome or "", options.basis, options.text, file_digests)
     return _add_entry(options, make_record(typed, options.by, when, read_due=lambda text: _parse_due_date(text, when)), at)
@@ -128,9 +152,9 @@ def _print_recorded(options: argparse.Namespace, case: CaseFile) -> int:
 
 def _act_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("party", metavar="PARTY", type=word, help=f"who did it: a vendor's name, or {', '.join(PARTIES)}")
+    parser.add_argument("party", metavar="PARTY", type=normalise_choice, help=f"who did it: a vendor's name, or {', '.join(PARTIES)}")
     parser.add_argument(
-        "act", metavar="ACT", help=f"of support: {', '.join(ACT_OF)}, ...; of the customer: remove-component, engage-vendor, ..."
+        "act", metavar="ACT", help=f"of support: {', '.join(ACT_BY_DEMAND)}, ...; of the customer: remove-component, engage-vendor, ..."
     )
     _text_argument(parser)
     entry_arguments(parser)
@@ -141,8 +165,8 @@ def _text_argument(parser: argparse.ArgumentParser) -> None:
 
 
 def _act(options: argparse.Namespace) -> int:
-    at = now()
-    return _add_entry(options, Perform(options.party, options.act, moment(options.at, at), options.text), at)
+    at = now_in_utc()
+    return _add_entry(options, PerformAct(options.party, options.act, parse_entry_time(options.at, at), options.text), at)
 
 
 def _refer_arguments(parser: argparse.ArgumentParser) -> None:
@@ -153,34 +177,39 @@ def _refer_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _refer(options: argparse.Namespace) -> int:
-    at = now()
-    when = moment(options.at, at)
-    engaged = [Perform("customer", "engage-vendor", when, options.engaged)] if options.engaged else []
-    referral = Perform("support-provider", "refer-to-vendor", when, options.text)
+    at = now_in_utc()
+    when = parse_entry_time(options.at, at)
+    engaged = [PerformAct("customer", "engage-vendor", when, options.engaged)] if options.engaged else []
+    referral = PerformAct("support-provider", "refer-to-vendor", when, options.text)
     files, contents = read_attached(options)
     with open_store(options) as store:
-        case = casework.add_all(
-            store, load_named_case(store, options), [*engaged, referral], at, contents, EntryDetails(person(options.person), files)
+        case = casework.record_entries(
+            store, load_named_case(store, options), [*engaged, referral], at, contents, EntryDetails(find_author(options.person), files)
         )
     return _print_recorded(options, case)
 
 
 def _ask_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("party", metavar="PARTY", type=word, help=f"the party that receives the request: {', '.join(PARTIES)}")
+    parser.add_argument("party", metavar="PARTY", type=normalise_choice, help=f"the party that receives the request: {', '.join(PARTIES)}")
     parser.add_argument("text", metavar="TEXT", help="what is requested, such as `logs of EXN2`")
     parser.add_argument("--by", dest="until", metavar="DATE", default="", help="the due date")
     parser.add_argument(
-        "--from", dest="by", metavar="PARTY", type=word, default="support-provider", help="the requesting party (default: support-provider)"
+        "--from",
+        dest="by",
+        metavar="PARTY",
+        type=normalise_choice,
+        default="support-provider",
+        help="the requesting party (default: support-provider)",
     )
     entry_arguments(parser)
 
 
 def _ask(options: argparse.Namespace) -> int:
-    at = now()
-    when = moment(options.at, at)
+    at = now_in_utc()
+    when = parse_entry_time(options.at, at)
     until = _parse_due_date(options.until, when, must_be_future=True)
-    return _add_entry(options, Ask(options.party, options.text, options.by, when, until), at)
+    return _add_entry(options, MakeRequest(options.party, options.text, options.by, when, until), at)
 
 
 def _arrived_arguments(parser: argparse.ArgumentParser) -> None:
@@ -194,15 +223,18 @@ def _arrived_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _arrived(options: argparse.Namespace) -> int:
-    at = now()
-    return _add_entry(options, Arrive(options.by, moment(options.at, at), options.event, options.text), at)
+    at = now_in_utc()
+    return _add_entry(options, FulfilRequest(options.by, parse_entry_time(options.at, at), options.event, options.text), at)
 
 
 def _reply_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("party", metavar="PARTY", type=word, help=f"the vendor that replied: its name, or {', '.join(VENDORS)}")
+    parser.add_argument("party", metavar="PARTY", type=normalise_choice, help=f"the vendor that replied: its name, or {', '.join(VENDORS)}")
     parser.add_argument(
-        "answer", metavar="ANSWER", type=word, help=f"{', '.join(REPLIES)} (`information`: the vendor needs more information)"
+        "answer",
+        metavar="ANSWER",
+        type=normalise_choice,
+        help=f"{', '.join(VENDOR_REPLIES)} (`information`: the vendor needs more information)",
     )
     _text_argument(parser)
     parser.add_argument("--number", metavar="NUMBER", default="", help="the vendor's ticket number")
@@ -214,14 +246,14 @@ def _reply_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _reply(options: argparse.Namespace) -> int:
-    at = now()
-    reply = Reply(
+    at = now_in_utc()
+    reply = RecordReply(
         party=options.party,
         answer=options.answer,
-        when=moment(options.at, at),
+        when=parse_entry_time(options.at, at),
         number=options.number,
         engineer=options.engineer,
-        until=_parse_due_date(options.until, moment(options.at, at)),
+        until=_parse_due_date(options.until, parse_entry_time(options.at, at)),
         text=options.text,
     )
     return _add_entry(options, reply, at)
@@ -235,7 +267,9 @@ def _evidence_arguments(parser: argparse.ArgumentParser) -> None:
         nargs="+",
         help="evidence, as for `supportable check`, or facts as FIELD=VALUE; other known facts are retained",
     )
-    parser.add_argument("--by", metavar="PARTY", type=word, default="customer", help="the party that provided it (default: customer)")
+    parser.add_argument(
+        "--by", metavar="PARTY", type=normalise_choice, default="customer", help="the party that provided it (default: customer)"
+    )
     entry_arguments(parser)
 
 
@@ -248,22 +282,22 @@ def _evidence(options: argparse.Namespace) -> int:
 
 def _judge_again(options: argparse.Namespace, new_evidence: Callable[[CaseFile], Reading | list[str]], component_id: str = "") -> int:
     """Add evidence, check the system again, and print what changes. `new_evidence` gets the case, and returns facts or paths."""
-    at = now()
+    at = now_in_utc()
     files, contents = read_attached(options)
     with open_store(options) as store:
         case = load_named_case(store, options)
-        case, comparison = evidence.judge_again(
+        case, comparison = evidence.add_evidence(
             store,
             case,
             new_evidence(case),
             at=at,
-            when=moment(options.at, at),
+            when=parse_entry_time(options.at, at),
             by=options.by,
             today=PolicyQuery(as_of=today(), known=today(), cache=pack_cache()),
-            entry_details=EntryDetails(person(options.person), files),
+            entry_details=EntryDetails(find_author(options.person), files),
             contents=contents,
         )
-    print_report(case_reports(options).compared(case.about(component_id), comparison))
+    print_report(case_reports(options).compared(case.view_for(component_id), comparison))
     return MET
 
 
@@ -271,7 +305,7 @@ def _component_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
     parser.add_argument("name", metavar="NAME", nargs="?", default="", help="a product or a kind to add, such as DataKeeper or antivirus")
     kind_arguments(parser)
-    parser.add_argument("--by", metavar="PARTY", type=word, default="customer", help="the reporting party (default: customer)")
+    parser.add_argument("--by", metavar="PARTY", type=normalise_choice, default="customer", help="the reporting party (default: customer)")
     entry_arguments(parser)
 
 
@@ -289,7 +323,7 @@ def _component(options: argparse.Namespace) -> int:
     component = component_given(options.name, options.kind, options.maker)
 
     def read_component(case: CaseFile) -> Reading:
-        reading = listing(case.deployment, [component])
+        reading = evidence_for_components(case.deployment, [component])
         # Called for its error: the component must be third-party for the vendor of the case.
         suspect_ids(with_reading(case.deployment, reading), case.opening["issuer"], [component])
         return reading
@@ -306,8 +340,8 @@ def _correct_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _correct(options: argparse.Namespace) -> int:
-    at = now()
-    return _add_entry(options, Correct(options.event, options.why, options.by, moment(options.at, at)), at)
+    at = now_in_utc()
+    return _add_entry(options, RetractEntry(options.event, options.why, options.by, parse_entry_time(options.at, at)), at)
 
 
 def _reopen_arguments(parser: argparse.ArgumentParser) -> None:
@@ -318,8 +352,8 @@ def _reopen_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _reopen(options: argparse.Namespace) -> int:
-    at = now()
-    return _add_entry(options, Reopen(options.why, options.by, moment(options.at, at)), at)
+    at = now_in_utc()
+    return _add_entry(options, ReopenCase(options.why, options.by, parse_entry_time(options.at, at)), at)
 
 
 def _forget_arguments(parser: argparse.ArgumentParser) -> None:
@@ -333,12 +367,12 @@ def _forget_arguments(parser: argparse.ArgumentParser) -> None:
 def _forget(options: argparse.Namespace) -> int:
     if options.files:
         print_note("`--file` was ignored: attach the file to a note instead")
-    at = now()
+    at = now_in_utc()
     with open_store(options) as store:
         case = load_named_case(store, options)
         removal, erased = erasure.plan_erasure(case.log, options.events)
-        entry = Erase(erased, options.why, options.by, moment(options.at, at))
-        case = casework.forget(store, case, entry, at, removal, EntryDetails(person(options.person)))
+        entry = EraseTexts(erased, options.why, options.by, parse_entry_time(options.at, at))
+        case = casework.erase_texts(store, case, entry, at, removal, EntryDetails(find_author(options.person)))
     return _print_recorded(options, case)
 
 
@@ -348,15 +382,19 @@ def _trial_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--role",
         metavar="ROLE",
-        type=word,
+        type=normalise_choice,
         default="reference",
         help=f"the role of the environment: {', '.join(ROLES)} (default: reference)",
     )
-    parser.add_argument("--outcome", metavar="OUTCOME", type=word, required=True, help=f"{', '.join(OUTCOMES)}")
+    parser.add_argument("--outcome", metavar="OUTCOME", type=normalise_choice, required=True, help=f"{', '.join(OUTCOMES)}")
     parser.add_argument("--count", metavar="N", type=int, default=1, help="the number of trials with this outcome (default: 1)")
     parser.add_argument("--environment", metavar="NAME", default="", help="a name for the environment (default: its deployment's name)")
     parser.add_argument(
-        "--by", metavar="PARTY", type=word, default="support-provider", help="the party that ran the trials (default: support-provider)"
+        "--by",
+        metavar="PARTY",
+        type=normalise_choice,
+        default="support-provider",
+        help="the party that ran the trials (default: support-provider)",
     )
     parser.add_argument("--reason", metavar="TEXT", default="", help="why there was no outcome")
     parser.add_argument("--every-time", action="store_true", help="the issue appears every time: two trials without it are conclusive")
@@ -369,8 +407,8 @@ def _trial_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _trial(options: argparse.Namespace) -> int:
     """Record attempts to reproduce the issue, with the environment in which they ran."""
-    at = now()
-    when = moment(options.at, at)
+    at = now_in_utc()
+    when = parse_entry_time(options.at, at)
     require_choice(options.role, ROLES, "role of an environment")
     require_choice(options.outcome, OUTCOMES, "outcome of a trial")
     files, contents = read_attached(options)
@@ -380,11 +418,15 @@ def _trial(options: argparse.Namespace) -> int:
         system = read_case_system(options.paths, question_of(case.opening))
         vouched = bool(options.vouched_by)
         environment, evidence_files = judge_environment(case, store, system, options.environment, options.role, pack_cache(), vouched)
-        trial = Try(environment, options.outcome, options.by, when, options.count, options.reason, file_digests, (), options.vouched_by)
+        trial = RecordTrials(
+            environment, options.outcome, options.by, when, options.count, options.reason, file_digests, (), options.vouched_by
+        )
         entries: list[Entry] = [trial]
         if options.every_time and case.ledger.goal != TrialThresholds(**EVERY_TIME):
-            entries.insert(0, Record("goal", options.by, when, EVERY_TIME))
-        case = casework.add_all(store, case, entries, at, {**evidence_files, **contents}, EntryDetails(person(options.person), files))
+            entries.insert(0, RecordEntry("goal", options.by, when, EVERY_TIME))
+        case = casework.record_entries(
+            store, case, entries, at, {**evidence_files, **contents}, EntryDetails(find_author(options.person), files)
+        )
     print_report(case_reports(options).reproduction(case, reproduction_of(case.ledger), case.ledger.has_goal))
     is_unfit = environment.role == "reference" and not environment.is_reference
     if is_unfit and (environment.missing or environment.list_lacking(unstated=True)):
@@ -394,12 +436,14 @@ def _trial(options: argparse.Namespace) -> int:
 
 def _close_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("--end", metavar="END", type=word, required=True, help=f"how it ended: {', '.join(ENDS)}")
-    parser.add_argument("--by", metavar="PARTY", type=word, help="who closed it (default: support-provider; customer for `withdrawn`)")
+    parser.add_argument("--end", metavar="END", type=normalise_choice, required=True, help=f"how it ended: {', '.join(CASE_ENDS)}")
+    parser.add_argument(
+        "--by", metavar="PARTY", type=normalise_choice, help="who closed it (default: support-provider; customer for `withdrawn`)"
+    )
     _text_argument(parser)
     entry_arguments(parser)
 
 
 def _close(options: argparse.Namespace) -> int:
-    at = now()
-    return _add_entry(options, make_closing(options.end, options.by or "", moment(options.at, at), options.text), at)
+    at = now_in_utc()
+    return _add_entry(options, make_closing(options.end, options.by or "", parse_entry_time(options.at, at), options.text), at)

@@ -13,9 +13,9 @@ from pathlib import Path
 
 from supportable.case.duties.actions import PROVIDER, word_for
 from supportable.case.duties.components import find_version, list_version_fields
-from supportable.case.entries import word
+from supportable.case.entries import normalise_choice
 from supportable.case.letters.customer_occasions import ENGAGE
-from supportable.case.letters.letter_due import KINDS, OBJECTION, Choice, Due, choose_letter
+from supportable.case.letters.letter_due import LETTER_KINDS, OBJECTION, DueLetter, LetterChoice, choose_letter
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.proposals import propose_effort
 from supportable.case.output import ticket_fields
@@ -39,7 +39,9 @@ _FORMAT_BY_SUFFIX = {".md": "markdown", ".eml": "eml", ".json": "json"}
 
 def _letter_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
-    parser.add_argument("--kind", metavar="KIND", type=word, default="", help=f"which letter: {', '.join(KINDS)} (default: the latest)")
+    parser.add_argument(
+        "--kind", metavar="KIND", type=normalise_choice, default="", help=f"which letter: {', '.join(LETTER_KINDS)} (default: the latest)"
+    )
     parser.add_argument("--component", metavar="NAME", default="", help="the third-party component that the letter is about")
     parser.add_argument("--to", metavar="PERSON", default="", help="the recipient: `Name <address>`, or only one of the two")
     parser.add_argument("--from", dest="sender", metavar="PERSON", default="", help="the sender, in the same format")
@@ -59,16 +61,16 @@ def _letter(options: argparse.Namespace) -> int:
     ending = output.suffix.lower() if output else ""
     options.format = options.format or _FORMAT_BY_SUFFIX.get(ending, "text")
     if options.kind:
-        require_choice(options.kind, KINDS, "kind of letter")
+        require_choice(options.kind, LETTER_KINDS, "kind of letter")
     sender, recipient = person_from(options.sender), person_from(options.to)
     check_output_paths([output] if output else [], options.force)
     case = read_case(options)
     choice = choose_letter(case, options.kind, options.component)
     letter = write_letter(case, choice.due, sender, recipient) if choice.due else None
     if options.format == "json":
-        text = json.dumps(letter_forms.plain(choice, letter), indent=2, ensure_ascii=False) + "\n"
+        text = json.dumps(letter_forms.letter_to_json(choice, letter), indent=2, ensure_ascii=False) + "\n"
     else:
-        text = letter_forms.FORMS[options.format].write(letter) if letter else ""
+        text = letter_forms.LETTER_FORMATS[options.format].write(letter) if letter else ""
     if output and letter:
         save_files([(output, text.encode())], options.force)
         text = f"{case.id}: the {letter.due.title} was saved to {output}; nothing was sent\n"
@@ -80,7 +82,7 @@ def _letter(options: argparse.Namespace) -> int:
     return MET if letter else NOT_MET
 
 
-def _explain_no_letter(case: CaseFile, choice: Choice, kind: str) -> Iterator[str]:
+def _explain_no_letter(case: CaseFile, choice: LetterChoice, kind: str) -> Iterator[str]:
     """Say what would make the letter due, and which other letters are due."""
     if not choice.others:
         yield f"{case.id}: no letter is due."
@@ -95,13 +97,13 @@ def _explain_no_letter(case: CaseFile, choice: Choice, kind: str) -> Iterator[st
         yield f"Due: the {other.title} (--kind {other.kind}{component_option})"
 
 
-def _list_reminders(case: CaseFile, due: Due) -> Iterator[str]:
+def _list_reminders(case: CaseFile, due: DueLetter) -> Iterator[str]:
     """Say what to record in the case before or after the letter is sent."""
     if due.is_unrecorded_demand:
-        record = case.about(due.component).component_command("act", PROVIDER, word_for(PROVIDER, due.act, due.component))
+        record = case.view_for(due.component).component_command("act", PROVIDER, word_for(PROVIDER, due.act, due.component))
         yield f"Once it is sent, record it: {record}"
     if due.kind == OBJECTION:
-        component_case = case.about(due.component)
+        component_case = case.view_for(due.component)
         step = component_case.next_step()
         if step and step.asks_for_grounds:
             yield f"Before you send it, record whether support gave a ground: {component_case.component_command('next')}"
@@ -123,8 +125,10 @@ def _list_reminders(case: CaseFile, due: Due) -> Iterator[str]:
 
 def _ticket_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
-    parser.add_argument("--for", dest="system", metavar="SYSTEM", type=word, required=True, help=f"{', '.join(ticket_fields.SYSTEMS)}")
-    for system in ticket_fields.SYSTEMS.values():
+    parser.add_argument(
+        "--for", dest="system", metavar="SYSTEM", type=normalise_choice, required=True, help=f"{', '.join(ticket_fields.TICKET_SYSTEMS)}"
+    )
+    for system in ticket_fields.TICKET_SYSTEMS.values():
         for name, what in system.needs.items():
             parser.add_argument(_option_name(name), metavar="TEXT", default="", help=f"for {system.name}: {what}")
     store_arguments(parser, ("json",))
@@ -132,10 +136,10 @@ def _ticket_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _ticket(options: argparse.Namespace) -> int:
-    require_choice(options.system, tuple(ticket_fields.SYSTEMS), "ticket system")
+    require_choice(options.system, tuple(ticket_fields.TICKET_SYSTEMS), "ticket system")
     case = read_case(options)
-    print_report(ticket_fields.document(case, options.system, vars(options)))
-    system = ticket_fields.SYSTEMS[options.system]
+    print_report(ticket_fields.render_ticket(case, options.system, vars(options)))
+    system = ticket_fields.TICKET_SYSTEMS[options.system]
     missing_options = [f"{what} (`{_option_name(name)}`)" for name, what in system.needs.items() if not getattr(options, name)]
     if missing_options:
         print_note(f"{system.name} also needs {' and '.join(missing_options)}")

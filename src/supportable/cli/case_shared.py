@@ -130,7 +130,7 @@ def pack_cache() -> Path | None:
 
 def load_named_case(store: CaseStore, options: argparse.Namespace) -> CaseFile:
     """Return the case that the command names, for the component that it names."""
-    return load_case(store, options.case, pack_cache()).about(getattr(options, "component", ""))
+    return load_case(store, options.case, pack_cache()).view_for(getattr(options, "component", ""))
 
 
 def read_case(options: argparse.Namespace) -> CaseFile:
@@ -143,7 +143,7 @@ def load_instead_of_file(name: str, options: argparse.Namespace) -> CaseFile:
     """Load a case whose id was given for an argument that also takes files; the error for an unknown name mentions both."""
     with open_store(options) as store:
         try:
-            return load_case(store, name, pack_cache()).about(options.component)
+            return load_case(store, name, pack_cache()).view_for(options.component)
         except UnknownCase as error:
             raise UsageError(f"`{name}` is neither a file nor a case", hint=error.hint) from None
 

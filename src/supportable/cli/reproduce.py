@@ -13,7 +13,7 @@ from pathlib import Path
 from secrets import randbelow
 
 from supportable.case import reproduction
-from supportable.case.entries import now, person
+from supportable.case.entries import find_author, now_in_utc
 from supportable.case.log.causes import attribution_of
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.log.state import reproduction_of
@@ -89,10 +89,19 @@ def _run(options: argparse.Namespace) -> int:
     if options.case:
         with open_store(options) as store:
             lab_run, _ = reproduction.run_lab_for_case(
-                lab, folder, store, options.case, options.by, _show_progress, now, seed, pack_cache(), EntryDetails(person(None))
+                lab,
+                folder,
+                store,
+                options.case,
+                options.by,
+                _show_progress,
+                now_in_utc,
+                seed,
+                pack_cache(),
+                EntryDetails(find_author(None)),
             )
     else:
-        lab_run = reproduction.run_lab(lab, folder, _show_progress, now, seed, pack_cache(), today())
+        lab_run = reproduction.run_lab(lab, folder, _show_progress, now_in_utc, seed, pack_cache(), today())
     print_report(case_reports(options).run(lab_run.lab.name, lab_run.environments, options.output, options.case or "", lab_run.recorded))
     return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in lab_run.environments) else MET
 

@@ -90,9 +90,9 @@ def _start_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _current_user(options: argparse.Namespace, default: str = "me") -> Requester:
-    from supportable.case.entries import person
+    from supportable.case.entries import find_author
 
-    return Requester(person(options.person) or default)
+    return Requester(find_author(options.person) or default)
 
 
 def _require_libraries(names: tuple[str, ...] = _LIBRARIES, extra: str = "serve") -> None:

@@ -13,7 +13,7 @@ import yaml
 
 from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.make import answer_of
-from supportable.case.packets.pseudonyms import names_of
+from supportable.case.packets.pseudonyms import assign_pseudonyms
 from supportable.case.packets.redaction import Redaction, fields_to_include, redact_deployment
 from supportable.evidence.exported_values import values_from
 from supportable.facts.deployment import Deployment
@@ -57,7 +57,7 @@ def render_wrong_answer(judgement: Judgement) -> str:
 def _anonymise(judgement: Judgement, packs: Sequence[Compiled]) -> Deployment:
     """Return the facts with their names replaced. Only those that a rule reads, and the features in use (topics), are kept."""
     rules = [(clause, compiled.pack.matrices) for compiled in packs for clause in compiled.pack.clauses]
-    redaction = Redaction(names_of([judgement.deployment], (), "", rules), rules)
+    redaction = Redaction(assign_pseudonyms([judgement.deployment], (), "", rules), rules)
     fields = fields_to_include(rules, ()) | topics_of(judgement.deployment)
     redacted = redact_deployment(judgement.in_effect, redaction, fields).deployment
     return redacted.with_programs(_list_dated_programs(judgement))

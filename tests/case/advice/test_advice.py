@@ -13,7 +13,7 @@ import yaml
 from supportable import Advisor
 from supportable.ask.demands.kinds import Demand, guess_demand
 from supportable.ask.demands.questions import asks_if_support_may
-from supportable.case.advice.advice_forms import as_text
+from supportable.case.advice.advice_forms import render_advice
 
 DAY = "2026-12-26"
 SITUATIONS = yaml.safe_load((Path(__file__).parent / "situations.yaml").read_text())
@@ -32,7 +32,7 @@ def test_each_situation_gets_the_right_advice_and_a_fair_reply(advisor, part):
         about = {key: situation.get(key, "") for key in ("component", "kind")}
         day = situation.get("as_of", DAY)
         advice = advisor.advise(situation["system"], situation["demand"], as_of=day, known=DAY, **about)
-        shown = as_text(advice, 80)
+        shown = render_advice(advice, 80)
 
         assert advice.allowed in situation["is"], situation
         assert shown.startswith(FIRST_WORDS[advice.allowed]) and situation.get("cites", "") in shown, situation

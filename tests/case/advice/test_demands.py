@@ -10,9 +10,9 @@ import pytest
 from supportable import Advisor
 from supportable.ask.demands.named_products import find_components, list_system_names
 from supportable.ask.demands.whole_text import read_whole_demand
-from supportable.case.advice.advice_forms import LINES_MAX, as_text, reply_title
+from supportable.case.advice.advice_forms import LINES_MAX, render_advice, reply_title
 from supportable.case.mail.mail import read_mail
-from supportable.case.mail.mail_facts import facts_of
+from supportable.case.mail.mail_facts import read_mail_facts
 
 DAY = "2026-12-28"
 MAILS = Path(__file__).parent / "mails"
@@ -41,7 +41,7 @@ def test_several_candidates_give_choices_and_no_reply(advise, system, demand, ca
 
     assert (advice.allowed, advice.reply, advice.component) == ("unknown", "", None)
     assert candidates <= {choice.value for choice in advice.choices}
-    assert all(choice.flags in as_text(advice, 80) for choice in advice.choices)
+    assert all(choice.flags in render_advice(advice, 80) for choice in advice.choices)
 
 
 def test_the_first_word_selects_a_listed_product(advise):
@@ -77,7 +77,7 @@ def test_the_products_of_an_unclear_mail_are_offered_as_choices(typed, tmp_path)
 def test_a_mail_that_is_forwarded_inline_counts_as_its_original():
     """The sender and the date are the original's."""
     original = b"From: support@suse.com\nSent: Friday, 18 December 2026 16:02\n\nPlease remove Sophos."
-    facts = facts_of(read_mail(b"From: desk@example.org\nSubject: FW: crash\n\nIs it Veeam?\n\n" + original, "mail"))
+    facts = read_mail_facts(read_mail(b"From: desk@example.org\nSubject: FW: crash\n\nIs it Veeam?\n\n" + original, "mail"))
 
     assert (facts.issuer, facts.sent[:10], facts.system) == ("suse", "2026-12-18", "Sophos")
 
@@ -113,14 +113,14 @@ def test_the_reply_has_the_name_that_the_user_gave(advise, name):
     """And nothing calls that name unrecognised."""
     advice = advise(f"{FCI} with {name}", "remove")
 
-    assert f"remove {name}." in advice.reply and "recognised" not in as_text(advice, 80, full=True)
+    assert f"remove {name}." in advice.reply and "recognised" not in render_advice(advice, 80, full=True)
 
 
 def test_the_end_of_support_comes_first(advise):
     """The reply then claims no right to help."""
     advice = advise("Exchange 2019 on Windows Server 2019 with Veritas Cluster Server", "remove-before-help")
 
-    assert "ended on 14 October 2025" in as_text(advice, 80).splitlines()[0] and "continue troubleshooting" not in advice.reply
+    assert "ended on 14 October 2025" in render_advice(advice, 80).splitlines()[0] and "continue troubleshooting" not in advice.reply
 
 
 @pytest.mark.system("a long scenario of cases")
@@ -136,7 +136,7 @@ def test_the_documented_table_is_what_the_advice_gives(advise):
                 found = f"{advice.allowed}{', steps' if advice.alternatives else ''}"
                 wrong += [(system, kind, demand, found)] if found != cell else []
 
-                assert as_text(advice, 80).splitlines().index(f"{reply_title(advice)}:") <= LINES_MAX
+                assert render_advice(advice, 80).splitlines().index(f"{reply_title(advice)}:") <= LINES_MAX
                 assert all(step.address in advice.reply for step in advice.alternatives[:1])
     assert rows and not wrong, str(wrong)
 

@@ -10,8 +10,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from cases import SINCE, at
-from supportable.case.log.command_types import Perform, Record
-from supportable.case.log.commands import begin, handle
+from supportable.case.log.command_types import PerformAct, RecordEntry
+from supportable.case.log.commands import make_event, make_opening_event
 from supportable.case.log.state import ledger_of
 from supportable.facts.third_party import component_kinds, component_named
 
@@ -63,11 +63,15 @@ def test_entries_about_one_component_change_nothing_for_another(entries):
     """A component's state is what it would be without the entries about the others; efforts count for all."""
 
     def log_of(wanted):
-        log = (begin("c", SINCE, {"title": "x", "when": SINCE, "third_party": []}),)
+        log = (make_opening_event("c", SINCE, {"title": "x", "when": SINCE, "third_party": []}),)
         for minute, (name, (what, details)) in enumerate(entries):
             if wanted in (None, name) or what == "effort":
-                entry = Perform(what, details, at(minute)) if isinstance(details, str) else Record(what, "customer", at(minute), details)
-                log = (*log, handle(log, (), entry, at(100), component=component_named(name)))
+                entry = (
+                    PerformAct(what, details, at(minute))
+                    if isinstance(details, str)
+                    else RecordEntry(what, "customer", at(minute), details)
+                )
+                log = (*log, make_event(log, (), entry, at(100), component=component_named(name)))
         return log
 
     for name in {name for name, _ in entries}:

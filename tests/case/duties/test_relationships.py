@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from judgements import pack
-from supportable.case.duties.relationships import relationships, vendors_in
+from supportable.case.duties.relationships import find_contracts, vendors_in
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_file import READER
 from supportable.facts.assembly import assemble
@@ -23,7 +23,7 @@ def contract_states(text: str) -> dict[str, tuple[str, str]]:
     """Return the state and end date of the contract with each vendor in a deployment file, as of 2026-11-25."""
     made = assemble("d", READER.read(Evidence("d.yaml", text)))
     (verdict,) = judge(made, [VERDICT_OF])
-    return {vendor.party: (vendor.state, vendor.until) for vendor in relationships(made, verdict, "2026-11-25").vendors}
+    return {vendor.party: (vendor.state, vendor.until) for vendor in find_contracts(made, verdict, "2026-11-25").vendors}
 
 
 @pytest.mark.parametrize(

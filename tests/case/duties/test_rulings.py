@@ -9,9 +9,18 @@ from cases import FULL, PARTS, SUBJECT, at, objections, opened, recorded
 from plain_records import table
 from supportable.case.duties.actions import CUSTOMER, HELP, PROVIDER
 from supportable.case.duties.objections import AGAINST, NOT_PROVIDED, NOT_SHOWN
-from supportable.case.duties.rules import CONDITION_OF, NOT_REPRODUCED, OPPOSITES, Duty, State, after_act, after_change, duty_statuses
+from supportable.case.duties.rules import (
+    CONDITION_TESTS,
+    FALSE_CONDITION_WORDS,
+    NOT_REPRODUCED,
+    CaseState,
+    Duty,
+    after_act,
+    after_change,
+    duty_statuses,
+)
 from supportable.case.duties.ruling import Moot, ruling_on
-from supportable.case.log.command_types import Close, Perform, Record, Reopen, Reply, Try
+from supportable.case.log.command_types import CloseCase, PerformAct, RecordEntry, RecordReply, RecordTrials, ReopenCase
 from supportable.case.log.next_step import next_step
 from supportable.case.log.state import ledger_of
 from supportable.facts.component import CLUSTER_SERVICE
@@ -25,7 +34,7 @@ GROUNDS = ("less-drastic-efforts-failed", "reasonable-basis")
 
 
 def with_findings(state, value_by_key):
-    return State(*(state.by_key() | value_by_key).values())
+    return CaseState(*(state.by_key() | value_by_key).values())
 
 
 def duty(modality: str, act: str, *when: str, until: tuple[str, ...] = ()) -> Duty:
@@ -44,7 +53,7 @@ RULES = (
     duty("may", REFER, *GROUNDS, "removal-not-done"),
 )
 PROCEDURE = tuple(rule._replace(complete=True) for rule in RULES)
-NEW = State(related="yes")
+NEW = CaseState(related="yes")
 SUSPECTED = NEW._replace(efforts="failed", attribution="suspected", basis=True)
 BELIEVED = SUSPECTED._replace(attribution="shown")
 
@@ -55,13 +64,13 @@ BELIEVED = SUSPECTED._replace(attribution="shown")
         (NEW, CONDITION, AGAINST, "no"),
         (BELIEVED, CONDITION, AGAINST, "no"),
         (NEW, "refuse-help", AGAINST, "no"),
-        (State(), "refuse-help", NOT_SHOWN, "depends"),
-        (State(related="no"), "refuse-help", None, "yes"),
+        (CaseState(), "refuse-help", NOT_SHOWN, "depends"),
+        (CaseState(related="no"), "refuse-help", None, "yes"),
         (SUSPECTED, "end-help", AGAINST, "no"),
         (BELIEVED._replace(basis=False), "end-help", NOT_SHOWN, "depends"),
         (BELIEVED, "end-help", None, "yes"),
-        (BELIEVED._replace(removal="done"), "end-help", None, "yes"),
-        (SUSPECTED._replace(removal="done"), "end-help", AGAINST, "no"),
+        (BELIEVED._replace(removal_stage="done"), "end-help", None, "yes"),
+        (SUSPECTED._replace(removal_stage="done"), "end-help", AGAINST, "no"),
         (NEW, REMOVE, NOT_SHOWN, "depends"),
         (SUSPECTED, REMOVE, None, "yes"),
         (BELIEVED, REMOVE, None, "yes"),
@@ -71,12 +80,12 @@ BELIEVED = SUSPECTED._replace(attribution="shown")
         (SUSPECTED._replace(efforts="resolved"), REMOVE, NOT_SHOWN, "no"),
         (SUSPECTED._replace(attribution="unrelated"), REMOVE, NOT_SHOWN, "no"),
         (NEW._replace(reproduction="not-reproduced"), REFER, None, "yes"),
-        (NEW._replace(reproduction="not-reproduced", removal="done"), REFER, None, "yes"),
+        (NEW._replace(reproduction="not-reproduced", removal_stage="done"), REFER, None, "yes"),
         (NEW._replace(reproduction="not-reproduced", attribution="unrelated"), REFER, None, "depends"),
         (NEW._replace(reproduction="undecided"), REFER, NOT_SHOWN, "depends"),
         (NEW._replace(reproduction="reproduced"), REFER, NOT_SHOWN, "no"),
-        (SUSPECTED._replace(removal="requested"), REFER, NOT_SHOWN, "depends"),
-        (SUSPECTED._replace(removal="declined"), REFER, None, "yes"),
+        (SUSPECTED._replace(removal_stage="requested"), REFER, NOT_SHOWN, "depends"),
+        (SUSPECTED._replace(removal_stage="declined"), REFER, None, "yes"),
         (NEW, "request-reproduction", NOT_PROVIDED, "depends"),
         (NEW, "request-update", None, "unknown"),
     ],
@@ -189,7 +198,7 @@ def test_a_promise_of_help_is_about_the_vendors_own_product():
 
     assert objections(promise, SUSPECTED, PROVIDER, "end-help")
     assert not objections(promise, BELIEVED, PROVIDER, "end-help")
-    assert not ruling_on([], State(related="no"), "end-help", CLUSTER_SERVICE).has_no_rule
+    assert not ruling_on([], CaseState(related="no"), "end-help", CLUSTER_SERVICE).has_no_rule
 
 
 @pytest.mark.parametrize(
@@ -207,23 +216,23 @@ def test_a_promise_of_help_is_about_the_vendors_own_product():
     ],
 )
 def test_an_unrecorded_fact_is_unknown_and_an_unrecorded_action_did_not_happen(condition, part, truths):
-    assert {value: CONDITION_OF[condition](with_findings(State(), {part: value})) for value in truths} == truths
+    assert {value: CONDITION_TESTS[condition](with_findings(CaseState(), {part: value})) for value in truths} == truths
 
 
 @pytest.mark.parametrize(
     ("acts", "expected"),
     [
-        ([SUGGEST], State(removal="suggested")),
-        ([SUGGEST, CONDITION], State(removal="requested")),
-        ([REMOVE, "decline-removal", SUGGEST], State(removal="declined")),
-        (["remove-component", SUGGEST], State(removal="done")),
-        (["remove-component", "restore-component"], State()),
-        ([REFER, REPRODUCE], State(vendor=True, without="requested")),
-        (["refer-to-support-provider", "ask-for-information"], State(information=True)),
+        ([SUGGEST], CaseState(removal_stage="suggested")),
+        ([SUGGEST, CONDITION], CaseState(removal_stage="requested")),
+        ([REMOVE, "decline-removal", SUGGEST], CaseState(removal_stage="declined")),
+        (["remove-component", SUGGEST], CaseState(removal_stage="done")),
+        (["remove-component", "restore-component"], CaseState()),
+        ([REFER, REPRODUCE], CaseState(has_other_vendor=True, test_without="requested")),
+        (["refer-to-support-provider", "ask-for-information"], CaseState(has_asked_for_information=True)),
     ],
 )
 def test_the_state_after_some_actions(acts, expected):
-    state = State()
+    state = CaseState()
     for act in acts:
         state = after_act(state, PROVIDER, act)
 
@@ -239,18 +248,18 @@ def test_only_its_party_fulfils_a_duty_and_a_change_makes_validation_due_again()
 
 
 def test_each_condition_has_words_for_its_opposite():
-    assert OPPOSITES.keys() == CONDITION_OF.keys()
+    assert FALSE_CONDITION_WORDS.keys() == CONDITION_TESTS.keys()
 
 
-LAB = FULL._replace(without=(CLUSTER_SERVICE.id,))
+LAB = FULL._replace(absent_components=(CLUSTER_SERVICE.id,))
 
 
-def trial(outcome: str, count: int = 1, lab=LAB) -> Try:
-    return Try(lab, outcome, PROVIDER, at(1), count)
+def trial(outcome: str, count: int = 1, lab=LAB) -> RecordTrials:
+    return RecordTrials(lab, outcome, PROVIDER, at(1), count)
 
 
-def record(what: str, **details) -> Record:
-    return Record(what, PROVIDER, at(1), details)
+def record(what: str, **details) -> RecordEntry:
+    return RecordEntry(what, PROVIDER, at(1), details)
 
 
 def ledger_after(entries):
@@ -282,9 +291,9 @@ def test_a_reported_result_counts_unless_a_user_set_a_goal(entries, reproduction
 FAILED = record("effort", effort="restart", outcome="not-resolved")
 SOLVED = record("effort", effort="update", outcome="resolved")
 SUSPICION = record("attribution", attribution="suspected", basis="a dump")
-REMOVED, ENGAGED = (Perform(CUSTOMER, act, at(1)) for act in ("remove-component", "engage-vendor"))
+REMOVED, ENGAGED = (PerformAct(CUSTOMER, act, at(1)) for act in ("remove-component", "engage-vendor"))
 PENDING = record("effort", effort="trace", outcome="pending")
-CLOSED, REOPENED = Close("resolved", PROVIDER, at(1)), Reopen("it is back", CUSTOMER, at(1))
+CLOSED, REOPENED = CloseCase("resolved", PROVIDER, at(1)), ReopenCase("it is back", CUSTOMER, at(1))
 FINDINGS = {
     "no effort has not failed": ([], {"efforts": "none"}),
     "nor have efforts while one is pending": ([PENDING, FAILED], {"efforts": "pending"}),
@@ -319,7 +328,7 @@ def test_the_findings_of_a_log(entries, findings):
         ([REMOVED, SOLVED], CUSTOMER, "engage-vendor"),
         ([REMOVED, SOLVED, ENGAGED], PROVIDER, "--end resolved"),
         ([REMOVED, FAILED, SOLVED], PROVIDER, "--end resolved"),
-        ([ENGAGED, Reply("cluster-vendor", "information", at(1))], CUSTOMER, "arrived"),
+        ([ENGAGED, RecordReply("cluster-vendor", "information", at(1))], CUSTOMER, "arrived"),
     ],
 )
 def test_the_next_step_follows_from_the_findings(entries, party, command):

@@ -15,22 +15,22 @@ from markdown_it import MarkdownIt
 from supportable.case import casework
 from supportable.case.letters.letter import write_letter
 from supportable.case.letters.letter_due import choose_letter, letters_due
-from supportable.case.letters.letter_forms import as_mail, as_markdown, as_text, plain
+from supportable.case.letters.letter_forms import as_mail, as_markdown, as_text, letter_to_json
 from supportable.case.letters.letter_parts import person_from
 from supportable.case.loading import load_case
-from supportable.case.log.command_types import Close, Correct, Perform, Record
+from supportable.case.log.command_types import CloseCase, PerformAct, RecordEntry, RetractEntry
 from supportable.case.log.state import ledger_of
 from supportable.cli.case_shared import pack_cache
 
 MAIL = Path(__file__).parents[2] / "scenarios" / "cases" / "mail.yaml"
 OPEN = f"case open {MAIL} --name c --issue 'The store stays offline' --related yes --ticket 4711 --as-of 2009-03-02 --at 2009-03-02"
 WHEN, LATER = "2009-03-03T12:00:00Z", "2009-04-01T12:00:00Z"
-EFFORT = Record("effort", "support-provider", WHEN, {"effort": "a restart", "outcome": "not-resolved"})
-SUSPECTED = Record("attribution", "support-provider", WHEN, {"attribution": "suspected", "basis": "a dump"})
+EFFORT = RecordEntry("effort", "support-provider", WHEN, {"effort": "a restart", "outcome": "not-resolved"})
+SUSPECTED = RecordEntry("attribution", "support-provider", WHEN, {"attribution": "suspected", "basis": "a dump"})
 
 
-def act(name: str, party: str = "microsoft") -> Perform:
-    return Perform(party, name, WHEN, "in a call")
+def act(name: str, party: str = "microsoft") -> PerformAct:
+    return PerformAct(party, name, WHEN, "in a call")
 
 
 @pytest.fixture
@@ -42,7 +42,7 @@ def enter(typed):
 
         def add(*commands):
             nonlocal case
-            case = casework.add_all(store, case, commands, LATER)
+            case = casework.record_entries(store, case, commands, LATER)
             return case
 
         yield add
@@ -53,9 +53,9 @@ def test_the_letter_follows_the_case(enter):
     course = (
         (act("help-troubleshoot"), None, None, "once it is recorded that less drastic efforts"),
         (act("require-removal-for-help"), "objection", "against the policy", "solution is not a precondition"),
-        (Correct(3, "a mistake", "customer", WHEN), None, None, "An objection is due once"),
+        (RetractEntry(3, "a mistake", "customer", WHEN), None, None, "An objection is due once"),
         (act("request-reproduction"), "objection", "not provided for", "Your request is not provided for"),
-        (Correct(5, "a mistake", "customer", WHEN), None, None, "An objection is due once"),
+        (RetractEntry(5, "a mistake", "customer", WHEN), None, None, "An objection is due once"),
         (act("refuse-help"), "objection", "against the policy", "you will resume troubleshooting"),
         (act("help-troubleshoot"), None, None, "An objection is due once"),
         (act("request-removal"), "objection", "not shown to be allowed", "Is it the case that less drastic"),
@@ -66,12 +66,12 @@ def test_the_letter_follows_the_case(enter):
         (act("decline-removal", "customer"), "referral", None, "We are referring you to Veritas. Please open a case"),
         (act("refer-to-vendor"), "referral", None, "On 3 March 2009 one troubleshooting step was tried"),
         (act("engage-vendor", "customer"), "referral", None, "Please continue with them"),
-        (Close("resolved", "customer", WHEN), None, None, "closed as resolved"),
+        (CloseCase("resolved", "customer", WHEN), None, None, "closed as resolved"),
     )
     for entry, kind, finding, words in course:
         case = enter(entry)
         choice = choose_letter(case)
-        found = plain(choice, choice.due and write_letter(case, choice.due))
+        found = letter_to_json(choice, choice.due and write_letter(case, choice.due))
         letter = found["letter"] or {"kind": None, "finding": None, "body": " ".join(found["not_yet"])}
         assert (letter["kind"], letter["finding"]) == (kind, finding), entry
         assert words in letter["body"] and not re.search(r"kb810986\.|event \d|[{}]", letter["body"]), letter["body"]
@@ -83,7 +83,7 @@ def test_the_letter_follows_the_case(enter):
 
 def test_a_letter_acknowledges_a_recorded_test_and_asks_whether_it_qualifies(enter, typed):
     """A referral that one rule may allow is no breach of the other rules."""
-    enter(Record("reproduction", "support-provider", WHEN, {"outcome": "not-appeared"}), act("refer-to-vendor"))
+    enter(RecordEntry("reproduction", "support-provider", WHEN, {"outcome": "not-appeared"}), act("refer-to-vendor"))
     letter, conduct = typed("case letter c"), typed("case conduct c").stdout
     text = " ".join(letter.stdout.split())
 

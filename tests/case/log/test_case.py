@@ -10,39 +10,51 @@ from hypothesis import strategies as st
 
 from cases import FULL, PARTS, SUBJECT, at, commands, duties, logs, objections, opened, recorded
 from supportable.case.duties.objections import AGAINST, NOT_MET, NOT_SHOWN, is_permission
-from supportable.case.duties.rules import CONDITION_OF, State
-from supportable.case.erasure import plan_erasure, restored
+from supportable.case.duties.rules import CONDITION_TESTS, CaseState
+from supportable.case.erasure import plan_erasure, refill_emptied_events
 from supportable.case.log.act_names import act_named
-from supportable.case.log.command_types import Arrive, Ask, Close, Correct, EntryDetails, Erase, Perform, Record, Reopen, Reply, Try
-from supportable.case.log.commands import begin, handle
-from supportable.case.log.compliance import conduct, next_acts
-from supportable.case.log.events import append, check_log, hashed_body, with_texts
+from supportable.case.log.command_types import (
+    CloseCase,
+    EntryDetails,
+    EraseTexts,
+    FulfilRequest,
+    MakeRequest,
+    PerformAct,
+    RecordEntry,
+    RecordReply,
+    RecordTrials,
+    ReopenCase,
+    RetractEntry,
+)
+from supportable.case.log.commands import make_event, make_opening_event
+from supportable.case.log.compliance import find_compliance_problems, group_duties_by_party
+from supportable.case.log.events import chain_event, check_log, hashed_body, with_texts
 from supportable.case.log.next_step import next_step
 from supportable.case.log.state import ledger_of, reproduction_of
 from supportable.case.rehearsal.exploration import explore
-from supportable.case.stores.store import Removal
+from supportable.case.stores.store import Erasure
 from supportable.errors import CaseError, SupportableError, UsageError
 from supportable.facts.truth import TRUE
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 
 pytestmark = pytest.mark.quick
 
-FAILED = Record("effort", "support-provider", at(1), {"effort": "restart", "outcome": "not-resolved"})
-SUSPECTED = Record("attribution", "support-provider", at(2), {"attribution": "suspected", "basis": "a dump"})
+FAILED = RecordEntry("effort", "support-provider", at(1), {"effort": "restart", "outcome": "not-resolved"})
+SUSPECTED = RecordEntry("attribution", "support-provider", at(2), {"attribution": "suspected", "basis": "a dump"})
 
 
-def act(party: str, name: str, minute: int) -> Perform:
-    return Perform(party, name, at(minute))
+def act(party: str, name: str, minute: int) -> PerformAct:
+    return PerformAct(party, name, at(minute))
 
 
 def violations(log, today: str = "2009-03-02") -> list[tuple[str, str]]:
-    return [(objected.objection.kind, objected.objection.act) for objected in conduct(log, duties(), today)]
+    return [(objected.objection.kind, objected.objection.act) for objected in find_compliance_problems(log, duties(), today)]
 
 
 def test_every_case_condition_of_the_language_can_be_evaluated():
     """A case can evaluate exactly the conditions that a pack may write in `when` and `until`."""
-    assert set(CONDITION_OF) == set(CASE_CONDITIONS)
-    assert all(condition(State()) in (0, 1, 2) for condition in CONDITION_OF.values())
+    assert set(CONDITION_TESTS) == set(CASE_CONDITIONS)
+    assert all(condition(CaseState()) in (0, 1, 2) for condition in CONDITION_TESTS.values())
 
 
 @pytest.mark.sampled(one_in=10)
@@ -67,7 +79,7 @@ def test_the_order_of_recording_does_not_matter(data, minutes):
         ledger = ledger_of(log)
         found = sorted(
             (objected.when, objected.objection.kind, objected.objection.act, str(objected.objection.why))
-            for objected in conduct(log, duties(), "2009-03-02")
+            for objected in find_compliance_problems(log, duties(), "2009-03-02")
         )
         results.add((ledger.state, tuple(found)))
 
@@ -79,9 +91,9 @@ def test_the_order_of_recording_does_not_matter(data, minutes):
 @given(logs(), st.sampled_from(["2009-03-02", "2010-01-01"]))
 def test_compliance_problems_only_accumulate(log, today):
     """A compliance problem is never removed by later entries."""
-    earlier = [objected for objected in conduct(log[:-1], duties(), today) if objected.number] if len(log) > 1 else []
+    earlier = [objected for objected in find_compliance_problems(log[:-1], duties(), today) if objected.number] if len(log) > 1 else []
 
-    later = conduct(log, duties(), today)
+    later = find_compliance_problems(log, duties(), today)
 
     assert all(objected in later for objected in earlier)
 
@@ -94,7 +106,7 @@ def test_an_action_is_a_violation_exactly_when_next_does_not_offer_it(log):
     state = ledger_of(log).state
     if not state.is_open:
         return
-    for side in next_acts(state, duties()):
+    for side in group_duties_by_party(state, duties()):
         for standing in (*side.now, *side.not_yet, *side.unclear):
             clause = standing.clause
             if clause.modality != "may" or clause.act == "reproduce-issue":
@@ -147,7 +159,7 @@ def test_only_trials_in_a_fully_supported_environment_count_as_not_reproduced():
     suggest = act("support-provider", "suggest-removal", 9)
 
     def after(environment, count: int, outcome: str = "not-appeared"):
-        return violations(recorded(opened(), Try(environment, outcome, "support-provider", at(5), count), suggest))
+        return violations(recorded(opened(), RecordTrials(environment, outcome, "support-provider", at(5), count), suggest))
 
     assert after(PARTS, 1000) == after(SUBJECT, 1000) == [(NOT_SHOWN, "suggest-removal")]
     assert after(FULL, 1) == after(FULL, 29) == []
@@ -159,12 +171,12 @@ def test_only_trials_in_a_fully_supported_environment_count_as_not_reproduced():
 def test_a_referral_creates_duties_for_both_sides():
     """After a referral the customer must engage the vendor and the provider tries to assist; closing first leaves these duties unmet."""
     refer = act("support-provider", "refer-to-cluster-vendor", 9)
-    log = recorded(opened(), Try(FULL, "not-appeared", "support-provider", at(5), 29), refer)
-    due = {(side.party, standing.clause.act) for side in next_acts(ledger_of(log).state, duties()) for standing in side.now}
+    log = recorded(opened(), RecordTrials(FULL, "not-appeared", "support-provider", at(5), 29), refer)
+    due = {(side.party, standing.clause.act) for side in group_duties_by_party(ledger_of(log).state, duties()) for standing in side.now}
 
     assert {("customer", "engage-vendor"), ("support-provider", "assist-customer-with-vendor")} <= due
     assert violations(recorded(log, act("support-provider", "act-as-primary-liaison", 10))) == []
-    closed = recorded(log, Close("referred", "support-provider", at(20)))
+    closed = recorded(log, CloseCase("referred", "support-provider", at(20)))
     assert {name for kind, name in violations(closed) if kind == NOT_MET} == {
         "help-troubleshoot",
         "assist-customer-with-vendor",
@@ -172,13 +184,13 @@ def test_a_referral_creates_duties_for_both_sides():
     }
     helped = act("support-provider", "help-troubleshoot", 13)
     done = recorded(log, act("customer", "engage-vendor", 11), act("support-provider", "assist-customer-with-vendor", 12), helped)
-    assert violations(recorded(done, Close("referred", "support-provider", at(20)))) == []
+    assert violations(recorded(done, CloseCase("referred", "support-provider", at(20)))) == []
 
 
 def test_a_missed_deadline_stays_missed_after_late_completion():
     """A duty is unmet from the day after its due date, and permanently if it was done late."""
-    until = Record("deadline", "customer", at(2), {"party": "customer", "act": "engage-vendor", "until": "2009-03-01"})
-    log = recorded(opened(), Record("vendor", "customer", at(1), {"text": "y"}), until)
+    until = RecordEntry("deadline", "customer", at(2), {"party": "customer", "act": "engage-vendor", "until": "2009-03-01"})
+    log = recorded(opened(), RecordEntry("vendor", "customer", at(1), {"text": "y"}), until)
 
     assert violations(log, "2009-03-01") == []
     assert violations(log, "2009-03-02") == [(NOT_MET, "engage-vendor")]
@@ -189,7 +201,7 @@ def test_a_removal_ends_only_the_requests_for_it():
     """After the customer removes the cluster service, support still tries to help."""
     log = recorded(opened(), FAILED, SUSPECTED, act("support-provider", "request-removal", 3), act("customer", "remove-cluster-service", 4))
 
-    provider, _ = next_acts(ledger_of(log).state, duties())
+    provider, _ = group_duties_by_party(ledger_of(log).state, duties())
 
     assert [duty.clause.act for duty in provider.now] == ["help-troubleshoot", "reproduce-issue"]
     assert {duty.clause.act for duty in provider.ended} == {"suggest-removal", "request-removal", "require-removal-for-help"}
@@ -198,8 +210,13 @@ def test_a_removal_ends_only_the_requests_for_it():
 
 def test_trials_are_decided_per_environment():
     """Each environment has its own decision, based on a goal that cannot be changed after the first trial."""
-    goal = Record("goal", "support-provider", at(1), {"rate": 0.5, "alpha": 0.05})
-    log = recorded(opened(), goal, Try(FULL, "not-appeared", "support-provider", at(5), 5), Try(SUBJECT, "appeared", "customer", at(6)))
+    goal = RecordEntry("goal", "support-provider", at(1), {"rate": 0.5, "alpha": 0.05})
+    log = recorded(
+        opened(),
+        goal,
+        RecordTrials(FULL, "not-appeared", "support-provider", at(5), 5),
+        RecordTrials(SUBJECT, "appeared", "customer", at(6)),
+    )
 
     found = {environment.name: decision.outcome for environment, decision in reproduction_of(ledger_of(log))}
 
@@ -209,36 +226,36 @@ def test_trials_are_decided_per_environment():
 
 
 REFUSED = [
-    Perform("customer", "request-removal", at(1)),
-    Perform("nobody", "request-removal", at(1)),
-    Perform("customer", "fly", at(1)),
-    Perform("customer", "engage-vendor", "2009-03-02"),
-    Correct(1, "x", "customer", at(1)),
-    Correct(7, "x", "customer", at(1)),
-    Arrive("customer", at(1)),
-    Ask("customer", " ", "support-provider", at(1)),
-    Ask("nobody", "logs", "support-provider", at(1)),
-    Reply("cluster-vendor", "perhaps", at(1)),
-    Reply("customer", "accepted", at(1)),
-    Reopen("x", "customer", at(1)),
-    Perform("customer", "engage-vendor", "2019-03-02T08:59:59Z"),
-    Record("effort", "customer", at(1), {"effort": "x", "outcome": "maybe"}),
-    Record("effort", "customer", at(1), {"effort": " ", "outcome": "resolved"}),
-    Record("rumour", "customer", at(1), {"text": "x"}),
-    Record("note", "nobody", at(1), {"text": "x"}),
-    Record("note", "customer", at(1), {"text": " "}),
-    Record("attribution", "customer", at(1), {"attribution": "sure"}),
-    Record("related", "customer", at(1), {"related": "perhaps"}),
-    Record("deadline", "customer", at(1), {"party": "customer", "act": "engage-vendor", "until": "2009-02-30"}),
-    Record("deadline", "customer", at(1), {"party": "customer", "act": "", "until": "2009-02-03"}),
-    Record("goal", "customer", at(1), {"rate": -1.0}),
-    Try(FULL, "appeared", "support-provider", at(1), 0),
-    Try(FULL, "appeared", "support-provider", at(1), -1),
-    Try(FULL, "appeared", "support-provider", at(1), 10**9),
-    Try(FULL, "odd", "support-provider", at(1)),
-    Try(FULL._replace(role="odd"), "appeared", "support-provider", at(1)),
-    Close("odd", "customer", at(1)),
-    Close("withdrawn", "support-provider", at(1)),
+    PerformAct("customer", "request-removal", at(1)),
+    PerformAct("nobody", "request-removal", at(1)),
+    PerformAct("customer", "fly", at(1)),
+    PerformAct("customer", "engage-vendor", "2009-03-02"),
+    RetractEntry(1, "x", "customer", at(1)),
+    RetractEntry(7, "x", "customer", at(1)),
+    FulfilRequest("customer", at(1)),
+    MakeRequest("customer", " ", "support-provider", at(1)),
+    MakeRequest("nobody", "logs", "support-provider", at(1)),
+    RecordReply("cluster-vendor", "perhaps", at(1)),
+    RecordReply("customer", "accepted", at(1)),
+    ReopenCase("x", "customer", at(1)),
+    PerformAct("customer", "engage-vendor", "2019-03-02T08:59:59Z"),
+    RecordEntry("effort", "customer", at(1), {"effort": "x", "outcome": "maybe"}),
+    RecordEntry("effort", "customer", at(1), {"effort": " ", "outcome": "resolved"}),
+    RecordEntry("rumour", "customer", at(1), {"text": "x"}),
+    RecordEntry("note", "nobody", at(1), {"text": "x"}),
+    RecordEntry("note", "customer", at(1), {"text": " "}),
+    RecordEntry("attribution", "customer", at(1), {"attribution": "sure"}),
+    RecordEntry("related", "customer", at(1), {"related": "perhaps"}),
+    RecordEntry("deadline", "customer", at(1), {"party": "customer", "act": "engage-vendor", "until": "2009-02-30"}),
+    RecordEntry("deadline", "customer", at(1), {"party": "customer", "act": "", "until": "2009-02-03"}),
+    RecordEntry("goal", "customer", at(1), {"rate": -1.0}),
+    RecordTrials(FULL, "appeared", "support-provider", at(1), 0),
+    RecordTrials(FULL, "appeared", "support-provider", at(1), -1),
+    RecordTrials(FULL, "appeared", "support-provider", at(1), 10**9),
+    RecordTrials(FULL, "odd", "support-provider", at(1)),
+    RecordTrials(FULL._replace(role="odd"), "appeared", "support-provider", at(1)),
+    CloseCase("odd", "customer", at(1)),
+    CloseCase("withdrawn", "support-provider", at(1)),
 ]
 
 
@@ -248,7 +265,7 @@ def test_an_invalid_entry_is_refused_in_one_sentence(command):
     log = opened()
 
     with pytest.raises(SupportableError) as raised:
-        handle(log, duties(), command, "2009-04-01T00:00:00Z")
+        make_event(log, duties(), command, "2009-04-01T00:00:00Z")
 
     assert raised.value.hint
     assert "\n" not in raised.value.message
@@ -256,13 +273,13 @@ def test_an_invalid_entry_is_refused_in_one_sentence(command):
 
 def test_nothing_is_recorded_in_a_closed_case():
     """A closed case rejects actions, efforts, trials and being closed again."""
-    log = recorded(opened(), Close("resolved", "customer", at(5)))
+    log = recorded(opened(), CloseCase("resolved", "customer", at(5)))
 
     for command in (
         act("customer", "engage-vendor", 6),
         FAILED,
-        Try(FULL, "appeared", "customer", at(6)),
-        Close("referred", "customer", at(7)),
+        RecordTrials(FULL, "appeared", "customer", at(6)),
+        CloseCase("referred", "customer", at(7)),
     ):
         with pytest.raises(CaseError):
             recorded(log, command)
@@ -270,23 +287,23 @@ def test_nothing_is_recorded_in_a_closed_case():
 
 def test_an_environment_name_is_bound_to_one_deployment():
     """A trial with a changed deployment is refused under the same environment name, so that the counts are not mixed."""
-    log = recorded(opened(), Try(FULL, "not-appeared", "support-provider", at(5)))
+    log = recorded(opened(), RecordTrials(FULL, "not-appeared", "support-provider", at(5)))
 
     with pytest.raises(CaseError):
-        recorded(log, Try(FULL._replace(digest="d" * 64), "not-appeared", "support-provider", at(6)))
+        recorded(log, RecordTrials(FULL._replace(digest="d" * 64), "not-appeared", "support-provider", at(6)))
 
 
 def test_no_secret_in_typed_text_is_stored():
     """Passwords in typed text are redacted before they are stored. Email addresses are retained."""
     typed = "password=hunter2 of eva@contoso.example"
     log = recorded(
-        (begin("c", "2009-03-02T09:00:00Z", {"title": typed, "when": "2009-03-02T09:00:00Z"}),),
+        (make_opening_event("c", "2009-03-02T09:00:00Z", {"title": typed, "when": "2009-03-02T09:00:00Z"}),),
         act("customer", "engage-vendor", 1)._replace(text=typed),
-        Record("effort", "customer", at(2), {"effort": typed, "outcome": "resolved", "text": typed}),
-        Record("attribution", "customer", at(3), {"attribution": "suspected", "basis": typed}),
-        Record("note", "customer", at(4), {"text": typed}),
-        Try(FULL, "no-outcome", "customer", at(5), reason=typed),
-        Close("resolved", "customer", at(6), typed),
+        RecordEntry("effort", "customer", at(2), {"effort": typed, "outcome": "resolved", "text": typed}),
+        RecordEntry("attribution", "customer", at(3), {"attribution": "suspected", "basis": typed}),
+        RecordEntry("note", "customer", at(4), {"text": typed}),
+        RecordTrials(FULL, "no-outcome", "customer", at(5), reason=typed),
+        CloseCase("resolved", "customer", at(6), typed),
     )
 
     assert not [event for event in log if "hunter2" in str(event.body)]
@@ -296,14 +313,14 @@ def test_no_secret_in_typed_text_is_stored():
 def test_an_unknown_name_on_the_command_line_is_a_usage_error():
     """An entry for an unknown party raises `UsageError`."""
     with pytest.raises(UsageError):
-        recorded(opened(), Perform("nobody", "engage-vendor", at(1)))
+        recorded(opened(), PerformAct("nobody", "engage-vendor", at(1)))
 
 
 def test_a_correction_retracts_an_entry_and_can_itself_be_retracted():
     """A retracted entry affects neither state nor compliance, stays in the log, and is restored by retracting the correction."""
     wrong = recorded(opened(), act("support-provider", "require-removal-for-help", 1))
-    corrected = recorded(wrong, Correct(2, "wrong case", "support-provider", at(2)))
-    again = recorded(corrected, Correct(3, "it was right", "support-provider", at(3)))
+    corrected = recorded(wrong, RetractEntry(2, "wrong case", "support-provider", at(2)))
+    again = recorded(corrected, RetractEntry(3, "it was right", "support-provider", at(3)))
 
     assert violations(wrong, "2009-03-05") == violations(again, "2009-03-05") != []
     assert violations(corrected, "2009-03-05") == []
@@ -313,10 +330,10 @@ def test_a_correction_retracts_an_entry_and_can_itself_be_retracted():
 
 def test_a_closed_case_can_be_reopened():
     """A case can be reopened even with a time before its closing (clocks may differ); adding a note does not reopen it."""
-    solved = Record("effort", "customer", at(1), {"effort": "restart", "outcome": "resolved"})
-    closed = recorded(opened(), solved, Close("resolved", "customer", at(9)))
-    noted = recorded(closed, Record("note", "customer", at(10), {"text": "thanks"}))
-    state = ledger_of(recorded(noted, Reopen("it came back", "customer", at(8)))).state
+    solved = RecordEntry("effort", "customer", at(1), {"effort": "restart", "outcome": "resolved"})
+    closed = recorded(opened(), solved, CloseCase("resolved", "customer", at(9)))
+    noted = recorded(closed, RecordEntry("note", "customer", at(10), {"text": "thanks"}))
+    state = ledger_of(recorded(noted, ReopenCase("it came back", "customer", at(8)))).state
 
     assert not ledger_of(noted).state.is_open
     assert (state.is_open, state.efforts) == (True, "failed")
@@ -329,7 +346,7 @@ def test_a_name_is_recognised_with_spaces_and_capitals():
 
 def test_entries_dated_before_the_opening_count():
     """Troubleshooting usually starts before the case is opened, so earlier efforts affect its state."""
-    early = Record("effort", "customer", "2009-03-01T08:00:00Z", {"effort": "restart", "outcome": "not-resolved"})
+    early = RecordEntry("effort", "customer", "2009-03-01T08:00:00Z", {"effort": "restart", "outcome": "not-resolved"})
 
     assert ledger_of(recorded(opened(), early)).state.efforts == "failed"
 
@@ -338,10 +355,10 @@ def test_a_request_is_open_until_it_is_fulfilled():
     """The earliest due date comes first, an overdue request is not met, and a fulfilled one is no longer the next step."""
     log = recorded(
         opened(),
-        Ask("customer", "logs", "support-provider", at(1), "2009-03-09"),
-        Ask("customer", "a dump", "support-provider", at(2), "2009-03-05"),
+        MakeRequest("customer", "logs", "support-provider", at(1), "2009-03-09"),
+        MakeRequest("customer", "a dump", "support-provider", at(2), "2009-03-05"),
     )
-    steps = [next_step("c", ledger_of(stage), duties(), None) for stage in (log, recorded(log, Arrive("customer", at(3), 3)))]
+    steps = [next_step("c", ledger_of(stage), duties(), None) for stage in (log, recorded(log, FulfilRequest("customer", at(3), 3)))]
 
     assert [(step.party, step.words, step.until) for step in steps if step] == [
         ("customer", "send a dump", "2009-03-05"),
@@ -349,25 +366,25 @@ def test_a_request_is_open_until_it_is_fulfilled():
     ]
     assert violations(log, "2009-03-06") == [(NOT_MET, "send a dump")]
     with pytest.raises(CaseError, match="several requests are open"):
-        recorded(log, Arrive("customer", at(3)))
+        recorded(log, FulfilRequest("customer", at(3)))
 
 
 def test_erasure_removes_text_and_preserves_the_state():
     """After erasure a case has the same state, matches its receipt and contains no names, including in old-format entries."""
-    old = append((), "c", "2009-03-02T09:00:00Z", "opened", {"title": "Eva's mail", "related": "yes", "when": "2009-03-02T09:00:00Z"})
+    old = chain_event((), "c", "2009-03-02T09:00:00Z", "opened", {"title": "Eva's mail", "related": "yes", "when": "2009-03-02T09:00:00Z"})
     tried = {"what": "effort", "by": "customer", "when": at(1), "effort": "Eva's restart", "outcome": "pending", "text": ""}
-    log = (old, append((old,), "c", at(1), "recorded", tried))
-    later = Record("effort", "customer", at(2), {"effort": "Eva's restart", "outcome": "not-resolved"})
-    log = (*log, handle(log, duties(), later, at(2), "salt", EntryDetails("Eva")))
+    log = (old, chain_event((old,), "c", at(1), "recorded", tried))
+    later = RecordEntry("effort", "customer", at(2), {"effort": "Eva's restart", "outcome": "not-resolved"})
+    log = (*log, make_event(log, duties(), later, at(2), "salt", EntryDetails("Eva")))
     removal, found = plan_erasure(log, ())
     erased = [event._replace(body={}) if event.number in removal.bodies else event for event in log]
     erased = [with_texts(event._replace(body=hashed_body(event)), "", {}) if event.number in removal.texts else event for event in erased]
-    after = (*erased, handle(log, duties(), Erase(found, "two years", "customer", at(3)), at(3), "salt"))
+    after = (*erased, make_event(log, duties(), EraseTexts(found, "two years", "customer", at(3)), at(3), "salt"))
 
-    assert removal == Removal(texts=(3,), bodies=(1, 2))
+    assert removal == Erasure(texts=(3,), bodies=(1, 2))
     assert check_log(after, log[-1].digest, 3) == []
-    assert "Eva" not in str([event.body for event in restored(after)])
-    assert ledger_of(restored(after)).state == ledger_of(log).state
+    assert "Eva" not in str([event.body for event in refill_emptied_events(after)])
+    assert ledger_of(refill_emptied_events(after)).state == ledger_of(log).state
     assert ledger_of(log).state.efforts == "failed"
 
 

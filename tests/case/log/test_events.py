@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from supportable.case.log import events
-from supportable.case.log.events import Event, append, canonical, check_log, event_of, parse, to_line
+from supportable.case.log.events import Event, canonical_json, chain_event, check_log, event_of, parse_strict_json, to_line
 from supportable.errors import EventError, Place
 
 AT = "2026-11-25T15:46:00Z"
@@ -27,7 +27,7 @@ KINDS = st.sampled_from(["opened", "acted", "tried"])
 def from_line(text: str, place: Place | None = None) -> Event:
     """Parse the output of `to_line`. The digest is not verified; see `check_log`."""
     try:
-        return event_of(parse(text))
+        return event_of(parse_strict_json(text))
     except EventError as error:
         raise EventError(error.message, place) from None
 
@@ -37,7 +37,7 @@ def log_of(*written: tuple[str, dict], case: str = "case-1") -> tuple[Event, ...
     for kind, body in written:
         # Every other event has separately hashed text.
         salt = "salt" if len(log) % 2 else ""
-        log += (append(log, case, AT, kind, body, salt, tuple(body)),)
+        log += (chain_event(log, case, AT, kind, body, salt, tuple(body)),)
     return log
 
 
@@ -47,8 +47,8 @@ LOGS = st.lists(st.tuples(KINDS, BODIES), min_size=1, max_size=6).map(lambda wri
 @given(PLAIN)
 def test_the_canonical_form_is_a_fixed_point(value):
     """Serialising, parsing and serialising again gives the same bytes and the same value."""
-    assert canonical(parse(canonical(value))) == canonical(value)
-    assert parse(canonical(value)) == value
+    assert canonical_json(parse_strict_json(canonical_json(value))) == canonical_json(value)
+    assert parse_strict_json(canonical_json(value)) == value
 
 
 @pytest.mark.sampled(one_in=5)
@@ -58,13 +58,13 @@ def test_the_canonical_form_does_not_depend_on_the_order_of_keys(value, random):
     pairs = list(value.items())
     random.shuffle(pairs)
 
-    assert canonical(dict(pairs)) == canonical(value)
+    assert canonical_json(dict(pairs)) == canonical_json(value)
 
 
 @given(st.floats(allow_nan=False, allow_infinity=False))
 def test_floats_round_trip_exactly(rate):
     """A float is restored bit for bit, including negative zero."""
-    back = parse(canonical({"rate": rate}))["rate"]
+    back = parse_strict_json(canonical_json({"rate": rate}))["rate"]
 
     assert math.copysign(1, back) == math.copysign(1, rate)
     assert back.hex() == rate.hex()
@@ -87,7 +87,7 @@ def test_floats_round_trip_exactly(rate):
 def test_values_that_json_cannot_round_trip_are_refused(value, said):
     """A value that JSON would change or could not represent raises `EventError`."""
     with pytest.raises(EventError, match=said):
-        canonical(value)
+        canonical_json(value)
 
 
 @pytest.mark.parametrize("depth", range(60, 68))
@@ -97,7 +97,7 @@ def test_an_accepted_event_can_be_verified_and_read(depth):
     for _ in range(depth):
         body = {"in": body}
     try:
-        event = append([], "c", AT, "tried", body)
+        event = chain_event([], "c", AT, "tried", body)
     except EventError:
         assert depth >= 62
         return
@@ -120,7 +120,7 @@ def test_excessive_nesting_is_refused():
     value.append(value)
 
     with pytest.raises(EventError, match="nested more than 64 levels deep"):
-        canonical(value)
+        canonical_json(value)
 
 
 @pytest.mark.sampled(one_in=5)
@@ -171,11 +171,11 @@ def test_any_change_to_any_field_is_detected(log, data):
 def test_erasing_text_preserves_the_hash_chain():
     """An event verifies after its text is erased, but not if the text is replaced."""
     log = log_of(("opened", {"rate": 0.05}), ("recorded", {"text": "Ann called", "files": ["a.txt"], "rate": 0}), ("tried", {}))
-    line = parse(to_line(log[1]))
-    erased = from_line(canonical({name: line[name] for name in line if name not in ("salt", "texts")}).decode())
+    line = parse_strict_json(to_line(log[1]))
+    erased = from_line(canonical_json({name: line[name] for name in line if name not in ("salt", "texts")}).decode())
     other = log[1]._replace(body={**log[1].body, "text": "Bob called"})
 
-    assert "Ann" not in canonical(line["body"]).decode()
+    assert "Ann" not in canonical_json(line["body"]).decode()
     assert erased.body == {"text": "[removed]", "files": [], "rate": 0}
     assert check_log((log[0], erased, log[2]), log[-1].digest, 3) == []
     assert (
@@ -186,7 +186,7 @@ def test_erasing_text_preserves_the_hash_chain():
 def test_an_old_format_event_can_be_emptied():
     """An event without separately hashed text loses its whole body, which is valid only if a later event records the erasure."""
     log = log_of(("opened", {"title": "Ann's mail"}), case="c")
-    log += (append(log, "c", AT, "removed", {"emptied": [1]}),)
+    log += (chain_event(log, "c", AT, "removed", {"emptied": [1]}),)
     emptied = (log[0]._replace(body={}), log[1])
 
     assert check_log(emptied, log[0].digest, 1) == []
@@ -194,7 +194,7 @@ def test_an_old_format_event_can_be_emptied():
 
 
 def same(first: object, other: object) -> bool:
-    return canonical(first) == canonical(other)
+    return canonical_json(first) == canonical_json(other)
 
 
 @pytest.mark.sampled(one_in=10)
@@ -219,7 +219,7 @@ def test_any_removal_is_detected(log, data):
 def test_any_insertion_is_detected(log, body, data):
     """An inserted event is detected, even if it is correctly chained to its predecessor."""
     place = data.draw(st.integers(0, len(log) - 1))
-    forged = append(log[:place], "case-1", "2026-11-26T00:00:00Z", "acted", body)
+    forged = chain_event(log[:place], "case-1", "2026-11-26T00:00:00Z", "acted", body)
     with_insertion = (*log[:place], forged, *log[place:])
 
     assert check_log(with_insertion)
@@ -246,7 +246,7 @@ def test_a_rewritten_log_is_detected_by_any_later_receipt(log, body, data):
     place = data.draw(st.integers(0, len(log) - 1))
     rewritten = log[:place]
     for event in log[place:]:
-        rewritten += (append(rewritten, event.case, "2026-11-26T00:00:00Z", event.kind, body),)
+        rewritten += (chain_event(rewritten, event.case, "2026-11-26T00:00:00Z", event.kind, body),)
 
     assert check_log(rewritten) == []
     for event in log[place:]:
@@ -257,7 +257,7 @@ def test_a_rewritten_log_is_detected_by_any_later_receipt(log, body, data):
 def test_an_event_of_another_case_is_detected():
     """An event from another case is reported even if its hashes are consistent."""
     (first,) = log_of(("opened", {}))
-    second = append([first._replace(case="case-2")], "case-2", AT, "acted", {})
+    second = chain_event([first._replace(case="case-2")], "case-2", AT, "acted", {})
 
     assert [str(problem) for problem in check_log((first, second))] == [
         "event 2 of case `case-2` belongs to case `case-2`, but the log belongs to case `case-1`"
@@ -330,13 +330,13 @@ def test_any_line_gives_an_event_or_an_event_error(text):
 def test_an_event_that_cannot_be_stored_is_refused(case, at, kind, body, said):
     """Names, times and bodies are validated before an event is hashed."""
     with pytest.raises(EventError, match=said):
-        append([], case, at, kind, body)
+        chain_event([], case, at, kind, body)
 
 
 def test_an_event_copies_its_body():
     """Changing the mapping afterwards does not change the event."""
     body = {"efforts": ["restart"]}
-    event = append([], "c", AT, "opened", body)
+    event = chain_event([], "c", AT, "opened", body)
     body["efforts"].append("removal")
 
     assert check_log([event]) == []
@@ -346,7 +346,7 @@ def test_an_event_copies_its_body():
 def test_a_log_continues_only_its_own_case():
     """An event for another case is refused."""
     with pytest.raises(EventError, match="it belongs to case `c`, but the log belongs to case `case-1`"):
-        append(log_of(("opened", {})), "c", AT, "acted", {})
+        chain_event(log_of(("opened", {})), "c", AT, "acted", {})
 
 
 def test_the_digest_is_stable_across_versions():
@@ -354,4 +354,4 @@ def test_the_digest_is_stable_across_versions():
     (event,) = log_of(("opened", {"rate": 0.05, "n": 3, "words": "Zürich", "open": None, "big": 1e22, "list": [True]}))
 
     assert event.digest == "250bd05a2c6feed9f24184ec5fee18a98ad584fa62ba3029bf215b0cdcaebdfc"
-    assert events.canonical(1e22) == b"1e+22"
+    assert events.canonical_json(1e22) == b"1e+22"

@@ -14,7 +14,7 @@ import pytest
 from outlook_files import outlook_message
 from supportable.ask.deployments.reading import deployment_of_words
 from supportable.case.mail.mail import BYTES_MAX, read_mail
-from supportable.case.mail.mail_facts import facts_of
+from supportable.case.mail.mail_facts import read_mail_facts
 from supportable.errors import UsageError
 from supportable.facts.component_tables import products
 from supportable.facts.third_party import components_of
@@ -70,7 +70,7 @@ FORMS = {
 @pytest.mark.parametrize("form", FORMS)
 def test_every_form_of_a_mail_gives_the_same_facts(form):
     """Styles, addresses and attachments are not read, and the product beside the demand comes first."""
-    facts = facts_of(read_mail(FORMS[form], "mail"))
+    facts = read_mail_facts(read_mail(FORMS[form], "mail"))
 
     assert (facts.subject, facts.sent, facts.ticket, facts.issuer) == (SUBJECT, "2026-12-22T10:00:00Z", "2612220040009876", "microsoft")
     assert facts.system == "Exchange SE, Windows Server 2022, Sophos, SIOS LifeKeeper"
@@ -94,7 +94,7 @@ def test_the_charset_of_a_mail_counts_until_it_is_saved_as_unicode(saved_as):
 
 def test_the_newest_message_of_a_thread_decides_the_proposal():
     """Text without headers has no date and no vendor."""
-    facts = facts_of(read_mail(f"Case 04123456: please contact Sophos now.\n\n> {BODY}".encode("cp1252"), "mail"))
+    facts = read_mail_facts(read_mail(f"Case 04123456: please contact Sophos now.\n\n> {BODY}".encode("cp1252"), "mail"))
 
     assert (facts.proposed_demand, facts.ticket, facts.sent, facts.issuer) == ("refer", "04123456", "", "")
 
@@ -110,7 +110,7 @@ def test_the_newest_message_of_a_thread_decides_the_proposal():
 )
 def test_an_earlier_demand_in_a_thread_does_not_decide_the_product(body, subtype, meant):
     """Its product remains one that the user can choose."""
-    facts = facts_of(read_mail(bytes(message(body, subtype=subtype)), "mail"), "remove")
+    facts = read_mail_facts(read_mail(bytes(message(body, subtype=subtype)), "mail"), "remove")
 
     assert [component.name for component in facts.demanded] == meant
     assert "Zerto" in facts.system
@@ -160,7 +160,7 @@ def test_a_mail_names_the_product_for_a_system_that_is_given_apart(typed, tmp_pa
 )
 def test_what_support_waives_or_tried_itself_is_no_demand(body, demand):
     """A condition or a reminder with "not" is still one."""
-    assert facts_of(read_mail(bytes(message(body)), "mail")).proposed_demand == demand
+    assert read_mail_facts(read_mail(bytes(message(body)), "mail")).proposed_demand == demand
 
 
 def test_the_offered_demand_runs_and_the_lab_is_not_the_customers_system(typed, tmp_path):
@@ -178,7 +178,7 @@ def test_the_offered_demand_runs_and_the_lab_is_not_the_customers_system(typed, 
 
 def test_a_subject_that_states_the_demand_is_not_the_issue():
     """The case then asks for a description."""
-    assert facts_of(read_mail(b"Subject: Please uninstall Sophos\n\nThanks.", "mail")).issue == ""
+    assert read_mail_facts(read_mail(b"Subject: Please uninstall Sophos\n\nThanks.", "mail")).issue == ""
 
 
 def nested(depth: int) -> bytes:
@@ -251,7 +251,7 @@ def test_a_damaged_mail_is_read_or_refused():
     chance, read = random.Random(1), 0
     for data in [*FORMS.values()] * 12:
         with suppress(UsageError):
-            json.dumps(facts_of(read_mail(damaged(data, chance), "mail")).plain(), ensure_ascii=False).encode()
+            json.dumps(read_mail_facts(read_mail(damaged(data, chance), "mail")).plain(), ensure_ascii=False).encode()
             read += 1
 
     assert read > 6 * len(FORMS)
@@ -262,7 +262,7 @@ def test_a_makers_name_never_becomes_another_of_its_products():
     makers = {product.maker for product in products() if product.maker in product.aliases and product.maker != product.name}
     assert {"Sophos", "McAfee", "Trend Micro"} <= makers
     for name in sorted(f"{maker} QuillGuard" for maker in makers):
-        mail = facts_of(read_mail(f"The dump shows {name}. Please uninstall it.".encode(), "mail"))
+        mail = read_mail_facts(read_mail(f"The dump shows {name}. Please uninstall it.".encode(), "mail"))
         assert [component.product for component in mail.demanded] == [name]
         assert [component.product for component in components_of(deployment_of_words(f"Is {name} allowed on RHEL 9?"))] == [name]
 
@@ -270,7 +270,7 @@ def test_a_makers_name_never_becomes_another_of_its_products():
 @pytest.mark.parametrize("words", ["Please contact McAfee Technical Support.", "Please remove McAfee Before Testing."])
 def test_a_maker_alone_names_no_particular_product(words):
     """Nor do the ordinary words after it."""
-    assert [component.product for component in facts_of(read_mail(words.encode(), "mail")).demanded] == ["McAfee security software"]
+    assert [component.product for component in read_mail_facts(read_mail(words.encode(), "mail")).demanded] == ["McAfee security software"]
 
 
 @pytest.mark.parametrize(("time", "expected"), [("9:05 PM", "21:05"), ("12:30 AM", "00:30"), ("12:30:00 PM", "12:30")])
@@ -278,4 +278,4 @@ def test_the_date_is_also_read_as_outlook_writes_it(time, expected):
     """It has the label `Sent`, and twelve hours."""
     mail = read_mail(f"From: a@example.org\nSent: Tuesday, March 3, 2026 {time}\n\nHello".encode(), "mail")
 
-    assert facts_of(mail).sent == f"2026-03-03T{expected}:00Z"
+    assert read_mail_facts(mail).sent == f"2026-03-03T{expected}:00Z"

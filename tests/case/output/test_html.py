@@ -14,14 +14,14 @@ import pytest
 from html_page import Page
 from judgements import HOSTILE
 from supportable.case import casework
-from supportable.case.casework import Opening
+from supportable.case.casework import CaseOpening
 from supportable.case.duties.actions import ACTS
 from supportable.case.environments import judge_environment
-from supportable.case.log.command_types import Close, Perform, Record, Try
+from supportable.case.log.command_types import CloseCase, PerformAct, RecordEntry, RecordTrials
 from supportable.case.log.state import reproduction_of
 from supportable.case.output.reports import reporter
 from supportable.case.rehearsal import rehearsal_setup
-from supportable.case.words import event_words, party_name
+from supportable.case.words import describe_event, party_name
 from supportable.pages.words import printable
 from supportable.policy.question import PolicyQuery
 from supportable.trials.decision import plan_trials
@@ -64,21 +64,23 @@ def stored_case(tmp_path_factory):
     folder = tmp_path_factory.mktemp("cases")
     store = casework.store_at(str(folder / "cases.sqlite"))
     file = hostile_deployment(folder)
-    opening = Opening((str(file),), HOSTILE, PolicyQuery(documents=("KB810986",), as_of=DAY, known=DAY), "yes", when=AT)
+    opening = CaseOpening((str(file),), HOSTILE, PolicyQuery(documents=("KB810986",), as_of=DAY, known=DAY), "yes", when=AT)
     case = casework.open_case(store, opening, AT)
     environment, contents = judge_environment(case, store, [file], HOSTILE, "subject", None)
     commands = (
-        Record("effort", "support-provider", AT, {"effort": HOSTILE, "outcome": "not-resolved", "text": HOSTILE}),
-        Record("attribution", "support-provider", AT, {"attribution": "suspected", "basis": HOSTILE, "evidence": [[HOSTILE, "0" * 64]]}),
-        Record("deadline", "customer", AT, {"party": "customer", "act": "engage-vendor", "until": "2026-11-20"}),
-        Record("note", "customer", AT, {"text": HOSTILE}),
-        Perform("support-provider", "require-removal-for-help", AT, HOSTILE),
-        Perform("support-provider", "refer-to-cluster-vendor", AT, HOSTILE),
-        Perform("support-provider", "refuse-to-assist-with-vendor", AT, HOSTILE),
-        Try(environment, "appeared", "support-provider", AT, 2),
-        Try(environment, "no-outcome", "customer", AT, 1, HOSTILE),
+        RecordEntry("effort", "support-provider", AT, {"effort": HOSTILE, "outcome": "not-resolved", "text": HOSTILE}),
+        RecordEntry(
+            "attribution", "support-provider", AT, {"attribution": "suspected", "basis": HOSTILE, "evidence": [[HOSTILE, "0" * 64]]}
+        ),
+        RecordEntry("deadline", "customer", AT, {"party": "customer", "act": "engage-vendor", "until": "2026-11-20"}),
+        RecordEntry("note", "customer", AT, {"text": HOSTILE}),
+        PerformAct("support-provider", "require-removal-for-help", AT, HOSTILE),
+        PerformAct("support-provider", "refer-to-cluster-vendor", AT, HOSTILE),
+        PerformAct("support-provider", "refuse-to-assist-with-vendor", AT, HOSTILE),
+        RecordTrials(environment, "appeared", "support-provider", AT, 2),
+        RecordTrials(environment, "no-outcome", "customer", AT, 1, HOSTILE),
     )
-    return casework.add_all(store, case, commands, AT, contents), store
+    return casework.record_entries(store, case, commands, AT, contents), store
 
 
 @pytest.fixture(scope="module")
@@ -204,7 +206,7 @@ def test_every_event_is_shown_in_the_readers_time_zone(stored_case, reports):
     made = Page(reports["show"][0]).text
 
     for event in case.log:
-        description = event_words(event)
+        description = describe_event(event)
         assert as_displayed(description[:1].upper() + description[1:]) in made
     assert made.count("in the reader's zone") == len(case.log) + 1 and AT not in made
     assert f"{case.log[-1].number}:{case.log[-1].digest}" in made
@@ -246,7 +248,7 @@ def test_compliance_problems_are_grouped_by_party_and_kind(reports):
 def test_a_closed_case_has_no_next_actions(stored_case):
     """The page of a closed case says how it was closed and that no further actions are required or allowed."""
     case, store = stored_case
-    closed = casework.add(store, case, Close("withdrawn", "customer", AT, HOSTILE), AT)
+    closed = casework.record_entry(store, case, CloseCase("withdrawn", "customer", AT, HOSTILE), AT)
 
     text = Page(reporter("html", 80, zone).next_acts(closed, closed.next_acts())).text
     assert "no further actions are required or allowed" in text and "closed as withdrawn" in text

@@ -5,9 +5,9 @@ from contextlib import closing
 from pathlib import Path
 
 from supportable.case import casework
-from supportable.case.entries import now
+from supportable.case.entries import now_in_utc
 from supportable.case.loading import load_case
-from supportable.case.log.command_types import Record, Reply
+from supportable.case.log.command_types import RecordEntry, RecordReply
 from supportable.cli.case_shared import pack_cache
 
 MAIL = Path(__file__).parents[2] / "scenarios" / "cases" / "mail.yaml"
@@ -17,10 +17,13 @@ def test_a_ticket_has_what_its_system_needs_and_fits_its_fields(typed):
     """The required fields are present, and no text exceeds the ticket system's length limit."""
     long = "line\r\n😀😀😀 " * 400
     typed(f"case open {MAIL} --name c --issue '{long}' --as-of 2009-03-02")
-    notes = [Record("note", "customer", now(), {"text": f"note {number} {long}"}) for number in range(12)]
+    notes = [RecordEntry("note", "customer", now_in_utc(), {"text": f"note {number} {long}"}) for number in range(12)]
     with closing(casework.store_at("cases.sqlite")) as store:
-        casework.add_all(
-            store, load_case(store, "c", pack_cache()), [Reply("cluster-vendor", "accepted", notes[0].when, "7" * 300), *notes], now()
+        casework.record_entries(
+            store,
+            load_case(store, "c", pack_cache()),
+            [RecordReply("cluster-vendor", "accepted", notes[0].when, "7" * 300), *notes],
+            now_in_utc(),
         )
 
     def ticket(options):

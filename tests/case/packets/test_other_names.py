@@ -8,7 +8,7 @@ import zipfile
 import pytest
 
 from supportable import read_files
-from supportable.case.packets.pseudonyms import names_of
+from supportable.case.packets.pseudonyms import assign_pseudonyms
 from supportable.case.packets.redaction import Redaction
 from supportable.evidence.names.table import word_list_lines
 from supportable.facts.snapshot import restore_snapshot, snapshot_of
@@ -44,7 +44,7 @@ PRINTED = [
 
 def redacted(evidence: str, text: str) -> str:
     stored = restore_snapshot(snapshot_of(read_files({"evidence.yaml" if evidence.startswith(DAG) else "out.txt": evidence}).deployment))
-    return Redaction(names_of([stored], [text], "cluster-vendor", ()), ()).text(text)
+    return Redaction(assign_pseudonyms([stored], [text], "cluster-vendor", ()), ()).text(text)
 
 
 @pytest.mark.parametrize("evidence", [*(DAG + line for line in WRITTEN), *PRINTED], ids=[*WRITTEN, "list", "table", "corosync"])

@@ -7,9 +7,9 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 import strategies
-from supportable.case.log.events import append
+from supportable.case.log.events import chain_event
 from supportable.case.packets.packets import same_findings
-from supportable.case.packets.pseudonyms import names_of
+from supportable.case.packets.pseudonyms import assign_pseudonyms
 from supportable.case.packets.redaction import Redaction, fields_to_include, redact_deployment, redact_event, without_secrets
 from supportable.facts.conditions import All, Any, Every, Is, Not, Present, Same, Some
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
@@ -71,7 +71,7 @@ def named_packs(draw):
 
 def redacted(deployment, pack, recipient="cluster-vendor", keep_names=False):
     rules = [(clause, pack.matrices) for clause in pack.clauses]
-    names = () if keep_names else names_of((deployment,), [], recipient, rules)
+    names = () if keep_names else assign_pseudonyms((deployment,), [], recipient, rules)
     redaction = Redaction(names, rules)
     return redact_deployment(deployment, redaction, fields_to_include(rules, ())).deployment, redaction
 
@@ -119,7 +119,7 @@ def mail(*names: str):
 
 
 def redact_text(text: str, *names: str, recipient: str = "cluster-vendor") -> str:
-    return Redaction(names_of((mail(*(names or ("EXN1", "EXN2"))),), [text], recipient, ()), ()).text(text)
+    return Redaction(assign_pseudonyms((mail(*(names or ("EXN1", "EXN2"))),), [text], recipient, ()), ()).text(text)
 
 
 def test_names_are_replaced_in_free_text_as_whole_words_whatever_their_case():
@@ -174,7 +174,7 @@ def test_secrets_and_accounts_are_redacted():
 def test_a_value_that_a_clause_names_is_kept():
     """A value from the published policy identifies nobody, and must be preserved so that comparisons with it give the same result."""
     rules = [(strategies.clause(1, "requirement", Is("cluster.name", ("contoso_mail",)), Present("cluster.service"), "worst"), ())]
-    redaction = Redaction(names_of((mail("exn1"),), [], "cluster-vendor", rules), rules)
+    redaction = Redaction(assign_pseudonyms((mail("exn1"),), [], "cluster-vendor", rules), rules)
 
     assert redaction.value("cluster.name", "contoso_mail") == "contoso_mail"
     assert redaction.value("cluster.name", "other") != "contoso_mail"
@@ -182,10 +182,10 @@ def test_a_value_that_a_clause_names_is_kept():
 
 def test_efforts_with_the_same_redacted_text_stay_separate():
     """Efforts that read the same without names keep their own outcomes."""
-    redaction = Redaction(names_of((mail("exn1", "exn2"),), [], "customer", ()), ())
-    log = [append((), "c", "2026-01-01T00:00:00Z", "opened", {})]
+    redaction = Redaction(assign_pseudonyms((mail("exn1", "exn2"),), [], "customer", ()), ())
+    log = [chain_event((), "c", "2026-01-01T00:00:00Z", "opened", {})]
     for effort in ("restart exn1", "restart EXN1", "restart exn1"):
-        log.append(append(log, "c", "2026-01-01T00:00:00Z", "recorded", {"what": "effort", "effort": effort, "outcome": "pending"}))
+        log.append(chain_event(log, "c", "2026-01-01T00:00:00Z", "recorded", {"what": "effort", "effort": effort, "outcome": "pending"}))
 
     assert [redact_event(event, redaction, frozenset()).body.get("effort") for event in log[1:]] == [
         "restart node-1",
@@ -201,7 +201,7 @@ def test_a_contract_with_the_recipient_keeps_its_name_and_others_do_not():
         for name, party in (("Veritas gold", "cluster-vendor"), ("Fabrikam care", "hardware-vendor"))
     )
     deployment = deployment_of("mail", {}, {"contracts": Listing(items, True, "")})
-    redaction = Redaction(names_of((deployment,), [], "cluster-vendor", ()), ())
+    redaction = Redaction(assign_pseudonyms((deployment,), [], "cluster-vendor", ()), ())
     included = frozenset({"contracts", "contracts.party"})
     after = redact_deployment(deployment, redaction, included, frozenset({"cluster-vendor"}))
 

@@ -14,16 +14,16 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from cases import SINCE
-from supportable.case.log.events import append
-from supportable.case.packets.pseudonyms import guess_names, names_of
+from supportable.case.log.events import chain_event
+from supportable.case.packets.pseudonyms import assign_pseudonyms, guess_names
 from supportable.case.packets.redaction import Redaction
 
 KEY = "BCDFG-23467-HJKMP-QRTVW-XY892"
 
 
 def redacted(text: str) -> str:
-    guessed = guess_names([append((), "c", SINCE, "opened", {"title": text})])
-    return Redaction(names_of((), [text], "cluster-vendor", (), guessed), ()).typed(text)
+    guessed = guess_names([chain_event((), "c", SINCE, "opened", {"title": text})])
+    return Redaction(assign_pseudonyms((), [text], "cluster-vendor", (), guessed), ()).typed(text)
 
 
 @pytest.mark.parametrize(
@@ -112,7 +112,7 @@ def test_a_long_typed_text_takes_linear_time(word):
 
 
 def test_no_part_of_a_password_is_listed_as_a_host():
-    assert guess_names([append((), "c", SINCE, "opened", {"title": "Kesa2026!x calvin-Zq81!"})]) == []
+    assert guess_names([chain_event((), "c", SINCE, "opened", {"title": "Kesa2026!x calvin-Zq81!"})]) == []
 
 
 PEOPLE = ["Abel", "Baker", "Cole", "Dunn", "Eads", "Frey", "Gale", "Hart", "Ives", "Judd"]

@@ -9,21 +9,21 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from cases import FULL, at, duties, objections, opened, recorded
-from supportable.case.duties.actions import ONGOING
+from supportable.case.duties.actions import ONGOING_ACTS
 from supportable.case.duties.objections import NOT_MET
-from supportable.case.duties.rules import Duty, State, duty_statuses
-from supportable.case.log.command_types import Close, Perform, Record, Try
-from supportable.case.log.compliance import conduct
+from supportable.case.duties.rules import CaseState, Duty, duty_statuses
+from supportable.case.log.command_types import CloseCase, PerformAct, RecordEntry, RecordTrials
+from supportable.case.log.compliance import find_compliance_problems
 from supportable.case.log.state import ledger_of
 from supportable.case.rehearsal.exploration import END_ORDER, Move, end_of, explore, moves
 from supportable.case.rehearsal.rehearsal import rehearse
-from supportable.case.rehearsal.stage_edges import picture
+from supportable.case.rehearsal.stage_edges import list_diagram_edges
 from supportable.facts.truth import TRUE
 
 
-def can_advance(state: State, duties: Sequence[Duty]) -> bool:
+def can_advance(state: CaseState, duties: Sequence[Duty]) -> bool:
     """Whether an open case can advance other than by the customer withdrawing it."""
-    ongoing = (duty for duty in duty_statuses(duties, state) if duty.truth is TRUE and duty.clause.act in ONGOING)
+    ongoing = (duty for duty in duty_statuses(duties, state) if duty.truth is TRUE and duty.clause.act in ONGOING_ACTS)
     return any(True for _ in ongoing) or any(step.after.end != "withdrawn" for step in moves(state, duties))
 
 
@@ -64,7 +64,7 @@ def test_a_referral_or_suggestion_has_a_reason():
             if step.move.what == "suggest-removal":
                 assert state.reproduction == "not-reproduced"
             if step.move.what == "refer-to-cluster-vendor":
-                declined = state.efforts == "failed" and state.basis and state.removal == "declined"
+                declined = state.efforts == "failed" and state.basis and state.removal_stage == "declined"
                 assert state.reproduction == "not-reproduced" or state.attribution == "shown" or declined
 
 
@@ -99,17 +99,17 @@ def command_of(move: Move, number: int):
     when = at(number)
     match move.kind:
         case "act":
-            return Perform(move.party, move.what, when)
+            return PerformAct(move.party, move.what, when)
         case "effort":
             outcome = "resolved" if move.what == "resolved" else "not-resolved"
-            return Record("effort", "customer", when, {"effort": f"effort {number}", "outcome": outcome})
+            return RecordEntry("effort", "customer", when, {"effort": f"effort {number}", "outcome": outcome})
         case "attribution":
-            return Record("attribution", "support-provider", when, {"attribution": move.what, "basis": "a dump"})
+            return RecordEntry("attribution", "support-provider", when, {"attribution": move.what, "basis": "a dump"})
         case "trial":
             appeared = move.what == "reproduced"
-            return Try(FULL, "appeared" if appeared else "not-appeared", "support-provider", when, 1 if appeared else 29)
+            return RecordTrials(FULL, "appeared" if appeared else "not-appeared", "support-provider", when, 1 if appeared else 29)
         case "close":
-            return Close(move.what, "customer" if move.party != "support-provider" else move.party, when)
+            return CloseCase(move.what, "customer" if move.party != "support-provider" else move.party, when)
     raise AssertionError(move.kind)
 
 
@@ -128,7 +128,7 @@ def test_every_path_of_the_model_can_be_recorded_in_a_case(choices):
         reached = ledger_of(log).state
         assert reached._replace(basis=state.basis) == state if state.attribution == "unrelated" else reached == state
 
-    assert [objected for objected in conduct(log, duties(), "2009-03-02") if objected.objection.kind != NOT_MET] == []
+    assert [objected for objected in find_compliance_problems(log, duties(), "2009-03-02") if objected.objection.kind != NOT_MET] == []
 
 
 def test_the_worst_and_the_best_outcome_are_known():
@@ -149,7 +149,7 @@ def test_the_platforms_own_cluster_service_has_no_removal_or_referral_paths():
 
 def test_the_diagram_never_leads_back():
     """Edges lead from earlier stages to later ones, and every stage but the first has an incoming edge."""
-    edges = picture(explored())
+    edges = list_diagram_edges(explored())
 
     assert {edge.origin for edge in edges} - {edge.target for edge in edges} == {"open"}
     assert len(set(edges)) == len(edges)

@@ -10,7 +10,7 @@ import pytest
 from supportable.case.rehearsal import rehearsal_setup
 from supportable.case.rehearsal.exploration import END_ORDER, end_of
 from supportable.case.rehearsal.rehearsal import left_undone
-from supportable.case.rehearsal.stage_edges import STAGES, picture, stage_of, stages_along, within_stages
+from supportable.case.rehearsal.stage_edges import STAGES, list_diagram_edges, stage_of, stages_along, within_stages
 from supportable.facts.truth import FALSE
 from supportable.policy.question import PolicyQuery
 
@@ -55,7 +55,7 @@ def test_only_applicable_customer_duties_are_listed_as_not_done(mail):
 
 def test_a_case_can_end_in_every_way_after_a_removal(mail):
     """The vendor of the cluster service may still be needed, to restore it."""
-    assert {state.end for state in mail.rehearsal.exploration.steps if state.removal == "done" and not state.is_open} == {
+    assert {state.end for state in mail.rehearsal.exploration.steps if state.removal_stage == "done" and not state.is_open} == {
         "resolved",
         "referred",
         "withdrawn",
@@ -65,7 +65,7 @@ def test_a_case_can_end_in_every_way_after_a_removal(mail):
 def test_every_move_is_drawn_or_listed(mail):
     """Each move is an edge of the diagram or is listed within a stage; edges never lead back."""
     exploration = mail.rehearsal.exploration
-    edges = picture(exploration)
+    edges = list_diagram_edges(exploration)
     shown = {(edge.party, edge.words, edge.clause) for edge in (*edges, *within_stages(exploration))}
     moves = {(move.party, move.words, move.clause.id if move.clause else "") for steps in exploration.steps.values() for move, _ in steps}
 
@@ -77,7 +77,7 @@ def test_every_move_is_drawn_or_listed(mail):
 def test_consecutive_stages_of_a_path_are_connected(mail):
     """The diagram has an edge between consecutive stages on the shortest path to each request."""
     exploration = mail.rehearsal.exploration
-    joined = {(edge.origin, edge.target) for edge in picture(exploration)}
+    joined = {(edge.origin, edge.target) for edge in list_diagram_edges(exploration)}
 
     for request in mail.rehearsal.requests:
         if request.course:

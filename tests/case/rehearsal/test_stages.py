@@ -14,13 +14,13 @@ from judgements import HOSTILE, clause
 from supportable.case.duties.actions import ACTS
 from supportable.case.duties.rules import Duty
 from supportable.case.output import reports
-from supportable.case.output.mermaid import plain
+from supportable.case.output.mermaid import mermaid_text
 from supportable.case.rehearsal import rehearsal_setup
 from supportable.case.rehearsal.exploration import END_ORDER
 from supportable.case.rehearsal.rehearsal import rehearse
-from supportable.case.rehearsal.stage_edges import STAGES, picture
+from supportable.case.rehearsal.stage_edges import STAGES, list_diagram_edges
 from supportable.case.rehearsal.stage_map import draw
-from supportable.case.rehearsal.stages import ENDS, GROUPS, Diagram, diagram, members
+from supportable.case.rehearsal.stages import END_STAGES, GROUPS, Diagram, diagram, stages_in_group
 from supportable.facts.truth import TRUE
 from supportable.policy.question import PolicyQuery
 from two_packs import circle
@@ -54,11 +54,13 @@ def rehearsed(request, tmp_path_factory):
 def test_the_arrows_are_exactly_the_possible_transitions(rehearsed):
     """Every transition has an arrow, from its stage or from a group whose stages all have it, and there are no other arrows."""
     shown = diagram(rehearsed.rehearsal)
-    drawn = {(stage, way.target, number) for way in shown.ways for stage in members(way.origin, shown.stages) for number in way.numbers}
+    drawn = {
+        (stage, way.target, number) for way in shown.ways for stage in stages_in_group(way.origin, shown.stages) for number in way.numbers
+    }
     numbers = {(entry.party, entry.words, entry.clause, entry.kind): entry.number for entry in shown.entries}
     edges = {
         (edge.origin, edge.target, numbers[edge.party, edge.words, edge.clause, edge.kind])
-        for edge in picture(rehearsed.rehearsal.exploration)
+        for edge in list_diagram_edges(rehearsed.rehearsal.exploration)
     }
 
     assert drawn == edges
@@ -72,7 +74,7 @@ def test_stages_that_cannot_be_reached_are_left_out(rehearsed):
     assert set(shown.stages) == {"open", *(way.target for way in shown.ways)}
     assert len(set(shown.stages)) == len(shown.stages)
     labels = {Diagram((), (), (), (), ()).label(stage) for stage in STAGES}
-    assert len(labels) == len(STAGES) and len(ENDS) == len(END_ORDER)
+    assert len(labels) == len(STAGES) and len(END_STAGES) == len(END_ORDER)
 
 
 @pytest.mark.sampled(one_in=3)
@@ -123,7 +125,7 @@ def policies(draw):
     acts = draw(st.lists(st.sampled_from(sorted(ACTS)), min_size=1, max_size=3, unique=True))
     made = []
     for act in acts:
-        party, when = draw(st.sampled_from(ACTS[act].by)), draw(st.sampled_from(CONDITIONS))
+        party, when = draw(st.sampled_from(ACTS[act].parties)), draw(st.sampled_from(CONDITIONS))
         made.append(Duty(clause(f"x.{act}", "duty", party=party, modality="may", act=act, when=(when,)), TRUE))
     return tuple(made)
 
@@ -135,9 +137,9 @@ def test_any_policy_has_a_valid_diagram(duties):
     made = rehearse(duties)
     shown = diagram(made)
     drawn = draw(shown)
-    ways = {(stage, way.target) for way in shown.ways for stage in members(way.origin, shown.stages)}
+    ways = {(stage, way.target) for way in shown.ways for stage in stages_in_group(way.origin, shown.stages)}
 
-    assert ways == {(edge.origin, edge.target) for edge in picture(made.exploration)}
+    assert ways == {(edge.origin, edge.target) for edge in list_diagram_edges(made.exploration)}
     assert len({(box.x, box.y) for box in drawn.boxes}) == len(shown.stages)
     for arrow in drawn.arrows:
         numbers = [float(number) for number in re.findall(r"-?\d+", arrow.path)]
@@ -179,7 +181,7 @@ def test_the_mermaid_form_is_a_state_diagram(rehearsed):
 def test_the_mermaid_form_has_every_arrow(rehearsed):
     """The Mermaid output has all arrows of the diagram, plus one from the initial state and one to the final state per outcome."""
     shown = diagram(rehearsed.rehearsal)
-    ends = sum(stage in ENDS for stage in shown.stages)
+    ends = sum(stage in END_STAGES for stage in shown.stages)
 
     assert sum(" --> " in line for line in mermaid(rehearsed)) == len(shown.ways) + 1 + ends
 
@@ -192,7 +194,7 @@ def test_a_hostile_name_cannot_inject_mermaid_syntax(tmp_path):
         file.write_text(f"deployment: {__import__('json').dumps(name)}\n{FILES['third-party']}")
         lines = mermaid(rehearsal_setup.rehearse_evidence([file], PolicyQuery(documents=("KB810986",), as_of=DAY, known=DAY), "microsoft"))
         assert [line for line in lines if not LINE.fullmatch(line)] == []
-        assert not set(plain(name)) & set(";:#%{}\"'`<>")
+        assert not set(mermaid_text(name)) & set(";:#%{}\"'`<>")
 
 
 @pytest.mark.system("starts slow processes")

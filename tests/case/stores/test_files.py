@@ -11,8 +11,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from case_logs import AT, log_of
-from supportable.case.log.events import append, to_line
-from supportable.case.stores.files import Imported, export_case, import_case
+from supportable.case.log.events import chain_event, to_line
+from supportable.case.stores.files import ImportResult, export_case, import_case
 from supportable.case.stores.places import open_store
 from supportable.case.stores.store import verify_case
 from supportable.errors import CaseFileError, Place, StoreError
@@ -22,7 +22,7 @@ DATA = {sha256(data).hexdigest(): data for data in (b"pack", bytes(range(256)), 
 
 
 def add_case(store, case="c"):
-    opening = append([], case, AT, "opened", {"contents": sorted(DATA)})
+    opening = chain_event([], case, AT, "opened", {"contents": sorted(DATA)})
     log = log_of(case, 4, (opening,))
     store.append(log, {"title": "moved"}, DATA)
     return log
@@ -44,7 +44,7 @@ def test_a_case_is_transferred_completely(store, lines, server, tmp_path, opened
     assert exported == lines
     for place in (str(tmp_path / "other.sqlite"), server.new_database()):
         other = opened(place)
-        assert import_case(other, exported, PLACE, lambda events, _: {"events": len(events)}) == Imported("c", 5, was_there=False)
+        assert import_case(other, exported, PLACE, lambda events, _: {"events": len(events)}) == ImportResult("c", 5, was_there=False)
         assert other.events("c") == store.events("c")
         assert {digest: other.content(digest) for digest in other.contents_of("c")} == DATA
         assert other.cases()[0].summary == {"events": 5}
@@ -73,7 +73,7 @@ def test_importing_the_same_case_twice_changes_nothing(store, lines):
     import_case(store, lines, PLACE)
     before = store.cases()
 
-    assert import_case(store, [line + "\n" for line in lines], PLACE) == Imported("c", 5, was_there=True)
+    assert import_case(store, [line + "\n" for line in lines], PLACE) == ImportResult("c", 5, was_there=True)
     assert store.cases() == before
 
 
@@ -81,7 +81,7 @@ def test_importing_the_same_case_twice_changes_nothing(store, lines):
     ("kept", "message"),
     [
         (lambda log: log_of("c", 2, log[:2], "other"), "4 there, 5 here; both begin with the same 2 events"),
-        (lambda log: (*log, append(log, "c", AT, "closed", {})), "6 there, 5 here; both begin with the same 5 events"),
+        (lambda log: (*log, chain_event(log, "c", AT, "closed", {})), "6 there, 5 here; both begin with the same 5 events"),
         (lambda log: log_of("c", 1), "1 there, 5 here; no event is the same"),
     ],
 )
@@ -102,7 +102,7 @@ def test_a_later_export_of_the_same_case_continues_it(store, lines, opened, tmp_
     log = add_case(opened(str(tmp_path / "other.sqlite")))
     store.append(log[:2])
 
-    assert import_case(store, lines, PLACE) == Imported("c", 5, was_there=False, before=2)
+    assert import_case(store, lines, PLACE) == ImportResult("c", 5, was_there=False, before=2)
     assert store.events("c") == log
     assert verify_case(store, "c") == []
 
@@ -204,7 +204,7 @@ def test_a_large_case_round_trips(store, tmp_path, opened):
     """A case with 2,000 events and random binary content is unchanged after export and import."""
     data = Random(1).randbytes(300_000)
     digest = sha256(data).hexdigest()
-    log = log_of("c", 2000, (append([], "c", AT, "opened", {"snapshot": digest}),))
+    log = log_of("c", 2000, (chain_event([], "c", AT, "opened", {"snapshot": digest}),))
     store.append(log, None, {digest: data})
     other = opened(str(tmp_path / "other.sqlite"))
     import_case(other, export_case(store, "c"), PLACE)

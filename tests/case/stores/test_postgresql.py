@@ -14,7 +14,7 @@ import pytest
 
 from case_logs import AT, execute, log_of
 from postgresql_server import PASSWORD, USER, Server, programs
-from supportable.case.log.events import append
+from supportable.case.log.events import chain_event
 from supportable.case.stores.places import open_store
 from supportable.case.stores.store import verify_case
 from supportable.errors import StoreError, SupportableError, UsageError
@@ -42,7 +42,7 @@ def append_with_retries(place: str, opened, seconds: float, can_fail: Callable[[
         try:
             store = store or opened(place, 5.0)
             log = log or (store.events("c") if store.cases() else ())
-            event = append(log, "c", AT, "tried", {"number": len(log) + 1})
+            event = chain_event(log, "c", AT, "tried", {"number": len(log) + 1})
             store.append([event])
             log += (event,)
             acknowledged = event.number

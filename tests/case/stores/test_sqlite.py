@@ -19,7 +19,7 @@ import pytest
 
 from case_logs import AT, execute, log_of
 from prerequisites import program, require
-from supportable.case.log.events import append
+from supportable.case.log.events import chain_event
 from supportable.case.stores.places import open_store
 from supportable.case.stores.store import verify_case
 from supportable.errors import StoreError, UsageError
@@ -195,7 +195,7 @@ def test_a_file_that_cannot_be_read_is_reported(open_folder):
 
 FILLING = """
 import resource, signal, sys
-from supportable.case.log.events import append
+from supportable.case.log.events import chain_event
 from supportable.errors import StoreError
 from supportable.case.stores.places import open_store
 from supportable.case.stores.store import verify_case
@@ -205,7 +205,7 @@ if limit:
 store, log = open_store(place), ()
 try:
     for number in range(10_000):
-        event = append(log, "c", "2026-11-25T15:46:00Z", "tried", {"number": number, "output": "x" * 3000})
+        event = chain_event(log, "c", "2026-11-25T15:46:00Z", "tried", {"number": number, "output": "x" * 3000})
         store.append([event])
         log += (event,)
 except StoreError as error:
@@ -231,7 +231,7 @@ def test_a_file_size_limit_loses_nothing(tmp_path, opened):
     stored = int(message.split()[-3])
     assert stored > 20
     store = opened(str(path))
-    store.append([append(store.events("c"), "c", AT, "tried", {})])
+    store.append([chain_event(store.events("c"), "c", AT, "tried", {})])
     assert store.head("c")[0] == stored + 1
     assert verify_case(store, "c") == []
 

@@ -18,7 +18,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from case_logs import AT, TABLES, execute, log_of, tamper
-from supportable.case.log.events import append, check_log
+from supportable.case.log.events import chain_event, check_log
 from supportable.case.stores.places import default_store
 from supportable.case.stores.store import verify_case
 from supportable.errors import CaseConflict, StoreError, UnknownCase
@@ -56,7 +56,7 @@ def test_any_body_round_trips(store, bodies, piece, summary):
     """Bodies and summaries with any characters and numbers are read back unchanged, for any batch size."""
     case, log = next(FRESH), ()
     for body in bodies:
-        log += (append(log, case, AT, "tried", body),)
+        log += (chain_event(log, case, AT, "tried", body),)
     for start in range(0, len(log), piece):
         store.append(log[start : start + piece], summary)
 
@@ -150,9 +150,9 @@ def test_contents_are_stored_with_the_events_that_reference_them(place, store):
     """A content is stored once, compressed, in the same transaction as its event, and belongs to every case that references it."""
     data = b"policy: " * 10_000
     digest = sha256(data).hexdigest()
-    event = append([], "c", AT, "opened", {"packs": {"kb810986": digest}, "evidence": "0" * 64})
+    event = chain_event([], "c", AT, "opened", {"packs": {"kb810986": digest}, "evidence": "0" * 64})
     store.append([event], None, {digest: data})
-    again = append([], "d", AT, "opened", {"snapshot": f"sha256:{digest}"})
+    again = chain_event([], "d", AT, "opened", {"snapshot": f"sha256:{digest}"})
     store.append([again])
     store.append(log_of("e", 1), None, {digest: data})
 
@@ -175,7 +175,7 @@ def test_a_changed_or_lost_content_is_reported(place, store):
     """Content that is missing or no longer matches its digest is never returned, and `verify_case` reports it."""
     data = {sha256(text).hexdigest(): text for text in (b"one", b"two")}
     first, second = data
-    store.append([append([], "c", AT, "opened", {"contents": list(data)})], None, data)
+    store.append([chain_event([], "c", AT, "opened", {"contents": list(data)})], None, data)
     tamper(place, f"UPDATE {{schema}}contents SET compressed = (SELECT compressed FROM {{schema}}contents WHERE digest = '{first}')")
     tamper(place, f"DELETE FROM {{schema}}contents WHERE digest = '{first}'")
 
@@ -191,7 +191,7 @@ def test_a_changed_or_lost_content_is_reported(place, store):
 def test_the_database_itself_refuses_to_change_what_was_stored(place, store, table, way):
     """Triggers prevent direct SQL from accidentally updating, deleting or replacing stored rows."""
     digest = sha256(b"x").hexdigest()
-    log = (append([], "c", AT, "opened", {"content": digest}),)
+    log = (chain_event([], "c", AT, "opened", {"content": digest}),)
     store.append(log, None, {digest: b"x"})
     replace = (
         "TRUNCATE {schema}%s CASCADE" if place.startswith("postgresql") else "INSERT OR REPLACE INTO {schema}%s SELECT * FROM {schema}%s"

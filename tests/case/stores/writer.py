@@ -8,7 +8,7 @@ from __future__ import annotations
 import sys
 from itertools import count
 
-from supportable.case.log.events import Event, append
+from supportable.case.log.events import Event, chain_event
 from supportable.case.stores.places import open_store
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseConflict, UnknownCase
@@ -23,7 +23,7 @@ def write(store: CaseStore, case: str, name: str, turn: int, size: int) -> int:
             log = ()
         added: list[Event] = []
         for part in range(size):
-            added.append(append([*log[-1:], *added], case, "2026-11-25T15:46:00Z", "tried", {"by": name, "turn": turn, "part": part}))
+            added.append(chain_event([*log[-1:], *added], case, "2026-11-25T15:46:00Z", "tried", {"by": name, "turn": turn, "part": part}))
         try:
             store.append(added, {"by": name})
             return added[-1].number

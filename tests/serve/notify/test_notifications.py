@@ -13,7 +13,7 @@ from running_console import EXAMPLES, database_for
 from shipped import CACHE
 from supportable.answer.endings import Ending
 from supportable.case import casework
-from supportable.case.log.command_types import EntryDetails, Record
+from supportable.case.log.command_types import EntryDetails, RecordEntry
 from supportable.policy.question import PolicyQuery
 from supportable.serve import clock
 from supportable.serve.access import people
@@ -302,9 +302,11 @@ def test_cases_reach_their_assignee_only_at_an_allowed_address_and_if_they_may_s
             return subjects(database, RED, BLUE, personal_domains=("example.com",))
 
         def record(case, what, **details):
-            return casework.add(cases, case, Record(what, "customer", clock.now(), details), clock.now(), entry_details=EntryDetails("Eva"))
+            return casework.record_entry(
+                cases, case, RecordEntry(what, "customer", clock.now(), details), clock.now(), entry_details=EntryDetails("Eva")
+            )
 
-        opening = casework.Opening((str(EXAMPLES / "contoso-mail"),), "It hangs", question, name="c", owner="Eva")
+        opening = casework.CaseOpening((str(EXAMPLES / "contoso-mail"),), "It hangs", question, name="c", owner="Eva")
         case = casework.open_case(cases, opening, clock.now(), EntryDetails("Eva"))
         database.write("INSERT INTO case_systems VALUES ('local', 'c', '', 'Red')")
         assert scanned() == {}

@@ -182,12 +182,12 @@ def test_a_half_read_demand_leads_to_the_table_and_a_row_to_its_reply(console):
 
 def test_the_list_shows_the_present_step_of_a_case_that_an_earlier_version_stored(console, monkeypatch):
     """The stored step is that of its own day."""
-    summary = casework.summary
+    summary = casework.summarise_case
     monkeypatch.setattr(
-        casework, "summary", lambda case: (new := summary(case)) | {"version": 1, "next": new["next"] | {"words": "an old step"}}
+        casework, "summarise_case", lambda case: (new := summary(case)) | {"version": 1, "next": new["next"] | {"words": "an old step"}}
     )
     question = PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)
-    opening = casework.Opening(read_description("Exchange SE with SIOS LifeKeeper", question), "Hangs", question, name="earlier")
+    opening = casework.CaseOpening(read_description("Exchange SE with SIOS LifeKeeper", question), "Hangs", question, name="earlier")
     with closing(casework.store_at(str(console.store))) as store:
         case = casework.open_case(store, opening, f"{DAY}T00:00:00Z", EntryDetails())
         assert "an old step" in str(store.cases())

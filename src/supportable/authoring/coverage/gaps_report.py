@@ -14,7 +14,7 @@ from typing import Any
 from supportable.authoring.coverage.deployment_files import deployment_file, in_short
 from supportable.authoring.coverage.example_systems import NEEDED, Facts, witness_of
 from supportable.authoring.coverage.gaps import RELATED, FoundGaps, SupportGap
-from supportable.case.output.json import clause_of, course_of
+from supportable.case.output.json import clause_to_json, course_to_json
 from supportable.case.output.text_parts import quotation_lines
 from supportable.case.output.text_rehearsal import course_lines
 from supportable.case.rehearsal.gaps import GAP_TITLES
@@ -137,8 +137,8 @@ def _gap_json(number: int, support_gap: SupportGap) -> dict[str, Any]:
         "component": support_gap.component.id,
         "issue": RELATED.get(support_gap.issue),
         "groups": support_gap.groups,
-        "course": course_of(gap.course),
-        "clauses": [clause_of(clause) for clause in gap.clauses],
+        "course": course_to_json(gap.course),
+        "clauses": [clause_to_json(clause) for clause in gap.clauses],
         "witness": {"facts": _facts_json(support_gap.witness), "deployment_file": witness_file(support_gap, number)},
         "others": [_facts_json(other) for other in support_gap.others],
     }

@@ -24,7 +24,7 @@ from supportable.authoring.coverage.example_systems import (
     witness_of,
 )
 from supportable.case.duties.actions import ACTS, HELP, duty_for
-from supportable.case.duties.rules import Duty, State
+from supportable.case.duties.rules import CaseState, Duty
 from supportable.case.rehearsal.exploration import explore
 from supportable.case.rehearsal.gaps import Gap, support_gaps
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -184,7 +184,7 @@ def _explore_gaps(duties: tuple[Duty, ...]) -> Iterator[tuple[GapKey, Gap]]:
     for gap in support_gaps(explore(possible_duties), possible_duties):
         yield _gap_key("yes", gap), gap
     # The second case adds a gap only if nobody helps before any step was taken (`course`), and a clause on help is the cause.
-    for gap in support_gaps(explore(possible_duties, State(related="no")), possible_duties):
+    for gap in support_gaps(explore(possible_duties, CaseState(related="no")), possible_duties):
         is_unhelped_from_start = gap.kind == "no one troubleshoots" and not gap.course
         if is_unhelped_from_start and any(clause.act == HELP for clause in gap.clauses):
             yield _gap_key("no", gap), gap

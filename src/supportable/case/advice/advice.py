@@ -19,13 +19,13 @@ from supportable.answer.output.unchecked_words import find_clauses
 from supportable.ask.demands.kinds import SUGGESTION, Demand
 from supportable.ask.demands.questions import Mood
 from supportable.case.advice.advice_reply import reply_to
-from supportable.case.advice.advice_words import CitedRule, cited_rule, expectations, headline
+from supportable.case.advice.advice_words import CitedRule, cited_rule, list_expectations, write_headline
 from supportable.case.advice.alternatives import Alternative, alternatives_to
-from supportable.case.advice.choices import NO_DOUBTS, Choice, Doubts, product_choices, question_for, vendor_choices
+from supportable.case.advice.choices import NO_MAIL_DOUBTS, Choice, MailDoubts, describe_open_choices, product_choices, vendor_choices
 from supportable.case.advice.related import list_related, state_before
 from supportable.case.advice.support_process import Situation, situation_of, vendors_without_requirements
 from supportable.case.advice.unnamed_products import settle_maker
-from supportable.case.duties.actions import ACT_OF, ACTS, PROVIDER
+from supportable.case.duties.actions import ACT_BY_DEMAND, ACTS, PROVIDER
 from supportable.case.duties.components import is_of_a_component, needs_component
 from supportable.case.duties.new_facts import with_components
 from supportable.case.duties.rules import Duty
@@ -84,7 +84,7 @@ class UnknownDemandError(UsageError):
     """What was given as the demand is neither a kind nor an action."""
 
 
-class Subject(NamedTuple):
+class AdviceSubject(NamedTuple):
     """The system, vendor and third-party product that advice is about.
 
     `component` has the product's name from the catalogue. `situation.component` is the same product as the user called it, for use in text.
@@ -94,12 +94,12 @@ class Subject(NamedTuple):
     situation: Situation
     component: Component | None
     is_component_given: bool
-    doubts: Doubts
+    doubts: MailDoubts
 
 
 def find_subject(
-    reading: Reading, question: PolicyQuery, packs: Sequence[Compiled], component: Component | str, issuer: str, doubts: Doubts
-) -> Subject:
+    reading: Reading, question: PolicyQuery, packs: Sequence[Compiled], component: Component | str, issuer: str, doubts: MailDoubts
+) -> AdviceSubject:
     """Select the vendor, the product and their duties."""
     reading, component, doubts = settle_maker(reading, component, doubts)
     if not isinstance(component, str):
@@ -110,7 +110,7 @@ def find_subject(
     catalogue_component = situation.component
     situation = _with_users_name(situation, reading, component)
     situation = _without_outdated_maker(situation)
-    return Subject(reading, situation, catalogue_component, bool(component), doubts)
+    return AdviceSubject(reading, situation, catalogue_component, bool(component), doubts)
 
 
 def advise(
@@ -122,7 +122,7 @@ def advise(
     component: Component | str = "",
     issuer: str = "",
     ticket: str = "",
-    doubts: Doubts = NO_DOUBTS,
+    doubts: MailDoubts = NO_MAIL_DOUBTS,
     only_disabling: bool = False,
     only_suggested: bool = False,
     asked: Mood | None = None,
@@ -134,10 +134,10 @@ def advise(
     """
     subject = find_subject(reading, question, packs, component, issuer, doubts)
     reading, situation, doubts = subject.reading, subject.situation, subject.doubts
-    selected_component = situation.about
+    selected_component = situation.component_or_default
     act = find_act(demand, situation.duties, selected_component)
     has_rule_on_suggestions = any(duty.clause.act == SUGGESTION and duty.applies is TRUE for duty in situation.duties)
-    if only_suggested and act == ACT_OF[Demand.REMOVE] and has_rule_on_suggestions:
+    if only_suggested and act == ACT_BY_DEMAND[Demand.REMOVE] and has_rule_on_suggestions:
         act = SUGGESTION
     unread = list_not_understood(reading)
     if situation.component is None and not doubts.named and needs_component("acted", {"act": act}):
@@ -148,10 +148,10 @@ def advise(
     alternatives = alternatives_to(act, situation, only_disabling=only_disabling)
     advice = DemandAdvice(
         allowed=ruling.allowed,
-        headline=headline(ruling, act, situation, asked=asked),
+        headline=write_headline(ruling, act, situation, asked=asked),
         rules=tuple(dict.fromkeys(cited_rule(duty, situation) for duty in ruling.deciding)),
         related=tuple(dict.fromkeys(cited_rule(duty, situation) for duty in related)),
-        expect=expectations(situation, act, shown=(*ruling.deciding, *related), allowed=ruling.allowed),
+        expect=list_expectations(situation, act, shown=(*ruling.deciding, *related), allowed=ruling.allowed),
         reply=reply_to(ruling, act, situation, vendor, ticket, alternatives, only_disabling=only_disabling),
         issuer=situation.issuer,
         act=act,
@@ -167,7 +167,7 @@ def advise(
     return _ask_to_choose(choices, advice) if choices else advice
 
 
-def list_choices(subject: Subject, packs: Sequence[Compiled], issuer: str, *, needs_product: bool) -> tuple[Choice, ...]:
+def list_choices(subject: AdviceSubject, packs: Sequence[Compiled], issuer: str, *, needs_product: bool) -> tuple[Choice, ...]:
     """Return the products and vendors among which the user has yet to choose."""
     reading, situation, doubts = subject.reading, subject.situation, subject.doubts
     # An unread word with a capital letter may be a product's name.
@@ -189,12 +189,12 @@ def _ask_to_choose(choices: tuple[Choice, ...], advice: DemandAdvice) -> DemandA
     """Return the advice without anything that rests on a guess."""
     candidates = (advice.component, *advice.other_components) if advice.component else ()
     bare_advice = advice._replace(rules=(), related=(), expect=(), alternatives=(), reply="", component=None, other_components=candidates)
-    return bare_advice._replace(allowed=Allowed.UNKNOWN, headline=question_for(choices), choices=choices)
+    return bare_advice._replace(allowed=Allowed.UNKNOWN, headline=describe_open_choices(choices), choices=choices)
 
 
 def _with_users_name(situation: Situation, reading: Reading, typed_component: Component | str) -> Situation:
     """Call the component what the user called it. The catalogue's name may be that of another product of its maker."""
-    selected_component = situation.about
+    selected_component = situation.component_or_default
     texts = [phrase.typed for phrase in reading.deployment.parsed_phrases]
     texts.append(typed_component if isinstance(typed_component, str) else "")
     for text in texts:
@@ -220,12 +220,12 @@ def _without_outdated_maker(situation: Situation) -> Situation:
 def find_act(demand: str, duties: Sequence[Duty], component: Component) -> str:
     """Return the provider's action for a kind of demand, or for the name of an action."""
     typed = "-".join(demand.lower().split())
-    act = act_named(ACT_OF.get(typed, typed), PROVIDER, duties, component)
+    act = act_named(ACT_BY_DEMAND.get(typed, typed), PROVIDER, duties, component)
     known_acts = acts_of(PROVIDER, duties, component)
     if act in known_acts:
         return act
     kinds = f"the kinds are {', '.join(Demand)}"
-    if act in ACTS and PROVIDER in ACTS[act].by:
+    if act in ACTS and PROVIDER in ACTS[act].parties:
         raise UsageError(f"`{act}` does not apply to {component.name}", hint=kinds)
     closest = nearest(typed, (*Demand, *known_acts))
     raise UnknownDemandError(f"`{demand[:80]}` is not a kind of demand", hint=f"did you mean `{closest}`?" if closest else kinds)

@@ -36,7 +36,7 @@ class _Item(NamedTuple):
     rank: int
 
 
-def plain(advice: DemandAdvice) -> dict[str, Any]:
+def advice_to_json(advice: DemandAdvice) -> dict[str, Any]:
     """Return the advice as JSON values."""
     values = advice._asdict()
     for field in ("rules", "related", "alternatives", "choices"):
@@ -49,7 +49,7 @@ def plain(advice: DemandAdvice) -> dict[str, Any]:
     return values
 
 
-def as_text(advice: DemandAdvice, width: int, mail: MailFacts | None = None, *, full: bool = False) -> str:
+def render_advice(advice: DemandAdvice, width: int, mail: MailFacts | None = None, *, full: bool = False) -> str:
     """Return the advice for a terminal. The reply is not indented, so that it can be copied."""
     lines = wrap_lines(printable(advice.headline), width, 0, 2)
     if advice.choices:

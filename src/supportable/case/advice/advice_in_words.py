@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from supportable.ask.demands.kinds import Demand
 from supportable.ask.system_description import read_description
-from supportable.case.advice.choices import HYPERVISOR, Doubts
+from supportable.case.advice.choices import HYPERVISOR, MailDoubts
 from supportable.case.duties.case_policy import select_policy
 from supportable.case.duties.new_facts import with_components
 from supportable.case.mail.mail_facts import MailFacts
@@ -41,7 +41,7 @@ def component_meant(
 
 def meant_in_mail(
     mail: MailFacts, reading: Reading, question: PolicyQuery, packs: Sequence[Compiled], issuer: str, *, has_system: bool = False
-) -> tuple[Component | str, Doubts]:
+) -> tuple[Component | str, MailDoubts]:
     """Return the one product that a mail's demand names, or "", and what the user has to confirm.
 
     The product is a `Component` if the demand has its name, and otherwise the id of a product or of a kind.
@@ -50,7 +50,7 @@ def meant_in_mail(
     demanded = _keep_third_parties(mail.demanded, reading, question, packs, issuer)
     target = _find_clear_target(mail, demanded)
     candidates = demanded or _keep_third_parties(mail.components, reading, question, packs, issuer)
-    doubts = Doubts(product=target is None, vendor=mail.has_sender and not issuer, named=candidates, unknown=mail.unknown)
+    doubts = MailDoubts(product=target is None, vendor=mail.has_sender and not issuer, named=candidates, unknown=mail.unknown)
 
     in_system = _keep_third_parties(components_of(reading.deployment), reading, question, packs, issuer)
     names_no_product = not demanded[0].product if demanded else mail.leaves_product_open

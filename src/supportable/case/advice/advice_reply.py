@@ -17,11 +17,11 @@ from supportable.case.advice.advice_words import cited_rule, condition_words, is
 from supportable.case.advice.alternatives import Alternative
 from supportable.case.advice.related import list_related
 from supportable.case.advice.support_process import Situation
-from supportable.case.duties.actions import ASSIST, HELP, PROVIDER, REFERRAL, is_harmless, kind_of, refused_by
+from supportable.case.duties.actions import ASSIST, HELP, PROVIDER, REFERRAL, demand_kind_of, is_harmless, refused_by
 from supportable.case.duties.objections import is_permission
 from supportable.case.duties.ruling import Allowed, Ruling
-from supportable.case.letters.reply_phrases import CONDITION, COOPERATION, ON_WHAT_TERMS, questions_about, what_support_did
-from supportable.case.short_texts import CUT, first_words
+from supportable.case.letters.reply_phrases import COOPERATION, ON_WHAT_TERMS, REMOVAL_AS_CONDITION, questions_about, what_support_did
+from supportable.case.short_texts import ELLIPSIS, first_words
 from supportable.facts.component import Component
 
 MAX_WORDS = 200
@@ -42,7 +42,7 @@ def reply_to(
     """Return the reply as plain text, with a line for each paragraph or item, in fewer than `MAX_WORDS` words, or "" if it needs none."""
     if is_harmless(act):
         return ""
-    full_component = situation.about
+    full_component = situation.component_or_default
     # Until the reply is short enough, drop offers from the end; then cut the names further, and try again with all offers.
     for name_words, offer_count in product(_NAME_WORDS, range(len(offers), -1, -1)):
         component = full_component._replace(
@@ -70,16 +70,16 @@ def _write_offers(offers: Sequence[Alternative]) -> Iterator[str]:
 
 
 def _write_body(ruling: Ruling, act: str, situation: Situation, component: Component, questions: Sequence[str]) -> Iterator[str]:
-    if situation.ended:
+    if situation.end_of_support:
         yield ON_WHAT_TERMS
-    if situation.ended or not ruling.objections:
+    if situation.end_of_support or not ruling.objections:
         # No rule can be held against support, so the mail only asks.
         yield COOPERATION
         yield _bullets(*questions)
         return
     duty = ruling.deciding[0]._replace(component=component)
     rule = cited_rule(duty, situation)
-    quotation = f"Your document below says: “{CUT} {rule.quotation.rstrip('.')} {CUT}”"
+    quotation = f"Your document below says: “{ELLIPSIS} {rule.quotation.rstrip('.')} {ELLIPSIS}”"
     if ruling.not_provided_for:
         yield "We did not find this step in your document below. Please tell us what it rests on."
         yield COOPERATION
@@ -123,8 +123,8 @@ def _ask_to_reconsider(ruling: Ruling, act: str, situation: Situation, component
     if refused_by(act) == ASSIST:
         yield component.fill("Please assist us in working with {maker}, or tell us why that does not apply here.")
         return
-    if act != CONDITION:
-        yield f"Please reconsider your {'referral' if kind_of(act) == REFERRAL else 'request'}, or tell us why that does not apply here."
+    if act != REMOVAL_AS_CONDITION:
+        yield f"Please reconsider your {'referral' if demand_kind_of(act) == REFERRAL else 'request'}, or tell us why that does not apply here."
         return
     # Support made the removal a condition for help. The mail admits that it may still request the removal later.
     yield component.fill("Please continue troubleshooting with {component} in place for now.")

@@ -20,21 +20,21 @@ from supportable.case.duties.actions import (
     ACTS,
     CUSTOMER,
     HELP,
-    ONGOING,
+    ONGOING_ACTS,
     PROVIDER,
     REMOVAL,
     act_words,
+    demand_kind_of,
     is_harmless,
-    kind_of,
     refused_by,
 )
 from supportable.case.duties.objections import is_disclaimer, is_permission
 from supportable.case.duties.rules import DutyStatus, describe_conditions, duty_statuses
 from supportable.case.duties.ruling import Allowed, Ruling
 from supportable.case.letters.letter_parts import address_of
-from supportable.case.letters.reply_phrases import CONDITION
+from supportable.case.letters.reply_phrases import REMOVAL_AS_CONDITION
 from supportable.case.short_texts import one_line
-from supportable.case.words import MODAL, duty_sentence, replaced_note, the_party
+from supportable.case.words import MODAL_VERBS, duty_sentence, replaced_note, the_party
 from supportable.evidence.names import issuer_name
 from supportable.facts.truth import TRUE
 from supportable.pages.words import source_age_in_words
@@ -115,13 +115,13 @@ def condition_words(duty: DutyStatus) -> str:
     return describe_conditions(duty.unmet, duty.component)
 
 
-def headline(ruling: Ruling, act: str, situation: Situation, *, asked: Mood | None = None) -> str:
+def write_headline(ruling: Ruling, act: str, situation: Situation, *, asked: Mood | None = None) -> str:
     """Return the first line of the advice: the result, and its reason or condition.
 
     If the release is past its end of support, the line says that first, or last if it answers a question that was `asked`.
     """
     vendor = issuer_name(situation.issuer)
-    action = act_words(act, situation.about)
+    action = act_words(act, situation.component_or_default)
     denial = deny_obligation(ruling, asked)
     match ruling.allowed:
         case Allowed.YES if denial:
@@ -142,12 +142,12 @@ def headline(ruling: Ruling, act: str, situation: Situation, *, asked: Mood | No
             text = _say_unknown(list_related(situation.duties, ruling), act, vendor, action)
     end_is_the_reason = ruling.allowed is Allowed.YES and ruling.deciding[0].clause.life_cycle
     if end_is_the_reason and denial:
-        text = f"{text}. {situation.ended}".rstrip(". ")
-    if end_is_the_reason or not situation.ended:
+        text = f"{text}. {situation.end_of_support}".rstrip(". ")
+    if end_is_the_reason or not situation.end_of_support:
         return one_line(text)
     if asked:
         return one_line(qualify_by_end(text, situation))
-    return one_line(f"{situation.ended} If {vendor} still takes the case: {text}")
+    return one_line(f"{situation.end_of_support} If {vendor} still takes the case: {text}")
 
 
 def deny_obligation(ruling: Ruling, asked: Mood | None) -> str:
@@ -161,10 +161,10 @@ def deny_obligation(ruling: Ruling, asked: Mood | None) -> str:
 
 def qualify_by_end(result: str, situation: Situation) -> str:
     """Return a result, followed by the end of support that limits it."""
-    if not situation.ended:
+    if not situation.end_of_support:
         return result
     vendor = issuer_name(situation.issuer)
-    return f"{result}. That holds if {vendor} still takes the case: {situation.ended.rstrip('.')}"
+    return f"{result}. That holds if {vendor} still takes the case: {situation.end_of_support.rstrip('.')}"
 
 
 def _say_depends_on_rule(duty: DutyStatus, vendor: str, action: str) -> str:
@@ -179,33 +179,35 @@ def _say_yes(permit: DutyStatus, vendor: str, act: str, situation: Situation) ->
     if is_disclaimer(clause):
         return f"Yes, but do not count on it: {_describe_rule(permit, situation).rstrip('.')}"
     if not is_permission(permit, act):
-        purpose = " for a test" if kind_of(act) == REMOVAL else ""
-        return f"Yes, as we read its documents: {vendor} may {act_words(act, situation.about)}{purpose}"
-    if clause.life_cycle and situation.ended:
-        return f"Yes, as we read its policy: {situation.ended} So {vendor} may {act_words(act, situation.about)}"
+        purpose = " for a test" if demand_kind_of(act) == REMOVAL else ""
+        return f"Yes, as we read its documents: {vendor} may {act_words(act, situation.component_or_default)}{purpose}"
+    if clause.life_cycle and situation.end_of_support:
+        return f"Yes, as we read its policy: {situation.end_of_support} So {vendor} may {act_words(act, situation.component_or_default)}"
     if situation.is_derived(clause):
-        return f"Yes, as we read its policy: {vendor} does not support this system, so it may {act_words(act, situation.about)}"
+        return (
+            f"Yes, as we read its policy: {vendor} does not support this system, so it may {act_words(act, situation.component_or_default)}"
+        )
     document = situation.sources[clause.id].document(clause.citation.document)
     basis = ""
     if clause.our_reading:
         basis = ", as we read its documents"
     elif not document.published:
         basis = ", by an undated copy of its policy"
-    verb = MODAL[clause.modality] if is_harmless(act) else "may"
+    verb = MODAL_VERBS[clause.modality] if is_harmless(act) else "may"
     # The rule may allow more than was asked about: to require, and not only to request.
-    return f"Yes{basis}: {vendor} {verb} {act_words(clause.act, situation.about)}"
+    return f"Yes{basis}: {vendor} {verb} {act_words(clause.act, situation.component_or_default)}"
 
 
 def _say_no(ruling: Ruling, vendor: str, act: str, situation: Situation) -> str:
     duty = ruling.deciding[0]
-    if duty.clause.act in ONGOING:
+    if duty.clause.act in ONGOING_ACTS:
         # The rule's own sentence has its limits and conditions, some of which may only be assumed.
         return f"No, within the limits of this rule: {_describe_rule(duty, situation).rstrip('.')}"
-    if act == CONDITION:
+    if act == REMOVAL_AS_CONDITION:
         related = list_related(situation.duties, ruling)
         later = ", but may request it later" if any(map(is_request_for_removal, related)) else ""
-        return f"No: {vendor} says that removing {situation.about.name} is no precondition for help{later}"
-    return f"No: {vendor} says that it {MODAL[duty.clause.modality]} {act_words(act, situation.about)}"
+        return f"No: {vendor} says that removing {situation.component_or_default.name} is no precondition for help{later}"
+    return f"No: {vendor} says that it {MODAL_VERBS[duty.clause.modality]} {act_words(act, situation.component_or_default)}"
 
 
 def is_request_for_removal(duty: DutyStatus) -> bool:
@@ -225,7 +227,7 @@ def _say_depends(rules: Sequence[DutyStatus], act: str, vendor: str, action: str
 
 def _say_unknown(related: Sequence[DutyStatus], act: str, vendor: str, action: str) -> str:
     may_ask = any(is_request_for_removal(duty) and duty.truth is TRUE for duty in related)
-    if act == CONDITION and may_ask:
+    if act == REMOVAL_AS_CONDITION and may_ask:
         return f"Unknown: {vendor} may ask for removal, but no rule is known that says whether it may {action}"
     # For a refusal, the nearest answer is a right that the vendor reserves, under a name that only its own rules have.
     of_provider = [duty for duty in related if duty.clause.party == PROVIDER]
@@ -237,7 +239,7 @@ def _say_unknown(related: Sequence[DutyStatus], act: str, vendor: str, action: s
     return f"Unknown: no rule is known that says whether {vendor} may {action}"
 
 
-def expectations(situation: Situation, act: str, shown: Sequence[DutyStatus], allowed: Allowed) -> tuple[str, ...]:
+def list_expectations(situation: Situation, act: str, shown: Sequence[DutyStatus], allowed: Allowed) -> tuple[str, ...]:
     """Return what the provider still owes, and what the customer may do about the component, apart from the duties already `shown`."""
     not_shown = [duty for duty in duty_statuses(situation.duties, state_before(act)) if duty not in shown]
     duties = [duty for duty in not_shown if _is_assurance(duty, act)]
@@ -262,7 +264,7 @@ def _is_assurance(duty: DutyStatus, act: str) -> bool:
     if duty.applies is not TRUE or duty.replaced or duty.ended:
         return False
     if clause.party == CUSTOMER:
-        return clause.act == "restore-component" and kind_of(act) == REMOVAL
+        return clause.act == "restore-component" and demand_kind_of(act) == REMOVAL
     if clause.party != PROVIDER or clause.act not in ACTS:
         return False
     if ACTS[clause.act].burdens:

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.case.advice.advice_words import cited_rule
 from supportable.case.advice.related import NEW_CASE
 from supportable.case.advice.support_process import Situation
-from supportable.case.duties.actions import CUSTOMER, REMOVAL, REPRODUCTION, kind_of
+from supportable.case.duties.actions import CUSTOMER, REMOVAL, REPRODUCTION, demand_kind_of
 from supportable.case.duties.rules import duty_statuses
 from supportable.case.short_texts import without_remark
 from supportable.facts.truth import TRUE
@@ -40,7 +40,7 @@ def alternatives_to(act: str, situation: Situation, *, only_disabling: bool = Fa
 
     If support asked only to disable it, that is no smaller step.
     """
-    if kind_of(act) not in (REMOVAL, REPRODUCTION):
+    if demand_kind_of(act) not in (REMOVAL, REPRODUCTION):
         return ()
     statuses = duty_statuses(situation.duties, NEW_CASE)
     of_customer = [duty for duty in statuses if duty.clause.party == CUSTOMER]

@@ -71,7 +71,7 @@ def with_advice(reply: Reply, typed_text: str, demand: Demand, question: PolicyQ
     return Reply(reply.judgement, decision, _lead_with(advice, reply.frame, asked_demand))
 
 
-def point_to_table(reply: Reply, typed_text: str, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
+def with_table_hint(reply: Reply, typed_text: str, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
     """Add to the ordinary reply that a demand was only half read, and the command that shows all rulings."""
     description, _ = split_report(typed_text)
     try:

@@ -25,11 +25,11 @@ def with_demand_advice(reply: Reply, typed_text: str, question: PolicyQuery, pac
         return reply
     # The rules of a case take long to load, and other questions do not need them.
     from supportable.ask.demands.whole_text import read_asked_demand
-    from supportable.case.advice.ask_replies import point_to_table, with_advice, with_point_answer
+    from supportable.case.advice.ask_replies import with_advice, with_point_answer, with_table_hint
 
     dated_question = question._replace(as_of=reply.decision.as_of)
     if isinstance(asked, ProcedureQuestion):
         return with_point_answer(reply, text, asked, dated_question, packs(dated_question))
     if demand := find_required_demand(text) or read_asked_demand(text):
         return with_advice(reply, text, demand, dated_question, packs(dated_question))
-    return point_to_table(reply, text, dated_question, packs(dated_question))
+    return with_table_hint(reply, text, dated_question, packs(dated_question))

@@ -32,7 +32,7 @@ class Choice(NamedTuple):
         return f"--{self.option} {shell_word(self.value)}{' --kind KIND' if self.needs_kind else ''}"
 
 
-class Doubts(NamedTuple):
+class MailDoubts(NamedTuple):
     """Whether a mail leaves the `product` or the `vendor` open. Then even a single candidate has to be confirmed.
 
     `named` are the products that its demand may be about, and `unknown` the names in the demand that were not recognised.
@@ -44,10 +44,10 @@ class Doubts(NamedTuple):
     unknown: tuple[str, ...] = ()
 
 
-NO_DOUBTS = Doubts()
+NO_MAIL_DOUBTS = MailDoubts()
 
 
-def product_choices(situation: Situation, unknown_names: Sequence[str], programs: Sequence[str], doubts: Doubts) -> list[Choice]:
+def product_choices(situation: Situation, unknown_names: Sequence[str], programs: Sequence[str], doubts: MailDoubts) -> list[Choice]:
     """Return the products that a demand may be about, or nothing if only one can be meant. `programs` run on the system."""
     present = [situation.component, *situation.other_components] if situation.component else []
     candidates = {component.id: component for component in (*doubts.named, *present)}
@@ -64,11 +64,11 @@ def vendor_choices(situation: Situation, other_vendors: Sequence[str], *, is_pro
 
     These are the selected vendor, the `other_vendors`, and those of the system that have rules on third-party software.
     """
-    components = (situation.about, *situation.other_components)
+    components = (situation.component_or_default, *situation.other_components)
     # The hypervisor's vendor has no say in what a guest runs, and the product's own maker is no candidate once the product is settled.
     excluded = {component.issuer for component in components if HYPERVISOR in component.kinds}
     if not is_product_open:
-        excluded.add(situation.about.issuer)
+        excluded.add(situation.component_or_default.issuer)
     issuers = dict.fromkeys((situation.issuer, *(issuer for issuer in other_vendors if issuer not in excluded)))
     packs_by_id = {pack.id: pack for pack in situation.sources.values()}
     for pack in packs_by_id.values():
@@ -80,7 +80,7 @@ def vendor_choices(situation: Situation, other_vendors: Sequence[str], *, is_pro
     return choices if len(choices) > 1 or is_doubted else []
 
 
-def question_for(choices: Sequence[Choice]) -> str:
+def describe_open_choices(choices: Sequence[Choice]) -> str:
     """Return the headline of advice that waits for a choice."""
     words = {COMPONENT: "which product support means", ISSUER: "whose support this is"}
     return f"Unknown until you say {', and '.join(dict.fromkeys(words[choice.option] for choice in choices))}"

@@ -9,35 +9,35 @@ from __future__ import annotations
 from supportable.case.advice.advice import DemandAdvice
 from supportable.case.advice.related import NEW_CASE, state_before
 from supportable.case.advice.table import DemandTable
-from supportable.case.casework import Opening, add, open_case
+from supportable.case.casework import CaseOpening, open_case, record_entry
 from supportable.case.duties.actions import CUSTOMER, PROVIDER
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.command_types import EntryDetails, Perform, Record
+from supportable.case.log.command_types import EntryDetails, PerformAct, RecordEntry
 from supportable.case.stores.store import CaseStore
 from supportable.errors import UsageError
 
 
-def open_case_from(store: CaseStore, advice: DemandAdvice, opening: Opening, at: str, entry_details: EntryDetails) -> CaseFile:
+def open_case_from(store: CaseStore, advice: DemandAdvice, opening: CaseOpening, at: str, entry_details: EntryDetails) -> CaseFile:
     """Open a case with the facts of the advice, and record the demand at the time of the opening."""
     opening = _complete_opening(opening, advice, at)
     case = open_case(store, opening, at, entry_details)
-    if state_before(advice.act).vendor:
+    if state_before(advice.act).has_other_vendor:
         # An action such as refusing to assist with the product's maker shows that this maker is involved already.
-        involved = Record("vendor", CUSTOMER, opening.when, {"text": case.component.vendor})
-        case = add(store, case, involved, at, entry_details=entry_details)
-    return add(store, case, Perform(PROVIDER, advice.act, opening.when), at, entry_details=entry_details)
+        involved = RecordEntry("vendor", CUSTOMER, opening.when, {"text": case.component.vendor})
+        case = record_entry(store, case, involved, at, entry_details=entry_details)
+    return record_entry(store, case, PerformAct(PROVIDER, advice.act, opening.when), at, entry_details=entry_details)
 
 
 def open_unclear_case(
-    store: CaseStore, advice: DemandTable, support_words: str, opening: Opening, at: str, entry_details: EntryDetails
+    store: CaseStore, advice: DemandTable, support_words: str, opening: CaseOpening, at: str, entry_details: EntryDetails
 ) -> CaseFile:
     """Open a case that notes what support said, and records no demand. The case's next step then asks which demand it was."""
     opening = _complete_opening(opening, advice, at)._replace(has_unclear_demand=True)
     case = open_case(store, opening, at, entry_details)
-    return add(store, case, Record("note", CUSTOMER, opening.when, {"text": support_words}), at, entry_details=entry_details)
+    return record_entry(store, case, RecordEntry("note", CUSTOMER, opening.when, {"text": support_words}), at, entry_details=entry_details)
 
 
-def _complete_opening(opening: Opening, advice: DemandAdvice | DemandTable, at: str) -> Opening:
+def _complete_opening(opening: CaseOpening, advice: DemandAdvice | DemandTable, at: str) -> CaseOpening:
     if advice.choices:
         names = ", ".join(choice.name for choice in advice.choices)
         raise UsageError("a case needs the product and the vendor of the demand", hint=f"choose among: {names}")

@@ -44,7 +44,7 @@ def answer_point(point: ProcedureQuestion, asked: Mood, situation: Situation) ->
     if point in (ProcedureQuestion.CUSTOMER_ENGAGES_VENDOR, ProcedureQuestion.SUPPORT_ENGAGES_VENDOR):
         return _answer_on_engaging(point, situation)
     act, state = _ACT_AND_STATE[point]
-    ruling = ruling_on(situation.duties, state, act, situation.about)
+    ruling = ruling_on(situation.duties, state, act, situation.component_or_default)
     if ruling.allowed is Allowed.UNKNOWN or ruling.not_provided_for:
         return None
     rule = ruling.deciding[0]
@@ -58,11 +58,11 @@ def answer_point(point: ProcedureQuestion, asked: Mood, situation: Situation) ->
 
 def _answer_on_help(point: ProcedureQuestion, situation: Situation) -> PointAnswer | None:
     """Answer whether support helps, or whether its help ends, by whether it may refuse to help."""
-    refusal = ruling_on(situation.duties, NEW_CASE, "refuse-help", situation.about)
-    if refusal.allowed is Allowed.YES and situation.ended:
+    refusal = ruling_on(situation.duties, NEW_CASE, "refuse-help", situation.component_or_default)
+    if refusal.allowed is Allowed.YES and situation.end_of_support:
         if (promise := situation.promise) is None:
             return None
-        headline = f"It depends on whether {issuer_name(situation.issuer)} still takes the case: {situation.ended}"
+        headline = f"It depends on whether {issuer_name(situation.issuer)} still takes the case: {situation.end_of_support}"
         return PointAnswer(f"{headline} If so, it {promise.says.rstrip('.')}", promise.id)
     if refusal.allowed is not Allowed.NO or refusal.deciding[0].clause.act != HELP:
         return None

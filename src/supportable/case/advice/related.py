@@ -8,16 +8,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.case.duties.actions import ACTS, PROVIDER, REFERRAL, REMOVAL, REPRODUCE, REPRODUCTION, WITH_OTHER_VENDOR, kind_of
+from supportable.case.duties.actions import ACTS, PROVIDER, REFERRAL, REMOVAL, REPRODUCE, REPRODUCTION, WITH_OTHER_VENDOR, demand_kind_of
 from supportable.case.duties.objections import is_permission
-from supportable.case.duties.rules import Duty, DutyStatus, State, duty_statuses
+from supportable.case.duties.rules import CaseState, Duty, DutyStatus, duty_statuses
 from supportable.case.duties.ruling import Ruling
 from supportable.facts.truth import TRUE
 
-NEW_CASE = State(related="yes")
+NEW_CASE = CaseState(related="yes")
 """What is known without a case: the issue concerns the vendor's own product, and nothing else was recorded."""
 
-WITH_VENDOR = NEW_CASE._replace(vendor=True)
+WITH_VENDOR = NEW_CASE._replace(has_other_vendor=True)
 """The state for questions about dealings with the other vendor, which imply that it is involved."""
 
 _CUSTOMERS_PART = {
@@ -29,7 +29,7 @@ _CUSTOMERS_PART = {
 """The kind of demand that each action of the customer fulfils."""
 
 
-def state_before(act: str) -> State:
+def state_before(act: str) -> CaseState:
     """Return the state of a new case in which support takes an action. Some actions show that another vendor is involved."""
     return WITH_VENDOR if act in WITH_OTHER_VENDOR else NEW_CASE
 
@@ -45,7 +45,7 @@ def list_related(duties: Sequence[Duty], ruling: Ruling) -> tuple[DutyStatus, ..
 
 def _bears_on(duty: DutyStatus, act: str) -> bool:
     """Whether a duty is about the same kind of demand, or is a right that the vendor reserves for this kind of component."""
-    clause, kind = duty.clause, kind_of(act)
+    clause, kind = duty.clause, demand_kind_of(act)
     if is_permission(duty, act) and clause.party == PROVIDER:
         return True
     if duty.applies is not TRUE:
@@ -53,5 +53,5 @@ def _bears_on(duty: DutyStatus, act: str) -> bool:
     if clause.party == PROVIDER and clause.act not in ACTS:
         # An action that only this vendor's rules name.
         return clause.modality == "may" and bool(clause.components)
-    own_kind = kind_of(clause.act) if clause.party == PROVIDER else _CUSTOMERS_PART.get(clause.act)
+    own_kind = demand_kind_of(clause.act) if clause.party == PROVIDER else _CUSTOMERS_PART.get(clause.act)
     return bool(kind) and own_kind == kind

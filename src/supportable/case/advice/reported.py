@@ -39,7 +39,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.search.query import words_of
 
 
-class Reported(NamedTuple):
+class ReportedSystem(NamedTuple):
     """The system with a `description` of it alone, the vendor that speaks and the product that it speaks of ("" where not clear)."""
 
     reading: Reading
@@ -48,14 +48,16 @@ class Reported(NamedTuple):
     component: str = ""
 
 
-def read_report(text: str, question: PolicyQuery, packs: Sequence[Compiled], issuer: str = "", *, for_table: bool = False) -> Reported:
+def read_report(
+    text: str, question: PolicyQuery, packs: Sequence[Compiled], issuer: str = "", *, for_table: bool = False
+) -> ReportedSystem:
     """Return what a text is about. Raise `UsageError` if it names no system, or several.
 
     `for_table` allows more guesses: the table of all demands names its vendor and product, and is sent to nobody, unlike a reply.
     """
     description, support_words = split_report(text)
     if not support_words:
-        return Reported(read_description(text, question), text, issuer)
+        return ReportedSystem(read_description(text, question), text, issuer)
     system = _read_system(_without_other_design(text, description), description, question)
     reading = system.reading
     needs_reply = not for_table and bool(find_reported_demand(text) or read_whole_demand(text))
@@ -72,8 +74,8 @@ def read_report(text: str, question: PolicyQuery, packs: Sequence[Compiled], iss
     elif not needs_reply and not component:
         # With neither a demand nor its product, the whole text may be a description after all.
         with suppress(UsageError):
-            return Reported(read_description(text, question), text, issuer)
-    return Reported(reading, system.description, issuer, component)
+            return ReportedSystem(read_description(text, question), text, issuer)
+    return ReportedSystem(reading, system.description, issuer, component)
 
 
 def _without_other_design(text: str, description: str) -> str:

@@ -14,7 +14,7 @@ from supportable.answer.output.headline import as_sentence
 from supportable.answer.status import NOT_COVERED
 from supportable.case.duties.actions import ACTS, HELP, PROVIDER, concerns_a_case, duty_for
 from supportable.case.duties.answers import vendor_answer
-from supportable.case.duties.case_policy import Policy, duties_of, has_rules_on_components, select_policy
+from supportable.case.duties.case_policy import CasePolicy, duties_of, has_rules_on_components, select_policy
 from supportable.case.duties.components import find_component
 from supportable.case.duties.new_facts import suspect_ids, with_components
 from supportable.case.duties.outcomes import NOT_SUPPORTED
@@ -79,7 +79,7 @@ class Situation(NamedTuple):
     as_of: str
     missing: Mapping[str, tuple[str, ...]]
     """By a duty's id, the unknown facts that decide whether it applies."""
-    ended: str = ""
+    end_of_support: str = ""
     """A sentence on the vendor's release that is outside its support period, or "" if none is."""
     promise: Clause | None = None
     """The vendor's promise to help although this component is present, whatever the support status."""
@@ -89,7 +89,7 @@ class Situation(NamedTuple):
     """Whether there is a record of what support has found."""
 
     @property
-    def about(self) -> Component:
+    def component_or_default(self) -> Component:
         """The component that the duties were selected for."""
         return self.component or CLUSTER_SERVICE
 
@@ -118,7 +118,7 @@ def situation_of(
 
 
 def make_situation(
-    policy: Policy,
+    policy: CasePolicy,
     verdict: Verdict,
     answer: Mapping[str, Any] | None,
     selected: Component | None,
@@ -141,7 +141,7 @@ def make_situation(
         status=overall.get("status", ""),
         as_of=policy.as_of,
         missing={finding.clause.id: tuple(dict.fromkeys(label(read.field) for read in finding.missing)) for finding in duty_findings},
-        ended=_describe_end_of_support(verdict, answer or {}),
+        end_of_support=_describe_end_of_support(verdict, answer or {}),
         promise=_find_promise(verdict, selected) if selected else None,
         statements=tuple(clause for clause in true_clauses if clause.kind == "statement" and clause.in_short),
     )

@@ -18,12 +18,21 @@ from supportable.answer.status import NOT_SUPPORTED
 from supportable.ask.demands.kinds import DEMAND_WORDS
 from supportable.case.advice.advice import find_subject, list_choices, list_not_understood
 from supportable.case.advice.advice_words import CitedRule, cited_rule, describe_missing
-from supportable.case.advice.choices import NO_DOUBTS, Choice, Doubts, question_for
+from supportable.case.advice.choices import NO_MAIL_DOUBTS, Choice, MailDoubts, describe_open_choices
 from supportable.case.advice.related import NEW_CASE
 from supportable.case.advice.support_process import Situation
-from supportable.case.duties.actions import ASSIST, PROVIDER, REFUSE_TO_ASSIST, REPRODUCTION, act_words, kind_of, list_demands, word_for
+from supportable.case.duties.actions import (
+    ASSIST,
+    PROVIDER,
+    REFUSE_TO_ASSIST,
+    REPRODUCTION,
+    act_words,
+    demand_kind_of,
+    list_demands,
+    word_for,
+)
 from supportable.case.duties.objections import NOT_SHOWN, is_disclaimer, is_implied
-from supportable.case.duties.rules import DutyStatus, State, duty_statuses
+from supportable.case.duties.rules import CaseState, DutyStatus, duty_statuses
 from supportable.case.duties.ruling import Allowed, Ruling, ruling_on
 from supportable.case.short_texts import one_line
 from supportable.case.words import duty_words
@@ -91,7 +100,7 @@ def make_table(
     *,
     component: Component | str = "",
     issuer: str = "",
-    doubts: Doubts = NO_DOUBTS,
+    doubts: MailDoubts = NO_MAIL_DOUBTS,
 ) -> DemandTable:
     """Rule on each kind of demand. The arguments are those of `advise`."""
     # The headline names the vendor and the product, so a single candidate needs no confirmation.
@@ -99,20 +108,20 @@ def make_table(
     table = tabulate(subject.situation, list_rows(subject.situation, NEW_CASE))
     table = table._replace(component=subject.component, not_understood=list_not_understood(subject.reading))
     if choices := list_choices(subject, packs, issuer, needs_product=True):
-        return table._replace(headline=question_for(choices), rulings=(), notes=(), sources=(), component=None, choices=choices)
+        return table._replace(headline=describe_open_choices(choices), rulings=(), notes=(), sources=(), component=None, choices=choices)
     return table
 
 
-def list_rows(situation: Situation, state: State, acts: Sequence[str] = ()) -> list[DemandRuling]:
+def list_rows(situation: Situation, state: CaseState, acts: Sequence[str] = ()) -> list[DemandRuling]:
     """Return the ruling on some actions, by default each kind of demand, in one state of a case."""
     rows: list[DemandRuling] = []
     for act in acts or _list_usual_acts(situation):
-        ruling = ruling_on(situation.duties, state, act, situation.about)
+        ruling = ruling_on(situation.duties, state, act, situation.component_or_default)
         rules = tuple(dict.fromkeys(cited_rule(duty, situation) for duty in ruling.deciding))
         is_repeated = any(row.rules == rules and row.allowed is ruling.allowed for row in rows)
         text = _describe_by_record(ruling, situation) or _describe_ruling(ruling, act, situation, is_repeated=is_repeated)
-        moot = one_line(situation.about.fill(ruling.moot or ""))
-        rows.append(DemandRuling(word_for(PROVIDER, act, situation.about), act, ruling.allowed, one_line(text), rules, moot))
+        moot = one_line(situation.component_or_default.fill(ruling.moot or ""))
+        rows.append(DemandRuling(word_for(PROVIDER, act, situation.component_or_default), act, ruling.allowed, one_line(text), rules, moot))
     return rows
 
 
@@ -132,7 +141,7 @@ def tabulate(situation: Situation, rows: Sequence[DemandRuling]) -> DemandTable:
     on_components = [duty for duty in situation.duties if duty.clause.components]
     if any(duty.replaced and duty.applies is TRUE for duty in on_components):
         notes.append(f"{issuer_name(situation.issuer)} has replaced its text on this, and the current one was not available.")
-    if situation.status == NOT_SUPPORTED and not situation.ended:
+    if situation.status == NOT_SUPPORTED and not situation.end_of_support:
         notes.append(f"The system: {as_sentence(situation.headline)}")
     cited_rules = [rule for row in rows for rule in row.rules]
     cited_rules += [cited_rule(duty, situation) for duty in dealings]
@@ -152,12 +161,12 @@ def tabulate(situation: Situation, rows: Sequence[DemandRuling]) -> DemandTable:
 
 
 def _write_headline(situation: Situation, *, has_rules: bool) -> str:
-    about = f" about {situation.about.name}" if situation.component else ""
+    about = f" about {situation.component_or_default.name}" if situation.component else ""
     subject = one_line(f"{issuer_name(situation.issuer)} support may do{about}")
     if not has_rules:
         return f"No rule is known on what {subject}"
-    if situation.ended:
-        return f"{situation.ended} What {subject}, if it still takes the case"
+    if situation.end_of_support:
+        return f"{situation.end_of_support} What {subject}, if it still takes the case"
     return f"What {subject}"
 
 
@@ -166,17 +175,17 @@ def _describe_by_record(ruling: Ruling, situation: Situation) -> str:
     if any(objection.kind != NOT_SHOWN for objection in ruling.objections):
         return ""
     if ruling.is_fulfilled:
-        return situation.about.fill(f"Done: {ruling.moot}.")
+        return situation.component_or_default.fill(f"Done: {ruling.moot}.")
     reasons = "; ".join(dict.fromkeys(objection.why for objection in ruling.objections))
     if ruling.allowed is Allowed.NO:
         return f"No: {reasons}."
     if ruling.moot:
         label = "Questionable" if ruling.is_questionable else "No longer needed"
-        return situation.about.fill(f"{label}: {ruling.moot}.")
+        return situation.component_or_default.fill(f"{label}: {ruling.moot}.")
     if any(is_disclaimer(duty.clause) for duty in ruling.deciding):
         return f"Yes, but do not count on it: it {_describe_rule(ruling.deciding[0], situation)}."
     if ruling.allowed is Allowed.YES and not ruling.permits:
-        return f"Yes, as we read it: nothing in its procedure now forbids it to {act_words(ruling.act, situation.about)}."
+        return f"Yes, as we read it: nothing in its procedure now forbids it to {act_words(ruling.act, situation.component_or_default)}."
     if situation.is_case and len(ruling.deciding) == 1 and reasons:
         return f"Not yet: {reasons}."
     return ""
@@ -187,7 +196,7 @@ def _describe_ruling(ruling: Ruling, act: str, situation: Situation, *, is_repea
     if ruling.allowed is Allowed.UNKNOWN:
         return "No rule is known."
     if ruling.not_provided_for:
-        own_tests = _list_quoted_duties(situation, ["reproduce-issue"]) if kind_of(act) == REPRODUCTION else []
+        own_tests = _list_quoted_duties(situation, ["reproduce-issue"]) if demand_kind_of(act) == REPRODUCTION else []
         return " ".join(("Its procedure does not ask that of you.", *(f"It {_describe_rule(duty, situation)}." for duty in own_tests)))
     first_rule = ruling.deciding[0]
     if first_rule.applies is not TRUE:
@@ -197,10 +206,10 @@ def _describe_ruling(ruling: Ruling, act: str, situation: Situation, *, is_repea
     if ruling.allowed is Allowed.YES:
         result = "Yes, as we read it" if _is_inferred(first_rule, act) else "Yes"
         if is_repeated:
-            return f"{result}: it may {act_words(act, situation.about)}."
+            return f"{result}: it may {act_words(act, situation.component_or_default)}."
         return f"{result}: it {_describe_rule(first_rule, situation)}."
     if is_repeated:
-        return f"It depends: by the rule above, it may also {act_words(act, situation.about)}."
+        return f"It depends: by the rule above, it may also {act_words(act, situation.component_or_default)}."
     return _describe_conditions(ruling, act, situation)
 
 
@@ -255,4 +264,4 @@ def _describe_statements(situation: Situation) -> Iterator[str]:
     documents = {duty.clause.citation.document for duty in situation.duties if duty.clause.components}
     predicates = [clause.in_short for clause in situation.statements if clause.citation.document in documents]
     if predicates:
-        yield one_line(f"{issuer_name(situation.issuer)} {situation.about.fill(joined(predicates))}.")
+        yield one_line(f"{issuer_name(situation.issuer)} {situation.component_or_default.fill(joined(predicates))}.")

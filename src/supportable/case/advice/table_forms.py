@@ -19,7 +19,7 @@ from supportable.case.duties.actions import REFUSE_TO_ASSIST
 from supportable.pages.words import printable, wrap_lines
 
 
-def plain(table: DemandTable) -> dict[str, Any]:
+def table_to_json(table: DemandTable) -> dict[str, Any]:
     """Return the rows, and the choices that they wait for, as JSON values."""
     rows = []
     for row in table.rulings:

@@ -8,7 +8,7 @@ Advice needs the very product, so the user has to name it.
 from __future__ import annotations
 
 from supportable.ask.statements.neighbours import list_products_meant
-from supportable.case.advice.choices import Doubts
+from supportable.case.advice.choices import MailDoubts
 from supportable.evidence.plain_values import with_answers
 from supportable.evidence.read import Reading
 from supportable.facts.component import Component
@@ -19,7 +19,7 @@ from supportable.facts.third_party import components_of, is_called, without_comp
 from supportable.facts.unsettled import list_unclear_inputs
 
 
-def settle_maker(reading: Reading, typed_product: Component | str, doubts: Doubts) -> tuple[Reading, Component | str, Doubts]:
+def settle_maker(reading: Reading, typed_product: Component | str, doubts: MailDoubts) -> tuple[Reading, Component | str, MailDoubts]:
     """Return the arguments with the product that the user has typed in the place of its maker's placeholder.
 
     If the user gave no product, or only the maker again, return "" for it, and doubts that offer the maker's products to choose from.

@@ -3,7 +3,7 @@
 Many actions concern a "component", the third-party product that the case is about. Policies and logs name an action by its id, which
 `ACTS` describes. For the usual demands of support, users type a shorter word:
 
->>> ACT_OF["remove"], act_words(ACT_OF["remove"], CLUSTER_SERVICE._replace(product="Acme HA"))
+>>> ACT_BY_DEMAND["remove"], act_words(ACT_BY_DEMAND["remove"], CLUSTER_SERVICE._replace(product="Acme HA"))
 ('request-removal', 'request removal of Acme HA')
 
 A rule of a policy (a "clause") may name other actions. These can be recorded too, and are checked against that clause only.
@@ -24,21 +24,21 @@ ASSIST = "assist-customer-with-vendor"
 REFUSE_TO_ASSIST = "refuse-to-assist-with-vendor"
 WITH_OTHER_VENDOR = (ASSIST, REFUSE_TO_ASSIST, "act-as-primary-liaison")
 """Actions which show by themselves that the customer deals with the other vendor."""
-UPDATE = "request-update"
+REQUEST_UPDATE = "request-update"
 REMOVAL_REQUESTS = ("request-removal", "suggest-removal", "require-removal-for-help")
 REPRODUCTION_REQUESTS = ("request-reproduction", "require-reproduction")
 REFERRAL, REMOVAL, REPRODUCTION = KINDS_OF_DEMAND = ("referral", "removal", "reproduction")
 _DEMAND_KIND_BY_ACT = dict.fromkeys(REMOVAL_REQUESTS, REMOVAL) | dict.fromkeys(REPRODUCTION_REQUESTS, REPRODUCTION)
-ONGOING = (HELP, ASSIST)
+ONGOING_ACTS = (HELP, ASSIST)
 """Actions that are not finished by doing them once."""
 
-ACT_OF = {
+ACT_BY_DEMAND = {
     "remove": "request-removal",
     "remove-before-help": "require-removal-for-help",
     "reproduce": "request-reproduction",
     "refer": "refer-to-vendor",
     "refuse": "refuse-help",
-    "update": UPDATE,
+    "update": REQUEST_UPDATE,
 }
 """The word that users see and type for each kind of demand, with the provider's action that packs and logs have for it."""
 
@@ -48,13 +48,13 @@ class Act(NamedTuple):
 
     words: str
     """Its description, in which `{component}` and `{maker}` stand for the third-party product and its vendor."""
-    by: tuple[str, ...]
+    parties: tuple[str, ...]
     """The parties that can take it."""
     burdens: bool = False
     """Whether it burdens the customer, and so needs a clause that allows it."""
-    denies: str = ""
+    refuses: str = ""
     """The action that it refuses, if any."""
-    within: tuple[str, ...] = ()
+    implied_by: tuple[str, ...] = ()
     """Stronger actions whose permission includes it: whoever may request a removal may also suggest it."""
     of_component: bool = False
     """Whether it concerns one component, and not the whole case."""
@@ -86,10 +86,10 @@ ACTS: dict[str, Act] = {
     "require-reproduction": _component_act("require that the issue be reproduced without {component}", PROVIDER, burdens=True),
     **_REFERRALS,
     "refer-to-support-provider": Act("refer the customer to the support provider of the application", VENDORS, burdens=True),
-    "refuse-help": Act("refuse to help", _SUPPORTING_PARTIES, burdens=True, denies=HELP),
-    "end-help": Act("stop helping without a referral", _SUPPORTING_PARTIES, burdens=True, denies=HELP, within=("refuse-help",)),
+    "refuse-help": Act("refuse to help", _SUPPORTING_PARTIES, burdens=True, refuses=HELP),
+    "end-help": Act("stop helping without a referral", _SUPPORTING_PARTIES, burdens=True, refuses=HELP, implied_by=("refuse-help",)),
     REFUSE_TO_ASSIST: _component_act("refuse to assist with {maker}", PROVIDER, burdens=True, denies=ASSIST),
-    UPDATE: Act("request an update of its own product", (PROVIDER,), burdens=True, within=("refuse-help",)),
+    REQUEST_UPDATE: Act("request an update of its own product", (PROVIDER,), burdens=True, implied_by=("refuse-help",)),
     "request-validation-run": Act("request a run of the validation tests", (PROVIDER,), burdens=True),
     "request-validation-report": Act("request the validation report", (PROVIDER,), burdens=True),
     "ask-for-information": Act("ask for troubleshooting information", (CUSTOMER,)),
@@ -134,7 +134,7 @@ def is_burden(act: str) -> bool:
 
 def refused_by(act: str) -> str:
     """Return the action that this one refuses, as "refuse-help" refuses to help, or "" if it is no refusal."""
-    return ACTS[act].denies if act in ACTS else ""
+    return ACTS[act].refuses if act in ACTS else ""
 
 
 def is_harmless(act: str) -> bool:
@@ -142,7 +142,7 @@ def is_harmless(act: str) -> bool:
     return act in ACTS and not ACTS[act].burdens
 
 
-def kind_of(act: str) -> str:
+def demand_kind_of(act: str) -> str:
     """Return what an act asks of the customer: a referral, removal or reproduction; else ""."""
     return REFERRAL if refers_to_vendor(act) else _DEMAND_KIND_BY_ACT.get(act, "")
 
@@ -166,16 +166,18 @@ def word_for(party: str, act: str, component: Component) -> str:
     """
     if act == act_for("remove-component", component):
         return "remove-component"
-    word_by_act = {act_for(name, component): word for word, name in ACT_OF.items()}
+    word_by_act = {act_for(name, component): word for word, name in ACT_BY_DEMAND.items()}
     return word_by_act.get(act, act) if party == PROVIDER else act
 
 
 def list_demands(component: Component | None) -> dict[str, str]:
     """Return the usual demands of support by their generic names, each with its action for this component."""
     if component is None:
-        return {name: name for name in ("refuse-help", UPDATE)}
+        return {name: name for name in ("refuse-help", REQUEST_UPDATE)}
     removals = ("require-removal-for-help", "request-removal", "suggest-removal")
-    return {name: act_for(name, component) for name in ("refuse-help", *removals, "refer-to-vendor", "request-reproduction", UPDATE)}
+    return {
+        name: act_for(name, component) for name in ("refuse-help", *removals, "refer-to-vendor", "request-reproduction", REQUEST_UPDATE)
+    }
 
 
 def applies_to(act: str, component: Component) -> bool:

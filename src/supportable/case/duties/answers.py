@@ -44,7 +44,7 @@ _STACK_KEYS = ("layer", "product", "vendor", "status", "tone", "found", "conditi
 """The stored key of each field of `RowText`, in the same order."""
 
 
-class Overall(NamedTuple):
+class OverallAnswer(NamedTuple):
     """The answer of `check` for the facts of a case."""
 
     status: str
@@ -212,10 +212,10 @@ def _waiver_from_json(stored: Mapping[str, Any]) -> Waiver:
     )
 
 
-def overall_of(answer: Mapping[str, Any]) -> Overall:
+def overall_of(answer: Mapping[str, Any]) -> OverallAnswer:
     """Return the overall answer. Cases from earlier versions have only their own vendor's."""
     overall = answer.get("overall", answer)
-    return Overall(overall["status"], overall["headline"], tuple(overall.get("conditions", ())))
+    return OverallAnswer(overall["status"], overall["headline"], tuple(overall.get("conditions", ())))
 
 
 def stack_of(answer: Mapping[str, Any] | None) -> list[RowText]:

@@ -21,7 +21,7 @@ from supportable.answer.evaluation.context import context_of
 from supportable.answer.judgement import make_judgement
 from supportable.answer.stack_row import Layer
 from supportable.case.duties.actions import PROVIDER, duty_for
-from supportable.case.duties.outcomes import with_outcome
+from supportable.case.duties.outcomes import with_implied_duties
 from supportable.case.duties.rules import Duty
 from supportable.errors import CaseError, StoreError, UsageError
 from supportable.evidence.names import issuer_name
@@ -45,14 +45,14 @@ _APPLIES_BY_CODE: tuple[Truth, ...] = (FALSE, UNKNOWN, TRUE, FALSE, UNKNOWN)
 """Whether a duty applies, by the outcome code of its finding."""
 
 
-class Contents(Protocol):
+class ContentSource(Protocol):
     """A source of the stored deployments and packs of a case."""
 
     def content(self, digest: str) -> bytes:
         """Return the content with this digest."""
 
 
-class Policy(NamedTuple):
+class CasePolicy(NamedTuple):
     """The compiled packs of one vendor that govern a case, narrowed to its documents and dates."""
 
     issuer: str
@@ -65,7 +65,9 @@ class Policy(NamedTuple):
     """The ids of the documents whose duties we have corrected since the case was opened."""
 
 
-def select_policy(deployment: Deployment, question: PolicyQuery, issuer: str, compiled: Sequence[Compiled] = ()) -> tuple[Policy, Verdict]:
+def select_policy(
+    deployment: Deployment, question: PolicyQuery, issuer: str, compiled: Sequence[Compiled] = ()
+) -> tuple[CasePolicy, Verdict]:
     """Return the policy and verdict of the vendor `issuer`, or for "" of the one vendor that applies.
 
     Pass `compiled` if the packs are already loaded.
@@ -89,7 +91,7 @@ def select_policy(deployment: Deployment, question: PolicyQuery, issuer: str, co
     other_issuers = set(involved) - {chosen.issuer}
     vendors_packs = tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer == chosen.issuer)
     others = tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer in other_issuers)
-    return Policy(chosen.issuer, vendors_packs, others, question.as_of, question.known), chosen
+    return CasePolicy(chosen.issuer, vendors_packs, others, question.as_of, question.known), chosen
 
 
 def _list_candidates(verdicts: Sequence[Verdict], issuer: str) -> list[Verdict]:
@@ -147,7 +149,7 @@ def case_vendors(deployment: Deployment, involved: Sequence[str]) -> list[str]:
     return vendors
 
 
-def by_policy(deployment: Deployment, policy: Policy) -> Verdict:
+def verdict_under(deployment: Deployment, policy: CasePolicy) -> Verdict:
     """Return the verdict of the issuer of a policy."""
     judgement = make_judgement(deployment, policy.compiled, as_of=policy.as_of, known=policy.known)
     return next(verdict for verdict in judgement.verdicts if verdict.issuer == policy.issuer)
@@ -158,7 +160,7 @@ def question_of(opening: Mapping[str, Any], today: PolicyQuery | None = None) ->
     return (today or PolicyQuery())._replace(documents=tuple(opening["documents"]), as_of=opening["as_of"], known=opening["known"], now="")
 
 
-def every_pack(policy: Policy, question: PolicyQuery) -> list[Compiled]:
+def every_pack(policy: CasePolicy, question: PolicyQuery) -> list[Compiled]:
     """Return the packs of all vendors: those stored with the case, and the installed packs of the remaining vendors."""
     if question.documents:
         return []
@@ -177,7 +179,7 @@ def every_pack(policy: Policy, question: PolicyQuery) -> list[Compiled]:
 def duties_of(
     verdict: Verdict,
     deployment: Deployment,
-    policy: Policy,
+    policy: CasePolicy,
     answer: Mapping[str, Any] | None = None,
     component: Component = CLUSTER_SERVICE,
     as_of: str = "",
@@ -218,7 +220,7 @@ def duties_of(
         is_replaced_later = bool(as_of) and as_of < document.replaced
         replaced = "" if is_replaced_later else document.replaced
         duties.append(Duty(clause, applies, when_removed, component, replaced, complete))
-    return with_outcome(duties, verdict, answer, component)
+    return with_implied_duties(duties, verdict, answer, component)
 
 
 def _list_duty_findings(verdict: Verdict) -> list[Finding]:
@@ -235,7 +237,7 @@ def stored_levels(verdict: Verdict) -> dict[str, str | None]:
     return {"level": level_word(verdict.level), "worst": level_word(verdict.worst), "best": level_word(verdict.best)}
 
 
-def stored_deployment(store: Contents, digest: str) -> Deployment:
+def stored_deployment(store: ContentSource, digest: str) -> Deployment:
     """Load a deployment stored with a case."""
     try:
         return restore_snapshot(json.loads(store.content(digest)))
@@ -243,7 +245,7 @@ def stored_deployment(store: Contents, digest: str) -> Deployment:
         raise StoreError("a deployment of this case is stored in a format that this version cannot read") from None
 
 
-def stored_policy(store: Contents, opening: Mapping[str, Any], cache: Path | None) -> Policy:
+def stored_policy(store: ContentSource, opening: Mapping[str, Any], cache: Path | None) -> CasePolicy:
     """Load the policy that a case was opened under. An installed pack that is unchanged since then stands in for its stored copy."""
     question = question_of(opening, PolicyQuery(cache=cache))
     folder_by_id = {folder.name: folder for folder in pack_folders()}
@@ -261,7 +263,7 @@ def stored_policy(store: Contents, opening: Mapping[str, Any], cache: Path | Non
             stored = updated
         packs.append(compile_pack(stored))
     vendors_packs, others = packs[: len(opening["packs"])], packs[len(opening["packs"]) :]
-    return Policy(opening["issuer"], tuple(vendors_packs), tuple(others), question.as_of, question.known, frozenset(corrected))
+    return CasePolicy(opening["issuer"], tuple(vendors_packs), tuple(others), question.as_of, question.known, frozenset(corrected))
 
 
 def with_installed_reading(stored: Pack, installed: Pack, *, has_components: bool = True) -> Pack:

@@ -72,7 +72,7 @@ def is_about(kind: str, body: Mapping[str, Any], component: Component) -> bool:
     return component.has_id((component_of(kind, body) or component).id)
 
 
-def renamed(before: Sequence[Component], current: Sequence[Component]) -> list[Component]:
+def with_former_ids(before: Sequence[Component], current: Sequence[Component]) -> list[Component]:
     """Return the components of new evidence, each with the id that it `formerly` had in the case.
 
     If the case knew only "an antivirus software", and the new evidence has one new product of that kind instead, that product inherits

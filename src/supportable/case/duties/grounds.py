@@ -3,7 +3,7 @@
 Microsoft may request the removal of third-party cluster software if less drastic efforts failed and it suspects that software. Only
 support can find that. So where it says so, the customer records the grounds "efforts-failed" and "suspected", and they count as findings:
 
->>> state = after_grounds(State(), ["efforts-failed", "suspected"])
+>>> state = after_grounds(CaseState(), ["efforts-failed", "suspected"])
 >>> state.efforts, state.attribution
 ('failed', 'suspected')
 
@@ -14,7 +14,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
 
-from supportable.case.duties.rules import CONDITION_OF, NOT_REPRODUCED, Duty, State, describe_conditions
+from supportable.case.duties.rules import CONDITION_TESTS, NOT_REPRODUCED, CaseState, Duty, describe_conditions
 from supportable.case.duties.ruling import ruling_on
 from supportable.facts.component import Component
 from supportable.facts.truth import TRUE
@@ -28,7 +28,7 @@ GROUNDS = {
     "removal-declined": "removal-not-done",
 }
 """Each ground as the user types it, with the condition of a policy's rule that it meets."""
-OWN_ENTRIES = {
+COMMAND_BY_GROUND = {
     "not-reproduced": "trial CASE LAB --outcome not-appeared",
     "efforts-failed": "record CASE effort WHAT --outcome not-resolved",
     "suspected": "record CASE attribution suspected --basis TEXT",
@@ -38,7 +38,7 @@ OWN_ENTRIES = {
 """The command that records each ground as a finding of its own, without a demand."""
 
 
-def after_grounds(state: State, grounds: Collection[str]) -> State:
+def after_grounds(state: CaseState, grounds: Collection[str]) -> CaseState:
     """Return the state with the findings that these grounds report."""
     if "not-reproduced" in grounds and state.reproduction != "reproduced":
         state = state._replace(reproduction="not-reproduced")
@@ -48,14 +48,14 @@ def after_grounds(state: State, grounds: Collection[str]) -> State:
         state = state._replace(attribution="suspected", basis=True)
     if "believed" in grounds and state.attribution != "unrelated":
         state = state._replace(attribution="shown", basis=True)
-    if "removal-declined" in grounds and state.removal != "done":
-        state = state._replace(removal="declined")
+    if "removal-declined" in grounds and state.removal_stage != "done":
+        state = state._replace(removal_stage="declined")
     return state
 
 
-def find_grounds(duties: Sequence[Duty], state: State, act: str, component: Component) -> list[tuple[str, ...]]:
+def find_grounds(duties: Sequence[Duty], state: CaseState, act: str, component: Component) -> list[tuple[str, ...]]:
     """Return each smallest set of grounds that would lift the objections to an action."""
-    unmet = [ground for ground, condition in GROUNDS.items() if CONDITION_OF[condition](state) is not TRUE]
+    unmet = [ground for ground, condition in GROUNDS.items() if CONDITION_TESTS[condition](state) is not TRUE]
     # Only the combinations that one rule asks for are tried.
     state_after = {}
     for duty in duties:

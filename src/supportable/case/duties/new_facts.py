@@ -29,7 +29,7 @@ from supportable.facts.item_names import item_key
 from supportable.facts.third_party import component_kinds, component_named, components_of
 
 
-def replaced(old: Deployment, new: Deployment) -> tuple[str, ...]:
+def describe_replaced_facts(old: Deployment, new: Deployment) -> tuple[str, ...]:
     """Describe the known facts that new evidence changed, so that mistakes in it are noticed."""
     changes = list(_describe_changes(old.facts, new.facts, item=None))
     for list_name, new_list in new.listings.items():
@@ -85,7 +85,7 @@ def component_given(name: str, kind: str = "", maker: str = "") -> Component:
     return component
 
 
-def listing(deployment: Deployment, components: Sequence[Component]) -> Reading:
+def evidence_for_components(deployment: Deployment, components: Sequence[Component]) -> Reading:
     """Return evidence that adds third-party components to those of a deployment."""
     items = [
         {
@@ -125,7 +125,7 @@ def _add_missing(reading: Reading, suspects: Sequence[Component | str]) -> Readi
             missing.append(component_given(suspect) if isinstance(suspect, str) else suspect)
     if not missing:
         return reading
-    return reading._replace(deployment=with_reading(reading.deployment, listing(reading.deployment, missing)))
+    return reading._replace(deployment=with_reading(reading.deployment, evidence_for_components(reading.deployment, missing)))
 
 
 def suspect_ids(deployment: Deployment, issuer: str, suspects: Sequence[Component | str]) -> list[str]:

@@ -24,13 +24,13 @@ from supportable.case.duties.actions import (
     HELP,
     PROVIDER,
     REPRODUCTION_REQUESTS,
-    UPDATE,
+    REQUEST_UPDATE,
     act_words,
     is_burden,
     is_harmless,
     refused_by,
 )
-from supportable.case.duties.rules import OPPOSITES, STAGES, DutyStatus, State
+from supportable.case.duties.rules import FALSE_CONDITION_WORDS, STAGE_CONDITIONS, CaseState, DutyStatus
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
@@ -65,7 +65,7 @@ class Objection(NamedTuple):
         return NOT_RECORDED if self.not_recorded else self.kind
 
 
-def find_objections(party_duties: Sequence[DutyStatus], state: State, act: str, component: Component) -> tuple[Objection, ...]:
+def find_objections(party_duties: Sequence[DutyStatus], state: CaseState, act: str, component: Component) -> tuple[Objection, ...]:
     """Return the objections to an action, by the duties of the party that takes it. This is a step of `ruling_on`."""
     objections = _object_by_prohibitions(party_duties, act)
     if refused_by(act):
@@ -77,7 +77,7 @@ def find_objections(party_duties: Sequence[DutyStatus], state: State, act: str, 
 
 def is_permission(duty: DutyStatus, act: str) -> bool:
     """Whether a duty allows an action while it is in effect."""
-    stronger = ACTS[act].within if act in ACTS else ()
+    stronger = ACTS[act].implied_by if act in ACTS else ()
     return duty.clause.act in (act, *stronger) and duty.clause.modality not in _PROHIBITIONS
 
 
@@ -103,7 +103,7 @@ def is_implied(duty: DutyStatus, act: str) -> bool:
     return clause.party == PROVIDER and clause.act in same_step.get(act, ()) and "hypervisor" not in duty.component.kinds
 
 
-def is_promise(duty: DutyStatus, state: State) -> bool:
+def is_promise(duty: DutyStatus, state: CaseState) -> bool:
     """Whether a party can be held to a duty to act while it is in effect."""
     # A vendor promises help with its own product. Only a complete procedure says what is owed once another's product is the cause.
     is_others_fault = duty.clause.act == HELP and state.attribution == "shown" and not duty.complete
@@ -133,9 +133,9 @@ def _object_by_prohibitions(party_duties: Sequence[DutyStatus], act: str) -> lis
     return objections
 
 
-def _object_by_promises(party_duties: Sequence[DutyStatus], state: State, act: str) -> list[Objection]:
+def _object_by_promises(party_duties: Sequence[DutyStatus], state: CaseState, act: str) -> list[Objection]:
     """Object to a refusal by the promises that it breaks, or else by those that it may break."""
-    refused_act = ACTS[act].denies
+    refused_act = ACTS[act].refuses
     promises = [duty for duty in party_duties if duty.clause.act == refused_act and is_promise(duty, state)]
     breaches = [
         _objection_by_duty(AGAINST, duty, act, f"{_describe_party(duty)} {duty.clause.says}") for duty in promises if duty.truth is TRUE
@@ -158,7 +158,7 @@ def _object_to_burden(party_duties: Sequence[DutyStatus], act: str, component: C
     # The steps of the complete procedure, if there is one. It is about another vendor's product, so it says nothing on whether support
     # may ask for an update of its own.
     procedure = []
-    if act != UPDATE:
+    if act != REQUEST_UPDATE:
         procedure = [duty for duty in party_duties if duty.is_step_of_procedure]
 
     # A permission that is not in effect counts against the action only if the vendor means it as "only if".
@@ -169,7 +169,7 @@ def _object_to_burden(party_duties: Sequence[DutyStatus], act: str, component: C
             unmet_permits.append(permit)
         elif conditions := _unmet_conditions(permit, act):
             # Another document says "may ... if ...". Only those conditions count, and not the stage of the case (`STAGE_CONDITIONS`).
-            unmet_permits.append(permit._replace(truth=all_of(truth for _, truth in conditions), lacking=conditions))
+            unmet_permits.append(permit._replace(truth=all_of(truth for _, truth in conditions), open_conditions=conditions))
         elif permit.truth is UNKNOWN and not procedure:
             return []  # This rule may allow the action.
     if procedure and not unmet_permits:
@@ -189,12 +189,12 @@ def _unmet_conditions(permit: DutyStatus, act: str) -> tuple[tuple[str, Truth], 
     is_current_rule = permit.is_quoted and permit.applies is TRUE and not permit.ended
     if not (allows_this_act and is_current_rule):
         return ()
-    return tuple((name, truth) for name, truth in permit.lacking if name not in STAGES)
+    return tuple((name, truth) for name, truth in permit.open_conditions if name not in STAGE_CONDITIONS)
 
 
 def _object_to_missing_step(procedure: Sequence[DutyStatus], act: str, component: Component) -> list[Objection]:
     """Return the objections to an action that a complete procedure does not mention."""
-    if ACTS[act].denies:
+    if ACTS[act].refuses:
         return []  # What is no longer promised may be refused.
     promise = next((duty for duty in procedure if duty.clause.act == HELP), procedure[0])
     return [_objection_by_duty(NOT_PROVIDED, promise, act, f"no rule allows {_describe_party(promise)} to {act_words(act, component)}")]
@@ -203,8 +203,8 @@ def _object_to_missing_step(procedure: Sequence[DutyStatus], act: str, component
 def _why_not_in_effect(duty: DutyStatus) -> str:
     if duty.ended:
         return "the rule no longer applies at this stage"
-    parts = [OPPOSITES[name] for name, truth in duty.lacking if truth is FALSE]
-    parts += [f"the record does not show that {CASE_CONDITIONS[name]}" for name, truth in duty.lacking if truth is UNKNOWN]
+    parts = [FALSE_CONDITION_WORDS[name] for name, truth in duty.open_conditions if truth is FALSE]
+    parts += [f"the record does not show that {CASE_CONDITIONS[name]}" for name, truth in duty.open_conditions if truth is UNKNOWN]
     if duty.applies is UNKNOWN:
         parts.append("it is not known whether the rule applies to this deployment")
     return duty.component.fill("; ".join(parts)) or "it is not known whether the rule still applies at this stage"

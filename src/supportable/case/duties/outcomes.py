@@ -28,7 +28,7 @@ _IN_A_RELATED_CASE = ("case-open", "issue-related-to-workload")
 SUPPORTED, LIMITED, NOT_SUPPORTED, OPEN = "supported", "limited", "not-supported", "open"
 _STATUS_OF_LEVEL = {Level.FULL: SUPPORTED, Level.LIMITED: LIMITED, Level.UNSUPPORTED: NOT_SUPPORTED}
 
-MEANS = {
+DEFAULT_DUTIES = {
     SUPPORTED: (TierDuty(PROVIDER, "must", HELP, _IN_A_RELATED_CASE),),
     LIMITED: (TierDuty(PROVIDER, "will-try", HELP, _IN_A_RELATED_CASE),),
     NOT_SUPPORTED: (TierDuty(PROVIDER, "may", "refuse-help"), TierDuty("customer", "may", "change-deployment")),
@@ -43,7 +43,7 @@ def status_of(verdict: Verdict, answer: Mapping[str, Any] | None) -> str:
     return _STATUS_OF_LEVEL[verdict.level] if verdict.level is not None else OPEN
 
 
-def with_outcome(
+def with_implied_duties(
     duties: Sequence[Duty], verdict: Verdict, answer: Mapping[str, Any] | None, component: Component = CLUSTER_SERVICE
 ) -> tuple[Duty, ...]:
     """Return the stated `duties` with the implied ones. If the status lets support refuse help, its promises of help are dropped.
@@ -55,7 +55,7 @@ def with_outcome(
     policy_duties = (*duties, *_imply_referral(duties), *_imply_help_after_removal(duties))
 
     needs_information = answer is not None and status == OPEN
-    if not needs_information and status not in MEANS:
+    if not needs_information and status not in DEFAULT_DUTIES:
         return policy_duties
     finding = _find_decisive(verdict, answer, status)
     if finding is None:
@@ -64,7 +64,7 @@ def with_outcome(
     meanings = _find_tier_meanings(finding, status)
     if not meanings:
         # While information is missing, the help for a supported system may be owed.
-        meanings = MEANS[SUPPORTED if needs_information else status]
+        meanings = DEFAULT_DUTIES[SUPPORTED if needs_information else status]
     applies = UNKNOWN if needs_information else TRUE
     kept = _drop_refusable(policy_duties, meanings)
     added = []
@@ -107,7 +107,7 @@ def _find_tier_meanings(finding: Finding, status: str) -> Sequence[TierDuty]:
 def _drop_refusable(duties: Sequence[Duty], meanings: Sequence[TierDuty]) -> list[Duty]:
     """Drop support's duties to do what it may now refuse: "may refuse-help" drops those to help."""
     allowed_acts = [meaning.act for meaning in meanings if meaning.modality == "may"]
-    refusable = {ACTS[act].denies for act in allowed_acts if act in ACTS} - {""}
+    refusable = {ACTS[act].refuses for act in allowed_acts if act in ACTS} - {""}
     return [duty for duty in duties if duty.clause.party != PROVIDER or duty.clause.act not in refusable]
 
 

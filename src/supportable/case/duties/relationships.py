@@ -18,7 +18,7 @@ from supportable.policy.tables.products import cluster_service
 from supportable.verdict.judge import Finding, Verdict
 
 
-class Relationship(NamedTuple):
+class VendorContract(NamedTuple):
     """The contract with one vendor. `state` is `known`, `ended`, `missing` or `not known`; `until` is "" if unknown."""
 
     party: str
@@ -27,10 +27,10 @@ class Relationship(NamedTuple):
     words: str
 
 
-class Relationships(NamedTuple):
+class SupportContracts(NamedTuple):
     """The contracts with the vendors in a deployment, and the recommendations that concern them."""
 
-    vendors: tuple[Relationship, ...]
+    vendors: tuple[VendorContract, ...]
     recommended: tuple[Finding, ...]
 
 
@@ -53,7 +53,7 @@ def vendors_in(deployment: Deployment) -> tuple[str, ...]:
     return tuple(party for party in VENDORS if party in parties)
 
 
-def relationships(deployment: Deployment, verdict: Verdict, as_of: str) -> Relationships:
+def find_contracts(deployment: Deployment, verdict: Verdict, as_of: str) -> SupportContracts:
     """Return the support contracts of a deployment on a date."""
     ends_by_party: dict[str, list[str]] = {}
     has_unknown_party = False
@@ -73,25 +73,25 @@ def relationships(deployment: Deployment, verdict: Verdict, as_of: str) -> Relat
         fields = (read.field for read in (*finding.facts, *finding.missing))
         if finding.clause.kind == "recommendation" and any(field.startswith("contracts") for field in fields):
             recommended.append(finding)
-    return Relationships(vendors, tuple(recommended))
+    return SupportContracts(vendors, tuple(recommended))
 
 
-def _describe_contracts(party: str, ends: list[str] | None, is_list_complete: bool, as_of: str) -> Relationship:
+def _describe_contracts(party: str, ends: list[str] | None, is_list_complete: bool, as_of: str) -> VendorContract:
     """Describe the contracts with one vendor. `ends` has the last day of each, or "" where that is unknown; it is `None` without any."""
     if ends is None:
         if is_list_complete:
-            return Relationship(party=party, state="missing", until="", words="no contract is listed")
-        return Relationship(party=party, state="not known", until="", words="no information about a contract")
+            return VendorContract(party=party, state="missing", until="", words="no contract is listed")
+        return VendorContract(party=party, state="not known", until="", words="no information about a contract")
     until = max(ends)
     has_unknown_end = "" in ends
     if until < as_of and not has_unknown_end:
-        return Relationship(party=party, state="ended", until=until, words=f"the contract ended on {day_in_words(until)}")
+        return VendorContract(party=party, state="ended", until=until, words=f"the contract ended on {day_in_words(until)}")
     if until and until >= as_of:
-        return Relationship(party=party, state="known", until=until, words=f"contract valid until {day_in_words(until)}")
-    return Relationship(party=party, state="known", until="", words="a contract exists; its end date is unknown")
+        return VendorContract(party=party, state="known", until=until, words=f"contract valid until {day_in_words(until)}")
+    return VendorContract(party=party, state="known", until="", words="a contract exists; its end date is unknown")
 
 
-FOLLOWED = {
+FOLLOWED_BY_OUTCOME = {
     "true": "followed",
     "false": "not followed",
     "unknown": "unknown: list your contracts under `contracts:` in a deployment file",

@@ -4,8 +4,8 @@ A duty is a rule of a vendor's policy on what a party (support, the customer, an
 some conditions hold, and lasts `until` another does. Under Microsoft's KB 810986, support may request the removal of third-party cluster
 software (the "component") when "less-drastic-efforts-failed" and "reasonable-basis" hold. `CONDITION_TESTS` evaluates such a name:
 
->>> efforts_failed = CONDITION_OF["less-drastic-efforts-failed"]
->>> efforts_failed(State(efforts="failed")) is TRUE, efforts_failed(State()) is UNKNOWN
+>>> efforts_failed = CONDITION_TESTS["less-drastic-efforts-failed"]
+>>> efforts_failed(CaseState(efforts="failed")) is TRUE, efforts_failed(CaseState()) is UNKNOWN
 (True, True)
 
 An unrecorded fact about the world (efforts made, a belief held) is UNKNOWN. An unrecorded action in the case (a request for information,
@@ -23,12 +23,12 @@ from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, negate,
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 from supportable.policy.engine.clauses import Clause
 
-RELATED = ("yes", "no", "unknown")
+RELATED_ANSWERS = ("yes", "no", "unknown")
 ATTRIBUTIONS = ("unrelated", "unknown", "suspected", "shown")
 """Findings about the component: ruled out, unknown, may be the cause, believed to be the cause."""
-EFFORTS = ("resolved", "not-resolved", "pending")
+EFFORT_OUTCOMES = ("resolved", "not-resolved", "pending")
 """The outcomes of one effort. Once all are `not-resolved`, `CaseState.efforts` is `failed`."""
-ENDS = ("resolved", "referred", "withdrawn", "unresolved")
+CASE_ENDS = ("resolved", "referred", "withdrawn", "unresolved")
 
 STATE_KEYS = (
     "is_open", "end", "related", "attribution", "basis", "efforts", "reproduction",
@@ -37,12 +37,12 @@ STATE_KEYS = (
 """The key of each field of `CaseState`, in the same order. The ledger and JSON reports refer to a field by its key."""
 
 
-class State(NamedTuple):
+class CaseState(NamedTuple):
     """The state of a case for one third-party component."""
 
     is_open: bool = True
     end: str = ""
-    """How it was closed: one of `ENDS`."""
+    """How it was closed: one of `CASE_ENDS`."""
     related: str = "unknown"
     """Whether the issue is related to the support provider's product: one of `RELATED_ANSWERS`."""
     attribution: str = "unknown"
@@ -53,18 +53,18 @@ class State(NamedTuple):
     """The steps that are less drastic than a removal: none, pending, failed or resolved."""
     reproduction: str = "none"
     """The trial in a fully supported environment: none, undecided, reproduced or not-reproduced."""
-    removal: str = "none"
+    removal_stage: str = "none"
     """The removal of the component: none, suggested, requested, declined or done."""
-    vendor: bool = False
+    has_other_vendor: bool = False
     """Whether another vendor is involved."""
-    information: bool = False
+    has_asked_for_information: bool = False
     """Whether the customer has asked for troubleshooting information."""
     changed: bool = False
     """Whether a major component of the cluster was changed or updated."""
     done: frozenset[tuple[str, str]] = frozenset()
     """Each party with each act that it has done."""
     known_issue: bool = False
-    without: str = "none"
+    test_without: str = "none"
     """The trial without the component: none, requested, appears or gone."""
 
     def by_key(self) -> dict[str, object]:
@@ -78,38 +78,38 @@ class State(NamedTuple):
     @property
     def went_with_removal(self) -> bool:
         """Whether the issue stayed away after a removal, even a temporary one, and no finding rules the component out."""
-        was_removed = self.removal == "done" or (CUSTOMER, "restore-component") in self.done
+        was_removed = self.removal_stage == "done" or (CUSTOMER, "restore-component") in self.done
         is_cleared = self.attribution == "unrelated" or self.reproduction == "reproduced"
-        return was_removed and self.without == "gone" and not is_cleared
+        return was_removed and self.test_without == "gone" and not is_cleared
 
 
-def _has_reasonable_basis(state: State) -> Truth:
+def _has_reasonable_basis(state: CaseState) -> Truth:
     if state.attribution in ("suspected", "shown"):
         return TRUE if state.basis else UNKNOWN
     return FALSE if state.attribution == "unrelated" else UNKNOWN
 
 
-def _is_believed_the_cause(state: State) -> Truth:
+def _is_believed_the_cause(state: CaseState) -> Truth:
     # "May be the cause" (suspected) lets a provider ask for more; only "is the cause" (shown) ends its help (KB 810986).
     if state.attribution != "shown":
         return FALSE
     return TRUE if state.basis else UNKNOWN
 
 
-def _has_grounds(state: State) -> Truth:
+def _has_grounds(state: CaseState) -> Truth:
     # Never UNKNOWN: a rule that ends with these grounds must stay in effect while they are not on record.
     return truth_of(state.efforts == "failed" and _has_reasonable_basis(state) is TRUE)
 
 
-def _was_declined_despite_grounds(state: State) -> Truth:
-    return _has_grounds(state) if state.removal == "declined" else FALSE
+def _was_declined_despite_grounds(state: CaseState) -> Truth:
+    return _has_grounds(state) if state.removal_stage == "declined" else FALSE
 
 
 NOT_REPRODUCED = "not-reproduced-in-full-environment"
-STAGES = ("case-open", "cause-being-determined", "vendor-involved")
+STAGE_CONDITIONS = ("case-open", "cause-being-determined", "vendor-involved")
 """Conditions that only say at which stage of a case a rule holds. They do not count as conditions that a vendor sets for a demand."""
 
-CONDITION_OF: dict[str, Callable[[State], Truth]] = {
+CONDITION_TESTS: dict[str, Callable[[CaseState], Truth]] = {
     "case-open": lambda state: truth_of(state.is_open),
     "issue-related-to-workload": lambda state: {"yes": TRUE, "no": FALSE}.get(state.related, UNKNOWN),
     "incompatibility-believed": _is_believed_the_cause,
@@ -121,20 +121,20 @@ CONDITION_OF: dict[str, Callable[[State], Truth]] = {
     "grounds-for-removal": _has_grounds,
     "justified-removal-declined": _was_declined_despite_grounds,
     "referred-after-declining": lambda state: _was_declined_despite_grounds(state) if state.is_referred else FALSE,
-    "removal-not-done": lambda state: {"declined": TRUE, "suggested": UNKNOWN, "requested": UNKNOWN}.get(state.removal, FALSE),
-    "removal-done": lambda state: truth_of(state.removal == "done"),
-    "vendor-involved": lambda state: truth_of(state.vendor),
-    "information-requested": lambda state: truth_of(state.information),
+    "removal-not-done": lambda state: {"declined": TRUE, "suggested": UNKNOWN, "requested": UNKNOWN}.get(state.removal_stage, FALSE),
+    "removal-done": lambda state: truth_of(state.removal_stage == "done"),
+    "vendor-involved": lambda state: truth_of(state.has_other_vendor),
+    "information-requested": lambda state: truth_of(state.has_asked_for_information),
     "component-changed": lambda state: TRUE if state.changed else UNKNOWN,
     "known-issue": lambda state: truth_of(state.known_issue),
     "component-ruled-out": lambda state: truth_of(state.attribution == "unrelated"),
-    "reproduction-requested": lambda state: truth_of(state.without == "requested"),
-    "appears-without-component": lambda state: truth_of(state.without == "appears"),
-    "gone-without-component": lambda state: truth_of(state.without == "gone"),
+    "reproduction-requested": lambda state: truth_of(state.test_without == "requested"),
+    "appears-without-component": lambda state: truth_of(state.test_without == "appears"),
+    "gone-without-component": lambda state: truth_of(state.test_without == "gone"),
 }
 """How to evaluate each condition for `when` and `until`. `CASE_CONDITIONS` has it in words."""
 
-OPPOSITES = {
+FALSE_CONDITION_WORDS = {
     "case-open": "the case is closed",
     "issue-related-to-workload": "the issue is not related to the provider's product",
     "incompatibility-believed": "nobody has concluded that {component} is the cause",
@@ -173,24 +173,24 @@ def describe_conditions(names: Iterable[str], component: Component) -> str:
     return component.fill(f"{', '.join(earlier)}, and {last}" if earlier else last)
 
 
-def after_act(state: State, party: str, act: str) -> State:
+def after_act(state: CaseState, party: str, act: str) -> CaseState:
     """Return the state after a party has done something."""
     state = state._replace(done=state.done | {(party, act)})
     if act == "suggest-removal":
-        return state._replace(removal="suggested") if state.removal == "none" else state
+        return state._replace(removal_stage="suggested") if state.removal_stage == "none" else state
     if act in REMOVAL_REQUESTS:
         # Asking again undoes neither the customer's refusal nor the removal.
-        return state if state.removal in ("declined", "done") else state._replace(removal="requested")
+        return state if state.removal_stage in ("declined", "done") else state._replace(removal_stage="requested")
     if act in _REMOVAL_STAGE_BY_ACT:
-        return state._replace(removal=_REMOVAL_STAGE_BY_ACT[act])
+        return state._replace(removal_stage=_REMOVAL_STAGE_BY_ACT[act])
     if act in REPRODUCTION_REQUESTS:
-        return state._replace(without="requested")
+        return state._replace(test_without="requested")
     if refers_to_vendor(act) or act in ("engage-vendor", WORK_TOGETHER, "contact-hardware-vendor"):
-        return state._replace(vendor=True)
-    return state._replace(information=True) if act == "ask-for-information" else state
+        return state._replace(has_other_vendor=True)
+    return state._replace(has_asked_for_information=True) if act == "ask-for-information" else state
 
 
-def after_change(state: State) -> State:
+def after_change(state: CaseState) -> CaseState:
     """Return the state after a component was changed: validation is due again."""
     return state._replace(changed=True, done=state.done - {(CUSTOMER, "validate-cluster")})
 
@@ -222,7 +222,7 @@ class DutyStatus(NamedTuple):
     truth: Truth
     ended: str
     done: bool
-    lacking: tuple[tuple[str, Truth], ...]
+    open_conditions: tuple[tuple[str, Truth], ...]
     component: Component = CLUSTER_SERVICE
     replaced: str = ""
     complete: bool = False
@@ -240,7 +240,7 @@ class DutyStatus(NamedTuple):
     @property
     def is_contradicted(self) -> bool:
         """Whether a condition is false by the record. One that is false in every new case, such as "removal-not-done", does not count."""
-        return any(truth is FALSE and CONDITION_OF[name](State()) is not FALSE for name, truth in self.lacking)
+        return any(truth is FALSE and CONDITION_TESTS[name](CaseState()) is not FALSE for name, truth in self.open_conditions)
 
     @property
     def is_doubtful(self) -> bool:
@@ -250,12 +250,12 @@ class DutyStatus(NamedTuple):
     @property
     def conditions(self) -> tuple[str, ...]:
         """The names of the conditions that the vendor sets for it."""
-        return tuple(name for name in self.clause.when if name not in STAGES)
+        return tuple(name for name in self.clause.when if name not in STAGE_CONDITIONS)
 
     @property
     def unmet(self) -> tuple[str, ...]:
         """The names of the vendor's conditions that are not known to be met."""
-        return tuple(name for name, _ in self.lacking if name not in STAGES)
+        return tuple(name for name, _ in self.open_conditions if name not in STAGE_CONDITIONS)
 
     @property
     def awaits_conditions(self) -> bool:
@@ -269,14 +269,14 @@ def is_our_reading(clause: Clause) -> bool:
     return clause.our_reading or is_paraphrase
 
 
-def duty_status(duty: Duty, state: State) -> DutyStatus:
+def duty_status(duty: Duty, state: CaseState) -> DutyStatus:
     """Evaluate a duty. It is in effect if it applies, all `when` conditions are true and no `until` condition is."""
     clause = duty.clause
     # A complete procedure governs a case to its end. Other duties about the component end with its removal, unless that starts them.
-    removal_may_end_it = state.removal == "done" and not duty.complete and "removal-done" not in clause.when
+    removal_may_end_it = state.removal_stage == "done" and not duty.complete and "removal-done" not in clause.when
     applies = all_of((duty.applies, duty.when_removed)) if removal_may_end_it else duty.applies
-    when = [(name, CONDITION_OF[name](state)) for name in clause.when]
-    until = [(name, CONDITION_OF[name](state)) for name in clause.until]
+    when = [(name, CONDITION_TESTS[name](state)) for name in clause.when]
+    until = [(name, CONDITION_TESTS[name](state)) for name in clause.until]
     truth = all_of([applies, *(value for _, value in when), *(negate(value) for _, value in until)])
     ended = next((CASE_CONDITIONS[name] for name, value in until if value is TRUE), "")
     unmet_conditions = tuple((name, value) for name, value in when if value is not TRUE)
@@ -284,7 +284,7 @@ def duty_status(duty: Duty, state: State) -> DutyStatus:
     return DutyStatus(clause, applies, truth, ended, done, unmet_conditions, duty.component, duty.replaced, duty.complete)
 
 
-def duty_statuses(duties: Iterable[Duty], state: State) -> tuple[DutyStatus, ...]:
+def duty_statuses(duties: Iterable[Duty], state: CaseState) -> tuple[DutyStatus, ...]:
     """Evaluate each duty that may apply."""
     duties = tuple(duties)
     # Two clauses may name one act differently, as `refer-to-vendor` and `refer-to-hypervisor-vendor`. Doing it fulfils both.
@@ -305,10 +305,10 @@ def has_complete_procedure(duties: Iterable[Duty]) -> bool:
     return any(duty.complete and duty.applies is TRUE for duty in duties)
 
 
-def find_appearance_elsewhere(state: State, duties: Iterable[Duty]) -> str:
+def find_appearance_elsewhere(state: CaseState, duties: Iterable[Duty]) -> str:
     """Return the key of the state which shows that the issue also appears without the component: "reproduction", "without" or ""."""
     # Under a procedure for the component, a fully supported lab is one without it.
     # Logs of earlier versions do not say so: they only have the lab's result.
     if state.reproduction == "reproduced" and has_complete_procedure(duties):
         return "reproduction"
-    return "without" if state.without == "appears" else ""
+    return "without" if state.test_without == "appears" else ""

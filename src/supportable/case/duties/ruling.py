@@ -24,12 +24,12 @@ from supportable.case.duties.actions import (
     REFUSE_TO_ASSIST,
     REPRODUCTION,
     WITH_OTHER_VENDOR,
+    demand_kind_of,
     is_burden,
-    kind_of,
     refused_by,
 )
 from supportable.case.duties.objections import AGAINST, NOT_PROVIDED, Objection, find_objections, is_disclaimer, is_implied, is_permission
-from supportable.case.duties.rules import Duty, DutyStatus, State, duty_statuses, find_appearance_elsewhere, has_complete_procedure
+from supportable.case.duties.rules import CaseState, Duty, DutyStatus, duty_statuses, find_appearance_elsewhere, has_complete_procedure
 from supportable.facts.component import Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import BINDING_MODALITIES
@@ -141,10 +141,10 @@ class _Refusal(NamedTuple):
     """Why it is neither a breach nor a plain yes."""
 
 
-def ruling_on(duties: Sequence[Duty], state: State, act: str, component: Component, party: str = PROVIDER) -> Ruling:
+def ruling_on(duties: Sequence[Duty], state: CaseState, act: str, component: Component, party: str = PROVIDER) -> Ruling:
     """Rule on an action of a party, by default the vendor's support. `state` is the state before the action."""
     if act in WITH_OTHER_VENDOR:
-        state = state._replace(vendor=True)
+        state = state._replace(has_other_vendor=True)
     statuses = duty_statuses(duties, state)
     party_duties = [duty for duty in statuses if duty.clause.party == party]
     permissions = _find_permissions(statuses, party_duties, act, party)
@@ -193,7 +193,7 @@ def ruling_on(duties: Sequence[Duty], state: State, act: str, component: Compone
     )
 
 
-def may_refuse_all_help(providers_duties: Sequence[DutyStatus], state: State) -> bool:
+def may_refuse_all_help(providers_duties: Sequence[DutyStatus], state: CaseState) -> bool:
     """Whether support owes nothing: the issue is not about its product, or a rule lets it refuse, as after the end of support."""
     return state.related == "no" or _is_permitted(providers_duties, "refuse-help")
 
@@ -202,7 +202,7 @@ def _is_permitted(party_duties: Sequence[DutyStatus], act: str) -> bool:
     return any(is_permission(duty, act) and duty.truth is TRUE and not duty.replaced for duty in party_duties)
 
 
-def _find_excuse(party_duties: Sequence[DutyStatus], state: State, act: str) -> Excuse | None:
+def _find_excuse(party_duties: Sequence[DutyStatus], state: CaseState, act: str) -> Excuse | None:
     """Return why the objections to an action do not count as a breach, or `None` if they do."""
     promises = [duty for duty in party_duties if duty.clause.act == HELP and duty.clause.modality in BINDING_MODALITIES]
     has_help_ended = any(duty.is_step_of_procedure for duty in promises) and all(duty.ended for duty in promises)
@@ -210,17 +210,17 @@ def _find_excuse(party_duties: Sequence[DutyStatus], state: State, act: str) -> 
     if may_refuse_all_help(party_duties, state) or (has_help_ended and act != REFUSE_TO_ASSIST):
         return Excuse.NO_HELP_OWED
     referrals = [duty for duty in party_duties if duty.clause.act == act and duty.is_step_of_procedure]
-    if kind_of(act) != REFERRAL or not referrals:
+    if demand_kind_of(act) != REFERRAL or not referrals:
         return None
     if state.went_with_removal:
         return Excuse.GONE_WITHOUT
     # KB 810986 allows a referral "otherwise". That can mean after a request for removal, or in its place.
     lacks_only_refusal = any(duty.unmet == ("removal-not-done",) for duty in referrals)
-    return Excuse.NOT_DECLINED if lacks_only_refusal and state.removal != "done" else None
+    return Excuse.NOT_DECLINED if lacks_only_refusal and state.removal_stage != "done" else None
 
 
 def _assess_refusal(
-    duties: Sequence[Duty], party_duties: Sequence[DutyStatus], state: State, act: str, *, has_objections: bool
+    duties: Sequence[Duty], party_duties: Sequence[DutyStatus], state: CaseState, act: str, *, has_objections: bool
 ) -> _Refusal:
     """Compare a refusal with the promises of what it refuses."""
     refused_act = refused_by(act)
@@ -275,7 +275,7 @@ def _rule_by_permissions(permissions: _Permissions) -> tuple[Allowed, list[DutyS
     if permissions.in_effect:
         return Allowed.DEPENDS, permissions.in_effect  # All of them rest on a cut or second-hand text.
     # The case meets their conditions, but too little is known about the system to say that they cover it.
-    awaiting_facts = [duty for duty in permissions.express if duty.applies is UNKNOWN and not duty.lacking and not duty.ended]
+    awaiting_facts = [duty for duty in permissions.express if duty.applies is UNKNOWN and not duty.open_conditions and not duty.ended]
     if awaiting_facts:
         return Allowed.DEPENDS, awaiting_facts
     candidates = permissions.express or permissions.implied
@@ -285,7 +285,7 @@ def _rule_by_permissions(permissions: _Permissions) -> tuple[Allowed, list[DutyS
     return Allowed.UNKNOWN, []
 
 
-def _has_reason(state: State, permits: Sequence[DutyStatus]) -> bool:
+def _has_reason(state: CaseState, permits: Sequence[DutyStatus]) -> bool:
     """Whether a recorded finding speaks for an action, or a rule in effect that is more than an unconditional "may"."""
     if state.attribution in ("suspected", "shown") or state.efforts == "failed" or state.reproduction == "not-reproduced":
         return True
@@ -293,7 +293,7 @@ def _has_reason(state: State, permits: Sequence[DutyStatus]) -> bool:
 
 
 def _find_doubt_about_stopping(
-    duties: Sequence[Duty], party_duties: Sequence[DutyStatus], state: State, *, is_help_owed: bool
+    duties: Sequence[Duty], party_duties: Sequence[DutyStatus], state: CaseState, *, is_help_owed: bool
 ) -> Moot | None:
     """Return why ending the help under a complete procedure is neither a breach nor a plain yes, or `None` if it is one of these."""
     appears_without = bool(find_appearance_elsewhere(state, duties))
@@ -302,8 +302,8 @@ def _find_doubt_about_stopping(
         return Moot.APPEARS_WITHOUT if appears_without else None
     # KB 810986 lets support request a removal "in order to continue troubleshooting", or refer the customer. It leaves open whether
     # the promise of help outlasts either.
-    may_wait_for_removal = state.removal != "done" and _is_permitted(party_duties, "require-removal-for-help")
-    if may_wait_for_removal and state.removal == "requested":
+    may_wait_for_removal = state.removal_stage != "done" and _is_permitted(party_duties, "require-removal-for-help")
+    if may_wait_for_removal and state.removal_stage == "requested":
         return Moot.AWAITS_REMOVAL
     if may_wait_for_removal and state.is_referred:
         return Moot.ONLY_REFERRED
@@ -311,20 +311,20 @@ def _find_doubt_about_stopping(
         return None
     if state.went_with_removal:
         return Moot.GONE_WITHOUT
-    stayed_away_in_test = state.reproduction == "not-reproduced" or state.without == "gone"
+    stayed_away_in_test = state.reproduction == "not-reproduced" or state.test_without == "gone"
     return Moot.ONLY_REFERRED if stayed_away_in_test and state.is_referred else None
 
 
-def _find_moot(duties: Sequence[Duty], state: State, act: str, component: Component) -> Moot | None:
+def _find_moot(duties: Sequence[Duty], state: CaseState, act: str, component: Component) -> Moot | None:
     """Return the first reason why a referral, or a request to remove the component or to test without it, has no point any more."""
-    kind = kind_of(act)
+    kind = demand_kind_of(act)
     if not kind:
         return None
     is_request = kind != REFERRAL  # For a removal, or for a test without the component.
     is_referral_to_maker = act == component.referral
-    if is_request and state.removal == "done":
+    if is_request and state.removal_stage == "done":
         return Moot.REMOVED
-    if kind == REPRODUCTION and state.without in ("appears", "gone"):
+    if kind == REPRODUCTION and state.test_without in ("appears", "gone"):
         return Moot.TESTED
     if (is_request or is_referral_to_maker) and state.attribution == "unrelated":
         return Moot.RULED_OUT

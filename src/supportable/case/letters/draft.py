@@ -12,20 +12,20 @@ from collections.abc import Iterator
 from datetime import datetime
 from typing import NamedTuple
 
-from supportable.case.duties.actions import KINDS_OF_DEMAND, PROVIDER, REFERRAL, act_words, kind_of, refused_by
-from supportable.case.letters.letter_due import TITLES, Due
-from supportable.case.letters.letter_parts import Letter, Part, Person, Source, address_of
-from supportable.case.letters.reply_phrases import CONDITION, what_support_did
+from supportable.case.duties.actions import KINDS_OF_DEMAND, PROVIDER, REFERRAL, act_words, demand_kind_of, refused_by
+from supportable.case.letters.letter_due import LETTER_TITLES, DueLetter
+from supportable.case.letters.letter_parts import Letter, LetterPart, LetterSource, Person, address_of
+from supportable.case.letters.reply_phrases import REMOVAL_AS_CONDITION, what_support_did
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import REMOVED_TEXT
 from supportable.case.log.timeline import DatedEvent
-from supportable.case.short_texts import CUT, first_words
+from supportable.case.short_texts import ELLIPSIS, first_words
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import day_in_words
 from supportable.verdict.words import cite_clause
 
 
-class Limits(NamedTuple):
+class LengthLimits(NamedTuple):
     """How long the parts of one draft may be."""
 
     text: int
@@ -43,15 +43,15 @@ def day_of(moment: str) -> str:
     return day_in_words(datetime.fromisoformat(moment).astimezone().date().isoformat())
 
 
-def paragraph(*sentences: str) -> Part:
+def paragraph(*sentences: str) -> LetterPart:
     """Join the sentences that are not empty."""
-    return Part((" ".join(filter(None, sentences)),))
+    return LetterPart((" ".join(filter(None, sentences)),))
 
 
 class Draft(ABC):
     """One attempt at a letter within given limits. `vendor` is the provider's name, and `log` has the events for the letter's component."""
 
-    def __init__(self, case: CaseFile, due: Due, limits: Limits) -> None:
+    def __init__(self, case: CaseFile, due: DueLetter, limits: LengthLimits) -> None:
         self.case, self.due, self.limits = case, due, limits
         self.vendor = first_words(issuer_name(case.opening["issuer"]), 4)
         self.log = case.component_events
@@ -61,11 +61,13 @@ class Draft(ABC):
         began_with_demand = any(event.is_demand and event.when <= opened_at for event in second_events)
         self.opened = "" if began_with_demand else day_of(opened_at)
         """The day on which the issue was reported. It is "" for a case that began with support's demand, because that day is unknown."""
-        self.ticket = self.name(case.ledger.about.ticket)
-        self.component = due.component._replace(product=self.name(due.component.product), maker=self.name(due.component.maker))
+        self.ticket = self.shorten_name(case.ledger.about.ticket)
+        self.component = due.component._replace(
+            product=self.shorten_name(due.component.product), maker=self.shorten_name(due.component.maker)
+        )
         """The component, with shortened names."""
-        refers_elsewhere = kind_of(due.act) == REFERRAL and due.act != due.component.referral
-        referral_target = self.name(f"the {due.act.removeprefix('refer-to-').replace('-', ' ')}")
+        refers_elsewhere = demand_kind_of(due.act) == REFERRAL and due.act != due.component.referral
+        referral_target = self.shorten_name(f"the {due.act.removeprefix('refer-to-').replace('-', ' ')}")
         self.component_in_act = self.component._replace(maker=referral_target) if refers_elsewhere else self.component
         """The component for describing support's action. In a referral to a third vendor, that vendor is put in as its maker."""
         self.rule = due.rule if due.rule is not None and due.rule.is_quoted else None
@@ -73,9 +75,9 @@ class Draft(ABC):
 
     def letter(self, sender: Person, recipient: Person) -> Letter:
         greeted, signer = self.parties()
-        signature = tuple(filter(None, (self.name(sender.name), signer)))
-        sign_off = Part(("Kind regards," if signature else "Kind regards", *signature))
-        parts = (paragraph(f"Dear {self.name(recipient.name) or greeted},"), *self.body(), *self._reference(), sign_off)
+        signature = tuple(filter(None, (self.shorten_name(sender.name), signer)))
+        sign_off = LetterPart(("Kind regards," if signature else "Kind regards", *signature))
+        parts = (paragraph(f"Dear {self.shorten_name(recipient.name) or greeted},"), *self.body(), *self._reference(), sign_off)
         return Letter(self.due, sender, recipient, self.heading(), parts, self.source())
 
     def parties(self) -> tuple[str, str]:
@@ -85,7 +87,7 @@ class Draft(ABC):
 
     def heading(self) -> str:
         """Return the whole subject."""
-        reference = f"Ticket {self.ticket}" if self.ticket else f"Case {self.name(self.case.id)}"
+        reference = f"Ticket {self.ticket}" if self.ticket else f"Case {self.shorten_name(self.case.id)}"
         return f"{reference}: {self.title()}"
 
     def find_action(self, party: str, act: str) -> DatedEvent | None:
@@ -98,10 +100,10 @@ class Draft(ABC):
         """Return the subject, without the ticket."""
 
     @abstractmethod
-    def body(self) -> Iterator[Part]:
+    def body(self) -> Iterator[LetterPart]:
         """Yield the paragraphs between the greeting and the source."""
 
-    def name(self, text: str) -> str:
+    def shorten_name(self, text: str) -> str:
         """Shorten a name. Return "" if it was erased from the log."""
         return "" if text == REMOVED_TEXT else first_words(text, self.limits.name)
 
@@ -110,7 +112,7 @@ class Draft(ABC):
         words = "" if text == REMOVED_TEXT else first_words(text, self.limits.text).rstrip(".")
         return f"{before}“{words}”{after}" if words else ""
 
-    def reported(self, who: str) -> str:
+    def opening_sentence(self, who: str) -> str:
         """Return the first sentence: the issue and the component, with its vendor unless the product name includes it."""
         component = self.component
         maker = f" (made by {component.maker})" if component.maker and component.maker.casefold() not in component.name.casefold() else ""
@@ -118,34 +120,36 @@ class Draft(ABC):
         start = f"On {self.opened} {who}" if self.opened else who.capitalize()
         return f"{start} reported an issue{where}{self.quoted(self.case.issue)}."
 
-    def appearances(self) -> dict[int, str]:
+    def describe_appearances(self) -> dict[int, str]:
         """Return, by event number, sentences on where else the issue appeared. No letter omits them, however short it must be."""
         ledger = self.case.ledger
         name, state = self.component.name, ledger.state
         in_lab = "The issue also appeared in a fully supported environment"
-        if state.without == "appears" and self.was_tested_in_lab():
-            return {ledger.shown["without"]: f"{in_lab}, without {name}."}
+        if state.test_without == "appears" and self.was_tested_in_lab():
+            return {ledger.last_set_by["without"]: f"{in_lab}, without {name}."}
         sentences = {}
-        if state.without == "appears":
-            sentences[ledger.shown["without"]] = f"The issue also appeared without {name}."
+        if state.test_without == "appears":
+            sentences[ledger.last_set_by["without"]] = f"The issue also appeared without {name}."
         if state.reproduction == "reproduced":
-            sentences[ledger.shown["reproduction"]] = f"{in_lab}."
+            sentences[ledger.last_set_by["reproduction"]] = f"{in_lab}."
         return sentences
 
     def was_tested_in_lab(self) -> bool:
         """Whether the test without the component was a trial in a lab (`case trial`), and not just a `record CASE reproduction`."""
         ledger = self.case.ledger
-        return any(attempt.number == ledger.shown.get("without") for attempt in ledger.attempts)
+        return any(attempt.number == ledger.last_set_by.get("without") for attempt in ledger.attempts)
 
-    def source(self) -> Source | None:
+    def source(self) -> LetterSource | None:
         """Return the document that the letter cites, if it cites one."""
         if self.rule is None or (pack := self.case.sources.get(self.rule.clause.id)) is None:
             return None
         document = pack.document(self.rule.clause.citation.document)
         quotation = cite_clause(self.rule.clause, pack).quote
-        return Source(first_words(document.title, self.limits.policy), address_of(document), first_words(quotation, 15), self.rule.replaced)
+        return LetterSource(
+            first_words(document.title, self.limits.policy), address_of(document), first_words(quotation, 15), self.rule.replaced
+        )
 
-    def citation(self) -> Iterator[Part]:
+    def citation(self) -> Iterator[LetterPart]:
         """Yield the rule as a sentence with the vendor's own words, or marked as our reading."""
         if self.rule is None and self.due.rule is not None and self.due.rule.clause.our_reading:
             action = act_words(self.due.act, self.component_in_act)
@@ -157,15 +161,15 @@ class Draft(ABC):
         subject = f"its support policy, {self.vendor}"
         if self.rule.clause.party != PROVIDER:
             subject = f"{self.vendor}'s support policy, the customer"
-        yield paragraph(f"Under {subject} {says}.", f"In the policy's words: “{CUT} {quotation} {CUT}”")
+        yield paragraph(f"Under {subject} {says}.", f"In the policy's words: “{ELLIPSIS} {quotation} {ELLIPSIS}”")
 
-    def _reference(self) -> Iterator[Part]:
+    def _reference(self) -> Iterator[LetterPart]:
         if self.rule is not None and (source := self.source()) is not None:
             label = "Source (second-hand)" if self.rule.clause.confidence == "secondary" else "Source"
-            yield Part(tuple(filter(None, (f"{label}: {source.title}", source.address))))
+            yield LetterPart(tuple(filter(None, (f"{label}: {source.title}", source.address))))
 
 
-class Reply(Draft):
+class ReplyDraft(Draft):
     """A letter from the customer about an action of the provider."""
 
     @property
@@ -176,25 +180,27 @@ class Reply(Draft):
     @property
     def noun(self) -> str:
         """What the letter calls the provider's action."""
-        if self.due.act == CONDITION:
+        if self.due.act == REMOVAL_AS_CONDITION:
             return "condition"
         if self.refused:
             return "decision"
-        return "referral" if kind_of(self.due.act) == REFERRAL else "request"
+        return "referral" if demand_kind_of(self.due.act) == REFERRAL else "request"
 
     def subject(self) -> str:
         """Return the action as a noun phrase."""
-        template = TITLES.get(kind_of(self.due.act), "decision not to help" if self.refused else "request")
-        if self.due.act == CONDITION:
+        template = LETTER_TITLES.get(demand_kind_of(self.due.act), "decision not to help" if self.refused else "request")
+        if self.due.act == REMOVAL_AS_CONDITION:
             template = "condition that we remove {component}"
         return f"your {self.component_in_act.fill(template)}"
 
-    def events(self) -> Part:
+    def opening_paragraph(self) -> LetterPart:
         """Return the first paragraph: the issue, and what the provider did."""
         event = self.due.done
         assert event is not None
         action = what_support_did(self.due.act, self.component_in_act)
         when = "The same day" if day_of(event.when) == self.opened else f"On {day_of(event.when)}"
         return paragraph(
-            self.reported("we"), f"{when} you {action}{self.quoted(event.body['text'], ' (', ')')}.", *self.appearances().values()
+            self.opening_sentence("we"),
+            f"{when} you {action}{self.quoted(event.body['text'], ' (', ')')}.",
+            *self.describe_appearances().values(),
         )

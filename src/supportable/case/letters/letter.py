@@ -17,12 +17,12 @@ from supportable.case.duties.actions import CUSTOMER, HELP, REFERRAL, REMOVAL, R
 from supportable.case.duties.objections import AGAINST, NOT_PROVIDED, NOT_SHOWN, is_permission
 from supportable.case.duties.rules import describe_conditions
 from supportable.case.duties.ruling import Excuse, Moot, Ruling
-from supportable.case.letters.customer_letters import Decline, Engage, Return
+from supportable.case.letters.customer_letters import DeclineLetter, EngageLetter, ReturnLetter
 from supportable.case.letters.customer_occasions import DECLINE, ENGAGE, RETURN, find_referral_if_kept
-from supportable.case.letters.draft import Draft, Limits, Reply, day_of, paragraph
-from supportable.case.letters.letter_due import OBJECTION, QUESTIONS, Due, own_duties
-from supportable.case.letters.letter_parts import NOBODY, Letter, Part, Person
-from supportable.case.letters.reply_phrases import CONDITION, COOPERATION, ON_WHAT_TERMS, questions_about
+from supportable.case.letters.draft import Draft, LengthLimits, ReplyDraft, day_of, paragraph
+from supportable.case.letters.letter_due import OBJECTION, QUESTIONS, DueLetter, list_provider_duties
+from supportable.case.letters.letter_parts import NOBODY, Letter, LetterPart, Person
+from supportable.case.letters.reply_phrases import COOPERATION, ON_WHAT_TERMS, REMOVAL_AS_CONDITION, questions_about
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import DatedEvent
 from supportable.facts.truth import TRUE
@@ -30,26 +30,26 @@ from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 
 MAX_WORDS = 200
 _LIMITS = (
-    Limits(text=30, name=8, reasons=4),
-    Limits(text=18, name=6, reasons=4),
-    Limits(text=12, name=6, reasons=3),
-    Limits(text=10, name=5, reasons=2),
-    Limits(text=8, name=4, reasons=1),
-    Limits(text=4, name=3, reasons=1, policy=40),
-    Limits(text=2, name=2, reasons=0, policy=12),
+    LengthLimits(text=30, name=8, reasons=4),
+    LengthLimits(text=18, name=6, reasons=4),
+    LengthLimits(text=12, name=6, reasons=3),
+    LengthLimits(text=10, name=5, reasons=2),
+    LengthLimits(text=8, name=4, reasons=1),
+    LengthLimits(text=4, name=3, reasons=1, policy=40),
+    LengthLimits(text=2, name=2, reasons=0, policy=12),
 )
 
 
-def write_letter(case: CaseFile, due: Due, sender: Person = NOBODY, recipient: Person = NOBODY) -> Letter:
+def write_letter(case: CaseFile, due: DueLetter, sender: Person = NOBODY, recipient: Person = NOBODY) -> Letter:
     """Return the letter, with as much detail as there is room for."""
     drafts: dict[str, type[Draft]] = {
         OBJECTION: _ObjectionLetter,
         QUESTIONS: _QuestionsLetter,
-        DECLINE: Decline,
-        ENGAGE: Engage,
-        RETURN: Return,
+        DECLINE: DeclineLetter,
+        ENGAGE: EngageLetter,
+        RETURN: ReturnLetter,
     }
-    draft_class, component_case = drafts.get(due.kind, _DemandLetter), case.about(due.component)
+    draft_class, component_case = drafts.get(due.kind, _DemandLetter), case.view_for(due.component)
     for limits in _LIMITS:
         letter = draft_class(component_case, due, limits).letter(sender, recipient)
         if letter.words < MAX_WORDS:
@@ -57,23 +57,26 @@ def write_letter(case: CaseFile, due: Due, sender: Person = NOBODY, recipient: P
     return letter
 
 
-def _list_grounds(reply: Reply, ruling: Ruling) -> list[Part]:
+def _list_grounds(reply: ReplyDraft, ruling: Ruling) -> list[LetterPart]:
     """Return the paragraphs that give every case in which the policy allows an action, if there are several."""
     permits = [duty for duty in ruling.deciding if is_permission(duty, ruling.act) and duty.unmet]
     if len(permits) < 2:
         return []
     cases = tuple(as_sentence(f"if {describe_conditions(permit.conditions, reply.component)}") for permit in permits)
-    return [paragraph(f"As we read your policy, it allows such a {reply.noun} in these cases. Which applies?"), Part(cases, is_list=True)]
+    return [
+        paragraph(f"As we read your policy, it allows such a {reply.noun} in these cases. Which applies?"),
+        LetterPart(cases, is_list=True),
+    ]
 
 
-class _QuestionsLetter(Reply):
+class _QuestionsLetter(ReplyDraft):
     """The customer's cooperative letter, where no rule is known or the rules leave it open. It accuses nobody."""
 
     def title(self) -> str:
         return f"questions about {self.subject()}"
 
-    def body(self) -> Iterator[Part]:
-        yield self.events()
+    def body(self) -> Iterator[LetterPart]:
+        yield self.opening_paragraph()
         ruling = self.case.ruling_on(self.due.act)
         finding = self.component.fill(f"According to our records, {ruling.moot}.") if ruling.moot and ruling.is_questionable else ""
         questions = questions_about(self.due.act, self.component_in_act)
@@ -85,17 +88,17 @@ class _QuestionsLetter(Reply):
         elif ruling.moot in (Moot.RULED_OUT, Moot.APPEARS_WITHOUT, Moot.ONLY_REFERRED):
             questions = (self.component.fill("Which findings still point to {component}?"), "Can troubleshooting continue with you?")
         yield paragraph(finding, COOPERATION)
-        yield Part(questions, is_list=True)
+        yield LetterPart(questions, is_list=True)
 
 
-class _ObjectionLetter(Reply):
+class _ObjectionLetter(ReplyDraft):
     """The customer's objection. It objects only to a breach of the policy; otherwise it asks for the basis of the action."""
 
     def title(self) -> str:
         return f"{'objection to' if self.due.finding == AGAINST else 'question about'} {self.subject()}"
 
-    def body(self) -> Iterator[Part]:
-        yield self.events()
+    def body(self) -> Iterator[LetterPart]:
+        yield self.opening_paragraph()
         grounds = _list_grounds(self, self.case.ruling_on(self.due.act))
         yield from grounds or self.citation()
         if self.due.asks_about_test(self.case):
@@ -121,7 +124,7 @@ class _ObjectionLetter(Reply):
         state = self.case.ledger.state
         if state.attribution == "unrelated":
             return self.component.fill(f"According to our records, {Moot.RULED_OUT}.")
-        if state.without == "gone":
+        if state.test_without == "gone":
             return f"We note that the issue did not appear without {self.component.name}."
         return "We note that the issue did not appear in a test." if self.case.has_unqualified_result else ""
 
@@ -166,11 +169,11 @@ class _DemandLetter(Draft):
     def title(self) -> str:
         return self.component_in_act.fill(self.due.title_template)
 
-    def body(self) -> Iterator[Part]:
-        days, reported = self._group_findings_by_day(), self.reported("you")
+    def body(self) -> Iterator[LetterPart]:
+        days, reported = self._group_findings_by_day(), self.opening_sentence("you")
         if len(days) > 1:
             yield paragraph(reported, "The findings so far:")
-            yield Part(tuple(f"{day}: {text}" for day, text in days), is_list=True)
+            yield LetterPart(tuple(f"{day}: {text}" for day, text in days), is_list=True)
         else:
             yield paragraph(reported, *(self._with_day(day, text) for day, text in days))
         request = "We are referring you to {maker}." if self.due.kind == REFERRAL else _REQUESTS.get(self.due.act, _REMOVAL_REQUEST)
@@ -189,7 +192,7 @@ class _DemandLetter(Draft):
         for number, text in list(self._list_findings({event.number: event for event in log}))[: self.limits.reasons]:
             # One entry of grounds can report several findings.
             findings[number] = f"{findings.get(number, '')} {text}".lstrip()
-        findings |= self.appearances()
+        findings |= self.describe_appearances()
         events = [event for event in log if event.number in findings]
         by_day = groupby(events, key=lambda event: day_of(event.when))
         return [(day, " ".join(findings[event.number] for event in of_day)) for day, of_day in by_day]
@@ -197,17 +200,17 @@ class _DemandLetter(Draft):
     def _list_findings(self, events: dict[int, DatedEvent]) -> Iterator[tuple[int, str]]:
         """Yield each finding with the number of the event that shows it, most important first."""
         ledger, name = self.case.ledger, self.component.name
-        state, event_number = ledger.state, ledger.shown
+        state, event_number = ledger.state, ledger.last_set_by
         if state.attribution in ("suspected", "shown"):
             belief = f"We concluded that {name} is the cause" if state.attribution == "shown" else f"We found that {name} may be the cause"
             yield event_number["attribution"], f"{belief}{self.quoted(events[event_number['attribution']].body.get('basis', ''))}."
         # One trial in a lab without the component gives both of the next findings. It is reported once.
         is_same_test = state.reproduction == "not-reproduced" and self.was_tested_in_lab()
-        if state.without == "gone" and not is_same_test:
+        if state.test_without == "gone" and not is_same_test:
             yield event_number["without"], f"The issue did not appear without {name}."
         if state.reproduction == "not-reproduced":
             yield event_number["reproduction"], "The issue could not be reproduced in a fully supported environment."
-        if state.removal == "declined":
+        if state.removal_stage == "declined":
             yield event_number["removal"], f"You decided to keep {name}."
         if "known_issue" in event_number:
             yield event_number["known_issue"], f"We {'recognised' if state.known_issue else 'did not recognise'} it as a known issue."
@@ -225,8 +228,8 @@ class _DemandLetter(Draft):
     def _list_next_steps(self) -> Iterator[str]:
         """Yield the customer's next steps and the assurances that the policy gives."""
         state = self.case.ledger.state
-        state_after_letter = state._replace(vendor=state.vendor or self.due.kind == REFERRAL)
-        quoted_duties = [duty for duty in own_duties(self.case, state_after_letter) if duty.is_quoted]
+        state_after_letter = state._replace(has_other_vendor=state.has_other_vendor or self.due.kind == REFERRAL)
+        quoted_duties = [duty for duty in list_provider_duties(self.case, state_after_letter) if duty.is_quoted]
         in_force = {(duty.clause.modality, duty.clause.act) for duty in quoted_duties if duty.truth is TRUE}
         if self.due.kind == REPRODUCTION:
             yield "Please tell us whether it still appears, and send us the logs of that attempt."
@@ -236,12 +239,12 @@ class _DemandLetter(Draft):
             may_refer = is_request and find_referral_if_kept(self.case) is not None
             consequence = "you keep it, we may have to refer you to {maker}."
             # The policy may now forbid making the removal a condition for help, or allow it.
-            if ("must-not", CONDITION) in in_force:
+            if ("must-not", REMOVAL_AS_CONDITION) in in_force:
                 yield "Removal is not a condition for our support" + (f", but if {consequence}" if may_refer else ".")
-            elif may_refer and ("may", CONDITION) in in_force:
+            elif may_refer and ("may", REMOVAL_AS_CONDITION) in in_force:
                 yield f"If {consequence}"
         else:
-            has_engaged_vendor = (CUSTOMER, "engage-vendor") in state.done or self.case.ledger.replied is not None
+            has_engaged_vendor = (CUSTOMER, "engage-vendor") in state.done or self.case.ledger.vendor_reply is not None
             if has_engaged_vendor:
                 yield "Please continue with them and tell us what they find."
             else:

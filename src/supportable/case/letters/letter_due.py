@@ -25,12 +25,12 @@ from supportable.case.duties.actions import (
     REFERRAL,
     REMOVAL,
     REPRODUCTION,
-    UPDATE,
-    kind_of,
+    REQUEST_UPDATE,
+    demand_kind_of,
     refused_by,
 )
 from supportable.case.duties.objections import AGAINST, NOT_MET, NOT_PROVIDED, NOT_SHOWN, is_permission
-from supportable.case.duties.rules import NOT_REPRODUCED, DutyStatus, State, duty_statuses
+from supportable.case.duties.rules import NOT_REPRODUCED, CaseState, DutyStatus, duty_statuses
 from supportable.case.duties.ruling import Excuse, Ruling
 from supportable.case.letters.customer_occasions import DECLINE, DUE_WHEN, ENGAGE, RETURN, find_occasions
 from supportable.case.log.case_file import CaseFile
@@ -41,8 +41,8 @@ from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 
 OBJECTION, QUESTIONS = "objection", "questions"
-KINDS = (OBJECTION, *KINDS_OF_DEMAND, QUESTIONS, DECLINE, ENGAGE, RETURN)
-TITLES = {
+LETTER_KINDS = (OBJECTION, *KINDS_OF_DEMAND, QUESTIONS, DECLINE, ENGAGE, RETURN)
+LETTER_TITLES = {
     OBJECTION: "objection concerning {component}",
     REFERRAL: "referral to {maker}",
     REMOVAL: "request to remove {component}",
@@ -54,7 +54,7 @@ TITLES = {
 }
 
 
-class Due(NamedTuple):
+class DueLetter(NamedTuple):
     """A letter that is due about the provider's `act`.
 
     `done` is the event that records the action, and `rule` is the duty to cite. Only an objection has a `finding`: `AGAINST` (the policy),
@@ -75,7 +75,7 @@ class Due(NamedTuple):
     @property
     def title_template(self) -> str:
         is_suggestion = (self.kind, self.act) == (REMOVAL, "suggest-removal")
-        return "suggestion to remove {component}" if is_suggestion else TITLES[self.kind]
+        return "suggestion to remove {component}" if is_suggestion else LETTER_TITLES[self.kind]
 
     @property
     def is_unrecorded_demand(self) -> bool:
@@ -87,34 +87,34 @@ class Due(NamedTuple):
 
         Support refers the customer after such a test, but its rule needs a fully supported environment, and none is recorded.
         """
-        lacks_test = self.finding == NOT_SHOWN and self.rule is not None and NOT_REPRODUCED in dict(self.rule.lacking)
-        return lacks_test and case.about(self.component).has_unqualified_result
+        lacks_test = self.finding == NOT_SHOWN and self.rule is not None and NOT_REPRODUCED in dict(self.rule.open_conditions)
+        return lacks_test and case.view_for(self.component).has_unqualified_result
 
 
-class Choice(NamedTuple):
+class LetterChoice(NamedTuple):
     """The letter to write and the others that are due. If there is none, `not_yet` explains what would make one due."""
 
-    due: Due | None
-    others: tuple[Due, ...]
+    due: DueLetter | None
+    others: tuple[DueLetter, ...]
     not_yet: tuple[str, ...] = ()
 
 
-def choose_letter(case: CaseFile, kind: str = "", component: str = "") -> Choice:
+def choose_letter(case: CaseFile, kind: str = "", component: str = "") -> LetterChoice:
     """Return the most recent letter that is due, optionally limited to a kind and a component."""
-    case = case.about(component)
+    case = case.view_for(component)
     letters = candidates = letters_due(case, kind)
     not_yet: Iterable[str] = _explain_when_due(case, kind)
-    if not kind and letters and letters[0].kind == DECLINE and case.ledger.state.removal != "declined":
+    if not kind and letters and letters[0].kind == DECLINE and case.ledger.state.removal_stage != "declined":
         candidates = tuple(due for due in letters if due.kind not in (DECLINE, *KINDS_OF_DEMAND))
         not_yet = ["The reply that declines says that you have decided, so it is written only if you choose it."]
     for due in candidates:
         fits_component = not component or due.component.id == case.component.id
         if kind in ("", due.kind) and fits_component:
-            return Choice(due, others=tuple(letter for letter in letters if letter is not due))
-    return Choice(due=None, others=letters, not_yet=tuple(not_yet))
+            return LetterChoice(due, others=tuple(letter for letter in letters if letter is not due))
+    return LetterChoice(due=None, others=letters, not_yet=tuple(not_yet))
 
 
-def letters_due(case: CaseFile, wanted_kind: str = "") -> tuple[Due, ...]:
+def letters_due(case: CaseFile, wanted_kind: str = "") -> tuple[DueLetter, ...]:
     """Return the letters that are due: those about recorded acts, the latest first, then those that are allowed now.
 
     A request that is allowed from the start is due only if the case shows a reason for it, or if its kind is `wanted_kind`.
@@ -128,22 +128,22 @@ def letters_due(case: CaseFile, wanted_kind: str = "") -> tuple[Due, ...]:
     _sort_latest_first(letters, log)
 
     occasions = find_occasions(case, wanted_kind)
-    customers_letters = [Due(occasion.kind, case.component, occasion.act, occasion.rule, occasion.done) for occasion in occasions]
+    customers_letters = [DueLetter(occasion.kind, case.component, occasion.act, occasion.rule, occasion.done) for occasion in occasions]
     if _do_customers_letters_lead(case, log, letters):
         letters = [*customers_letters, *letters]
     else:
         letters = [*letters, *customers_letters]
 
-    first_of_kind: dict[tuple[str, str], Due] = {}
+    first_of_kind: dict[tuple[str, str], DueLetter] = {}
     for due in letters:
         first_of_kind.setdefault((due.kind, due.component.id), due)
     return tuple(first_of_kind.values())
 
 
-def _sort_latest_first(letters: list[Due], log: list[DatedEvent]) -> None:
+def _sort_latest_first(letters: list[DueLetter], log: list[DatedEvent]) -> None:
     position_of_event = {event.number: position for position, event in enumerate(log)}
 
-    def rank(due: Due) -> tuple[int, int]:
+    def rank(due: DueLetter) -> tuple[int, int]:
         if due.done:
             return 0, -position_of_event[due.done.number]
         if due.rule and due.rule.clause.act == due.act:
@@ -154,7 +154,7 @@ def _sort_latest_first(letters: list[Due], log: list[DatedEvent]) -> None:
     letters.sort(key=rank)
 
 
-def _do_customers_letters_lead(case: CaseFile, log: list[DatedEvent], other_letters: list[Due]) -> bool:
+def _do_customers_letters_lead(case: CaseFile, log: list[DatedEvent], other_letters: list[DueLetter]) -> bool:
     """Whether the letters with which the customer acts come before the others, which are sorted."""
     if case.ledger.awaits_return:
         return True  # The other vendor declined the case.
@@ -164,13 +164,13 @@ def _do_customers_letters_lead(case: CaseFile, log: list[DatedEvent], other_lett
     return bool(other_letters) and other_letters[0].kind == OBJECTION and other_letters[0].done != log[-1]
 
 
-def own_duties(case: CaseFile, state: State | None = None) -> list[DutyStatus]:
+def list_provider_duties(case: CaseFile, state: CaseState | None = None) -> list[DutyStatus]:
     """Return the status of the provider's duties as if the case were open, without those from replaced versions of a document."""
     open_state = (state or case.ledger.state)._replace(is_open=True)
     return [duty for duty in duty_statuses(case.duties, open_state) if duty.clause.party == PROVIDER and not duty.replaced]
 
 
-def _find_objections(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[Due]:
+def _find_objections(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[DueLetter]:
     """Yield an objection to each action of the provider that the policy objected to when it was taken, and still does."""
     problems = [problem for problem in whole_case.conduct(today="") if problem.objection.party == PROVIDER]
     about_actions = [problem for problem in problems if problem.objection.kind != NOT_MET]
@@ -178,7 +178,7 @@ def _find_objections(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[Du
         objections_then = [problem.objection for problem in about_actions if problem.number == event.number]
         if not objections_then:
             continue
-        case = whole_case.about(objections_then[0].component)
+        case = whole_case.view_for(objections_then[0].component)
         ruling = case.ruling_on(objections_then[0].act)
         if not ruling.compliance_problems or ruling.is_fulfilled or _is_withdrawn(ruling.act, log[position + 1 :]):
             continue
@@ -189,11 +189,11 @@ def _find_objections(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[Du
         else:
             finding = NOT_PROVIDED if ruling.not_provided_for else NOT_SHOWN
         # Cite the vendor's own words if possible, and of those the rule that is nearest to being in effect.
-        nearest = min(ruling.deciding, key=lambda rule: (not rule.is_quoted, rule.truth is FALSE, len(rule.lacking)))
-        yield Due(OBJECTION, case.component, ruling.act, nearest, event, finding=finding)
+        nearest = min(ruling.deciding, key=lambda rule: (not rule.is_quoted, rule.truth is FALSE, len(rule.open_conditions)))
+        yield DueLetter(OBJECTION, case.component, ruling.act, nearest, event, finding=finding)
 
 
-def _find_questions(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[Due]:
+def _find_questions(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[DueLetter]:
     """Yield the customer's reply to each open demand that the findings speak against, or that no rule of the vendor states."""
     in_doubt_by_event = {action.number: action for action in whole_case.in_doubt()}
     for position, event in enumerate(log):
@@ -202,9 +202,9 @@ def _find_questions(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[Due
         # `doubt_then` judges the demand at its time: it was questionable, or had no rule. `ruling_now` judges it by the whole log.
         doubt_then = in_doubt_by_event.get(event.number)
         if doubt_then:
-            case = whole_case.about(doubt_then.component)
+            case = whole_case.view_for(doubt_then.component)
         else:
-            case = whole_case.about(components.component_of(event.kind, event.body) or whole_case.component)
+            case = whole_case.view_for(components.component_of(event.kind, event.body) or whole_case.component)
         ruling_now = case.ruling_on(event.body["act"])
         later_events = log[position + 1 :]
 
@@ -215,7 +215,7 @@ def _find_questions(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[Due
         has_no_stated_rule = (doubt_then is not None and ruling_now.has_no_rule) or _is_only_our_reading(ruling_now)
         if stays_questioned or (has_no_stated_rule and _is_unanswered(case, ruling_now, later_events)):
             rule = ruling_now.deciding[0] if ruling_now.excuse in (Excuse.NOT_DECLINED, Excuse.GONE_WITHOUT) else None
-            yield Due(kind=QUESTIONS, component=case.component, act=ruling_now.act, rule=rule, done=event)
+            yield DueLetter(kind=QUESTIONS, component=case.component, act=ruling_now.act, rule=rule, done=event)
 
 
 def _is_only_our_reading(ruling: Ruling) -> bool:
@@ -225,16 +225,16 @@ def _is_only_our_reading(ruling: Ruling) -> bool:
     best_rule = ruling.permits[0]
     if not is_permission(best_rule, ruling.act):
         return True
-    return kind_of(ruling.act) == REMOVAL and not best_rule.is_quoted
+    return demand_kind_of(ruling.act) == REMOVAL and not best_rule.is_quoted
 
 
 def _is_unanswered(case: CaseFile, ruling: Ruling, later_events: list[DatedEvent]) -> bool:
     """Whether nothing has settled a demand yet. New evidence (a `judged` event) settles a request for an update."""
-    if ruling.act == UPDATE:
+    if ruling.act == REQUEST_UPDATE:
         return case.ledger.state.is_open and not any(event.kind == "judged" for event in later_events)
-    if ACTS[ruling.act].denies == HELP:
+    if ACTS[ruling.act].refuses == HELP:
         return not _is_withdrawn(ruling.act, later_events)
-    if not kind_of(ruling.act):
+    if not demand_kind_of(ruling.act):
         return False  # Of the other demands, only a referral, a removal and a test without the component get questions.
     if case.component == CLUSTER_SERVICE:
         return False  # This is the nameless placeholder. The letter would ask about a product that nobody mentioned.
@@ -253,27 +253,27 @@ def _is_withdrawn(act: str, later_events: list[DatedEvent]) -> bool:
 def _was_declined(case: CaseFile, act: str) -> bool:
     """Whether the customer declined a removal, or the other vendor a referral. Its letter is then written only if asked for by kind."""
     ledger = case.ledger
-    if kind_of(act) == REFERRAL:
-        return ledger.replied is not None and ledger.replied.answer == "rejected" and ledger.came_back
-    return kind_of(act) == REMOVAL and ledger.state.removal == "declined"
+    if demand_kind_of(act) == REFERRAL:
+        return ledger.vendor_reply is not None and ledger.vendor_reply.answer == "rejected" and ledger.came_back
+    return demand_kind_of(act) == REMOVAL and ledger.state.removal_stage == "declined"
 
 
 def _list_demands(case: CaseFile) -> list[str]:
     """Return the actions that have an engineer's letter, first those that the provider's rules name."""
     clauses = [duty.clause for duty in case.duties if duty.applies is not FALSE and duty.clause.party == PROVIDER]
     acts_in_rules = [clause.act for clause in clauses if clause.modality != "must-not"]
-    return [act for act in dict.fromkeys((*acts_in_rules, *case.usual_demands)) if kind_of(act)]
+    return [act for act in dict.fromkeys((*acts_in_rules, *case.usual_demands)) if demand_kind_of(act)]
 
 
-def _find_engineers_letters(case: CaseFile, wanted_kind: str) -> Iterator[Due]:
+def _find_engineers_letters(case: CaseFile, wanted_kind: str) -> Iterator[DueLetter]:
     """Yield a letter for each permitted demand that is recorded, that the case gives a reason for, or whose kind is `wanted_kind`."""
     event_by_act = {event.body["act"]: event for event in case.component_events if event.is_providers_action}
     for act in _list_demands(case):
-        ruling, kind = case.ruling_on(act), kind_of(act)
+        ruling, kind = case.ruling_on(act), demand_kind_of(act)
         has_occasion = act in event_by_act or (ruling.has_reason and ruling.stated_permits)
         is_offered = has_occasion and not _was_declined(case, act)
         if ruling.permits and (is_offered or kind == wanted_kind):
-            yield Due(kind=kind, component=case.component, act=act, rule=ruling.permits[0], done=event_by_act.get(act))
+            yield DueLetter(kind=kind, component=case.component, act=act, rule=ruling.permits[0], done=event_by_act.get(act))
 
 
 def _explain_when_due(case: CaseFile, kind: str) -> Iterator[str]:
@@ -284,7 +284,7 @@ def _explain_when_due(case: CaseFile, kind: str) -> Iterator[str]:
     if kind in ("", OBJECTION):
         yield "An objection is due once the case records a demand or refusal that the vendor's own words do not allow."
     if kind in DUE_WHEN:
-        yield one_line(case.component.fill(f"A {TITLES[kind]} is due {DUE_WHEN[kind]}."))
+        yield one_line(case.component.fill(f"A {LETTER_TITLES[kind]} is due {DUE_WHEN[kind]}."))
     if kind == QUESTIONS:
         yield "A reply with questions is due while a demand, referral or refusal for which no rule is known is unanswered."
     for candidate in KINDS_OF_DEMAND:
@@ -292,28 +292,28 @@ def _explain_when_due(case: CaseFile, kind: str) -> Iterator[str]:
             continue
         condition_texts = _list_permitting_conditions(case, candidate)
         # A demand is moot if it has no point any more, as when the component is already removed.
-        moot = next((case.ruling_on(act).moot for act in _list_demands(case) if kind_of(act) == candidate), None)
+        moot = next((case.ruling_on(act).moot for act in _list_demands(case) if demand_kind_of(act) == candidate), None)
         if condition_texts and not moot:
             for number, conditions in enumerate(condition_texts):
-                subject = "It is also" if number else f"A {TITLES[candidate]} is"
+                subject = "It is also" if number else f"A {LETTER_TITLES[candidate]} is"
                 yield one_line(case.component.fill(f"{subject} due once it is recorded that {conditions}."))
         elif kind:
             why = f"is no longer needed: {moot}" if moot else "is not due, because no rule is known that provides for it"
-            yield one_line(case.component.fill(f"A {TITLES[candidate]} {why}."))
+            yield one_line(case.component.fill(f"A {LETTER_TITLES[candidate]} {why}."))
 
 
 def _list_permitting_conditions(case: CaseFile, kind: str) -> list[str]:
     """Return, for each rule that may yet permit a kind of demand, what would have to be recorded."""
     condition_texts = []
-    for rule in own_duties(case):
-        is_about_kind = kind_of(rule.clause.act) == kind and is_permission(rule, rule.clause.act)
+    for rule in list_provider_duties(case):
+        is_about_kind = demand_kind_of(rule.clause.act) == kind and is_permission(rule, rule.clause.act)
         if is_about_kind and not rule.ended and rule.truth is not TRUE:
             condition_texts.append(_describe_conditions(rule))
     return list(dict.fromkeys(condition_texts))
 
 
 def _describe_conditions(rule: DutyStatus) -> str:
-    conditions = [CASE_CONDITIONS[name] for name, _ in rule.lacking]
+    conditions = [CASE_CONDITIONS[name] for name, _ in rule.open_conditions]
     if not conditions or rule.applies is not TRUE:
         conditions.append("the rule applies to this deployment")
     return ", and that ".join(conditions) + (" (our reading)" if rule.clause.our_reading else "")

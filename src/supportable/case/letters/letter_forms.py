@@ -11,7 +11,7 @@ from email.policy import compat32
 from email.utils import formataddr
 from typing import Any, NamedTuple
 
-from supportable.case.letters.letter_due import Choice, Due
+from supportable.case.letters.letter_due import DueLetter, LetterChoice
 from supportable.case.letters.letter_parts import Letter, Person
 from supportable.pages.words import wrap_lines
 from supportable.report.markdown import prose
@@ -75,7 +75,7 @@ def _mailbox(person: Person, charset: Charset, header: str) -> str:
     return f"{Header(person.name, charset, header_name=header).encode()}\n <{person.address}>"
 
 
-def plain(choice: Choice, letter: Letter | None) -> dict[str, Any]:
+def letter_to_json(choice: LetterChoice, letter: Letter | None) -> dict[str, Any]:
     """Return a letter, the others that are due, and what would make one due, as JSON values."""
     return {
         "letter": _letter_as_json(letter) if letter else None,
@@ -84,7 +84,7 @@ def plain(choice: Choice, letter: Letter | None) -> dict[str, Any]:
     }
 
 
-def _due_as_json(due: Due) -> dict[str, Any]:
+def _due_as_json(due: DueLetter) -> dict[str, Any]:
     return {"kind": due.kind, "title": due.title, "component": due.component.plain()}
 
 
@@ -104,7 +104,7 @@ def _letter_as_json(letter: Letter) -> dict[str, Any]:
     }
 
 
-class Form(NamedTuple):
+class LetterFormat(NamedTuple):
     """An output format for letters: its display name, file extension and media type."""
 
     name: str
@@ -113,8 +113,8 @@ class Form(NamedTuple):
     write: Callable[[Letter], str]
 
 
-FORMS = {
-    "text": Form("text", "txt", "text/plain", as_text),
-    "markdown": Form("Markdown", "md", "text/markdown", as_markdown),
-    "eml": Form("an email draft", "eml", "message/rfc822", as_mail),
+LETTER_FORMATS = {
+    "text": LetterFormat("text", "txt", "text/plain", as_text),
+    "markdown": LetterFormat("Markdown", "md", "text/markdown", as_markdown),
+    "eml": LetterFormat("an email draft", "eml", "message/rfc822", as_mail),
 }

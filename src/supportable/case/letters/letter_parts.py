@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from supportable.case.letters.letter_due import Due
+from supportable.case.letters.letter_due import DueLetter
 from supportable.case.short_texts import first_words, one_line
 from supportable.errors import UsageError
 from supportable.policy.engine.documents import Document
@@ -41,14 +41,14 @@ def person_from(text: str) -> Person:
     return Person(first_words(name.strip().strip('"'), 10), address)
 
 
-class Part(NamedTuple):
+class LetterPart(NamedTuple):
     """A paragraph, or a list with a line for each item."""
 
     lines: tuple[str, ...]
     is_list: bool = False
 
 
-class Source(NamedTuple):
+class LetterSource(NamedTuple):
     """The document that a letter cites. `replaced` is the day on which a newer text replaced it. That and `quotation` may be empty."""
 
     title: str
@@ -65,12 +65,12 @@ def address_of(document: Document) -> str:
 class Letter(NamedTuple):
     """A letter as plain text, without control characters."""
 
-    due: Due
+    due: DueLetter
     sender: Person
     recipient: Person
     subject: str
-    parts: tuple[Part, ...]
-    source: Source | None
+    parts: tuple[LetterPart, ...]
+    source: LetterSource | None
 
     @property
     def words(self) -> int:

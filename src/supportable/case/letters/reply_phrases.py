@@ -9,16 +9,16 @@
 
 from __future__ import annotations
 
-from supportable.case.duties.actions import REFERRAL, REMOVAL, REPRODUCTION, UPDATE, act_words, kind_of
+from supportable.case.duties.actions import REFERRAL, REMOVAL, REPRODUCTION, REQUEST_UPDATE, act_words, demand_kind_of
 from supportable.case.short_texts import first_words
 from supportable.facts.component import Component
 
-CONDITION = "require-removal-for-help"
+REMOVAL_AS_CONDITION = "require-removal-for-help"
 COOPERATION = "We want to help find the cause. To plan the next step, we have these questions:"
 ON_WHAT_TERMS = "We understand that our release is outside its regular support period. On what terms can you help?"
 
 _ACTION_PHRASES = {
-    CONDITION: "made the removal of {component} a condition for further help",
+    REMOVAL_AS_CONDITION: "made the removal of {component} a condition for further help",
     "request-removal": "asked us to remove {component}",
     "suggest-removal": "suggested that we remove {component}",
     "request-reproduction": "asked us to reproduce the issue without {component}",
@@ -26,11 +26,11 @@ _ACTION_PHRASES = {
     "refuse-help": "declined to help",
     "end-help": "ended your help",
     "refuse-to-assist-with-vendor": "declined to assist us in working with {maker}",
-    UPDATE: "asked us to install an update",
+    REQUEST_UPDATE: "asked us to install an update",
 }
 _ACTION_PHRASES_FOR_DISABLING = {
     **_ACTION_PHRASES,
-    CONDITION: "made disabling {component} a condition for further help",
+    REMOVAL_AS_CONDITION: "made disabling {component} a condition for further help",
     "request-removal": "asked us to disable {component}",
 }
 
@@ -44,7 +44,7 @@ _QUESTIONS: dict[str, tuple[str, ...]] = {
     REMOVAL: (_FINDINGS, _SMALLER_STEP, _HOW_LONG, _WORK_WITH_MAKER),
     REPRODUCTION: (_FINDINGS, _SMALLER_STEP, "For how long should the test run?", _WORK_WITH_MAKER),
     REFERRAL: ("Which findings should we pass on to {maker}?", "Can we come back to you with their results?", _WORK_WITH_MAKER),
-    UPDATE: (
+    REQUEST_UPDATE: (
         "Which release or update do we need?",
         "Does it contain a fix that concerns this issue?",
         "Would a test on one node or on a test system be enough at first?",
@@ -57,13 +57,13 @@ _GENERAL_QUESTIONS = ("What is the reason for this decision?", "What would we ha
 def what_support_did(act: str, component: Component, *, only_disabling: bool = False) -> str:
     """Return an action of the provider as the rest of a sentence that begins with "you"."""
     phrases = _ACTION_PHRASES_FOR_DISABLING if only_disabling else _ACTION_PHRASES
-    phrase = "referred us to {maker}" if kind_of(act) == REFERRAL else phrases.get(act)
+    phrase = "referred us to {maker}" if demand_kind_of(act) == REFERRAL else phrases.get(act)
     return component.fill(phrase) if phrase else f"chose to {first_words(act_words(act, component), 15)}"
 
 
 def questions_about(act: str, component: Component, *, has_offer: bool = False, only_disabling: bool = False) -> tuple[str, ...]:
     """Return the customer's cooperative questions about an action of the provider. They claim nothing about its policy."""
-    questions = _QUESTIONS.get(kind_of(act) or act, _GENERAL_QUESTIONS)
+    questions = _QUESTIONS.get(demand_kind_of(act) or act, _GENERAL_QUESTIONS)
     if has_offer:
         questions = tuple(question for question in questions if question != _SMALLER_STEP)
     if only_disabling:

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from supportable.case.duties.actions import ACT_OF, ACTS, PROVIDER, act_for, act_words, applies_to, refers_to_vendor, word_for
+from supportable.case.duties.actions import ACT_BY_DEMAND, ACTS, PROVIDER, act_for, act_words, applies_to, refers_to_vendor, word_for
 from supportable.case.duties.rules import Duty
 from supportable.case.log.input_checks import require_one_of
 from supportable.errors import UsageError, unknown_word
@@ -22,7 +22,7 @@ from supportable.policy.engine.clauses import PARTIES
 def acts_of(party: str, duties: Iterable[Duty], component: Component = CLUSTER_SERVICE) -> tuple[str, ...]:
     """Return the actions that can be recorded for a party and component: the built-in ones and those named by its duties."""
     from_duties = [duty.clause.act for duty in duties if duty.clause.party == party]
-    built_in = [name for name, act in ACTS.items() if party in act.by and applies_to(name, component)]
+    built_in = [name for name, act in ACTS.items() if party in act.parties and applies_to(name, component)]
     return tuple(dict.fromkeys([*built_in, *from_duties]))
 
 
@@ -34,7 +34,7 @@ def act_named(typed: str, party: str, duties: Sequence[Duty], component: Compone
     name = normalise_name(typed, known_names)
     # Short words for demands, such as `remove`, count only if the policy has no action of that name.
     if party == PROVIDER and name not in known_names:
-        name = ACT_OF.get(normalise_name(typed, tuple(ACT_OF)), name)
+        name = ACT_BY_DEMAND.get(normalise_name(typed, tuple(ACT_BY_DEMAND)), name)
     return aliases.get(name) or act_for(name, component)
 
 
@@ -50,7 +50,7 @@ def check_act(party: str, act: str, duties: tuple[Duty, ...], component: Compone
     party_acts = acts_of(party, duties, component)
     if act in party_acts:
         return
-    if act in ACTS and party in ACTS[act].by:
+    if act in ACTS and party in ACTS[act].parties:
         if refers_to_vendor(act):
             return  # A referral to any vendor can be recorded, regardless of the components.
         hint = "`supportable case component CASE` lists the components of the case or adds one"
@@ -58,9 +58,9 @@ def check_act(party: str, act: str, duties: tuple[Duty, ...], component: Compone
 
     party_name = party.replace("-", " ")
     choices = [word_for(party, name, component) for name in party_acts]
-    choices.sort(key=lambda word: word not in ACT_OF)  # The short words for demands first.
+    choices.sort(key=lambda word: word not in ACT_BY_DEMAND)  # The short words for demands first.
     if act not in ACTS:
         raise unknown_word(act, choices, f"known action of the {party_name}")
-    allowed_parties = " or the ".join(other.replace("-", " ") for other in ACTS[act].by)
+    allowed_parties = " or the ".join(other.replace("-", " ") for other in ACTS[act].parties)
     hint = f"actions of the {party_name}: {', '.join(choices)}" if choices else "specify another party"
     raise UsageError(f"only the {allowed_parties} can {act_words(act, component)}, not the {party_name}", hint=hint)

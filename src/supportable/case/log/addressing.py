@@ -10,7 +10,7 @@ from supportable.case.duties.actions import PROVIDER
 from supportable.case.duties.components import has_cluster_service, needs_component
 from supportable.case.log.act_names import act_named, acts_of
 from supportable.case.log.case_file import CaseFile, ComponentDuties
-from supportable.case.log.command_types import Command, Perform, Reply
+from supportable.case.log.command_types import CaseCommand, PerformAct, RecordReply
 from supportable.case.log.events import Event
 from supportable.case.log.timeline import entries_of
 from supportable.errors import CaseError, unknown_word
@@ -20,20 +20,20 @@ from supportable.facts.component_tables import name_key
 from supportable.policy.engine.clauses import PARTIES
 
 
-def view_for_command(case: CaseFile, command: Command) -> CaseFile:
+def view_for_command(case: CaseFile, command: CaseCommand) -> CaseFile:
     """Return the view of the case for the command's component: the current one, unless the action or vendor implies another."""
-    if not isinstance(command, Perform | Reply):
+    if not isinstance(command, PerformAct | RecordReply):
         return case
     # The current component first. Of the others, the cluster service last.
     candidates = sorted(case.component_duties, key=lambda view: (view.component.id != case.component.id, view.component == CLUSTER_SERVICE))
     component = next((view.component for view in candidates if _can_be_about(case, command, view)), case.component)
-    return case if component.id == case.component.id else case.about(component)
+    return case if component.id == case.component.id else case.view_for(component)
 
 
-def _can_be_about(case: CaseFile, command: Perform | Reply, candidate: ComponentDuties) -> bool:
+def _can_be_about(case: CaseFile, command: PerformAct | RecordReply, candidate: ComponentDuties) -> bool:
     component, duties = candidate.component, candidate.duties
     party = resolve_party(case, command.party, component)
-    if isinstance(command, Reply):
+    if isinstance(command, RecordReply):
         return party == component.party
     vendors = {view.component.party for view in case.component_duties}
     if party != component.party and party in vendors:
@@ -73,7 +73,7 @@ def require_party(case: CaseFile, text: str) -> str:
     return party
 
 
-def with_party_ids(case: CaseFile, command: Command) -> Command:
+def with_party_ids(case: CaseFile, command: CaseCommand) -> CaseCommand:
     """Replace the vendor names in a command with party ids."""
     party_ids = {key: require_party(case, getattr(command, key)) for key in ("party", "by") if key in command._fields}
     return command._replace(**party_ids)  # type: ignore[arg-type]

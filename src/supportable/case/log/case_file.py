@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from supportable.answer.problems.fails_for_all import ANY_APPLICATION
 from supportable.case.duties.actions import concerns_a_case, list_demands
 from supportable.case.duties.answers import stack_of
-from supportable.case.duties.case_policy import Policy
+from supportable.case.duties.case_policy import CasePolicy
 from supportable.case.duties.components import component_of, components_in, describe_component, find_component, is_about, suspects_in
 from supportable.case.duties.relationships import is_third_party_cluster
 from supportable.case.duties.rules import Duty, has_complete_procedure
@@ -25,14 +25,14 @@ from supportable.case.log.compliance import (
     ComplianceProblem,
     PartyDuties,
     actions_in_doubt,
-    conduct,
+    find_compliance_problems,
+    group_duties_by_party,
     merge_problems,
-    next_acts,
 )
-from supportable.case.log.contested import find_contested, set_aside
+from supportable.case.log.contested import find_contested, without_contested
 from supportable.case.log.events import Event
 from supportable.case.log.ledger import Ledger
-from supportable.case.log.next_step import Step, next_step
+from supportable.case.log.next_step import NextStep, next_step
 from supportable.case.log.proposals import warn_of_removal
 from supportable.case.log.state import ledger_of
 from supportable.case.log.timeline import DatedEvent, effective_events, entries_of, opening_of
@@ -52,7 +52,7 @@ class ComponentDuties(NamedTuple):
 
     component: Component
     duties: tuple[Duty, ...]
-    earlier: tuple[tuple[str, tuple[Duty, ...]], ...] = ()
+    earlier_duties: tuple[tuple[str, tuple[Duty, ...]], ...] = ()
 
 
 class CaseFile(NamedTuple):
@@ -67,9 +67,9 @@ class CaseFile(NamedTuple):
     verdict: Verdict
     duties: tuple[Duty, ...]
     ledger: Ledger
-    policy: Policy
+    policy: CasePolicy
     answer: Mapping[str, Any] | None = None
-    earlier: tuple[tuple[str, tuple[Duty, ...]], ...] = ()
+    earlier_duties: tuple[tuple[str, tuple[Duty, ...]], ...] = ()
     """The duties under previous evidence, each with the time at which it was superseded."""
     causes: tuple[str, ...] = ()
     """The parts of the deployment that trials have shown to cause the issue."""
@@ -100,7 +100,7 @@ class CaseFile(NamedTuple):
         ledger = self.ledger
         labs = {name for name, environment in ledger.environments.items() if environment.role == "reference"}
         lab_outcomes = {attempt.outcome for attempt in ledger.attempts if attempt.environment in labs}
-        stayed_away = lab_outcomes == {"not-appeared"} or (ledger.state.without == "gone" and not ledger.state.went_with_removal)
+        stayed_away = lab_outcomes == {"not-appeared"} or (ledger.state.test_without == "gone" and not ledger.state.went_with_removal)
         return stayed_away and ledger.state.reproduction in ("none", "undecided")
 
     @property
@@ -145,7 +145,7 @@ class CaseFile(NamedTuple):
         """The events that apply to the current component, in the order in which they happened."""
         return [event for event in effective_events(self.log) if is_about(event.kind, event.body, self.component)]
 
-    def about(self, component: Component | str) -> CaseFile:
+    def view_for(self, component: Component | str) -> CaseFile:
         """Return the view for a component given by id, product, vendor or kind. An empty string selects the current one."""
         if isinstance(component, str):
             component_found = find_component(self.components, component) if component else self.component
@@ -157,7 +157,7 @@ class CaseFile(NamedTuple):
         selected = next((entry for entry in self.component_duties if entry.component.has_id(component.id)), None)
         if selected is None:
             return self
-        return self._replace(duties=selected.duties, earlier=selected.earlier, ledger=ledger_of(self.log, selected.component))
+        return self._replace(duties=selected.duties, earlier_duties=selected.earlier_duties, ledger=ledger_of(self.log, selected.component))
 
     def component_views(self) -> tuple[CaseFile, ...]:
         """Return a view for each component that is suspected or has entries, or just this view if there are none."""
@@ -168,29 +168,29 @@ class CaseFile(NamedTuple):
             if subject is not None:
                 ids.add(subject.id)
         involved_components = [component for component in self.components if any(map(component.has_id, ids))]
-        return tuple(self.about(component) for component in involved_components) or (self,)
+        return tuple(self.view_for(component) for component in involved_components) or (self,)
 
     def next_acts(self, *, only_of_the_case: bool = False) -> tuple[PartyDuties, ...]:
         """Return each party's duties. `only_of_the_case` leaves out duties about running the system, which no case changes."""
         duties = [duty for duty in self.duties if not only_of_the_case or concerns_a_case(duty.clause)]
-        return next_acts(self.ledger.state, duties)
+        return group_duties_by_party(self.ledger.state, duties)
 
     def ruling_on(self, act: str) -> Ruling:
         """Say whether the provider may take an action. The case counts as open, because letters may be written after it was closed."""
         return ruling_on(self.duties, self.ledger.state._replace(is_open=True), act, self.component)
 
-    def next_step(self) -> Step | None:
+    def next_step(self) -> NextStep | None:
         """Return what should happen next, or `None` if the case is closed."""
         other_ledgers = [ledger_of(self.log, component) for component in self.components if component.id != self.component.id]
-        contested = find_contested(self.log, self.ledger, self.duties, self.earlier)
+        contested = find_contested(self.log, self.ledger, self.duties, self.earlier_duties)
         return next_step(
             self.id,
-            set_aside(contested, self.log, self.ledger),
+            without_contested(contested, self.log, self.ledger),
             self.duties,
             self.answer,
             self.causes,
             other_ledgers=other_ledgers,
-            covered=self.covered,
+            covered=self.covered_products,
             contested=contested,
             has_ended=self.has_ended,
             store=self.store,
@@ -218,10 +218,10 @@ class CaseFile(NamedTuple):
         """Return a warning for each component that a closed case left removed. In an open case, the closing step has that warning."""
         if self.ledger.state.is_open:
             return []
-        return [warn_of_removal(view.ledger) for view in self.component_views() if view.ledger.state.removal == "done"]
+        return [warn_of_removal(view.ledger) for view in self.component_views() if view.ledger.state.removal_stage == "done"]
 
     @property
-    def covered(self) -> str:
+    def covered_products(self) -> str:
         """What the provider's help is about, in words for a question: its own products in this system.
 
         If a document with a complete support procedure applies, it is only the application that the system runs.
@@ -242,7 +242,7 @@ class CaseFile(NamedTuple):
         closings = {event.number for event in self.log if event.kind == "closed"}
         problems_by_view = []
         for view in views:
-            problems = conduct(view.log, view.duties, today, view.earlier, view.component)
+            problems = find_compliance_problems(view.log, view.duties, today, view.earlier_duties, view.component)
             # If the customer was referred to the vendor of one component, the closing is not checked for the other components.
             if referred_views and view not in referred_views:
                 problems = tuple(problem for problem in problems if problem.number not in closings)
@@ -258,7 +258,7 @@ class CaseFile(NamedTuple):
         actions_by_number: dict[int, list[ActionInDoubt]] = {}
         views = self.component_views()
         for view in views:
-            for action in actions_in_doubt(view.log, view.duties, view.earlier, view.component):
+            for action in actions_in_doubt(view.log, view.duties, view.earlier_duties, view.component):
                 actions_by_number.setdefault(action.number, []).append(action)
         whole_case_events = {event.number for event in self.log if component_of(event.kind, event.body) is None}
         in_doubt = []

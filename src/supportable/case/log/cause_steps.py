@@ -14,11 +14,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, REPRODUCTION_REQUESTS, WORK_TOGETHER, act_words
-from supportable.case.duties.rules import NOT_REPRODUCED, Duty, DutyStatus, State, duty_statuses, find_appearance_elsewhere
+from supportable.case.duties.rules import NOT_REPRODUCED, CaseState, Duty, DutyStatus, duty_statuses, find_appearance_elsewhere
 from supportable.case.log.causes import describe_causes
 from supportable.case.log.ledger import Ledger
-from supportable.case.log.proposals import TRIAL, Proposal, ProposedOption, offer_letter, propose_act, propose_attribution, propose_effort
-from supportable.case.log.vendor_steps import engage_vendor, find_permits, is_the_cause, offer_reply, refer
+from supportable.case.log.proposals import (
+    TRIAL_COMMAND,
+    Proposal,
+    ProposedOption,
+    offer_letter,
+    propose_act,
+    propose_attribution,
+    propose_effort,
+)
+from supportable.case.log.vendor_steps import engage_vendor, find_permits, is_the_cause, offer_reply, propose_referral
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.field_names import SERVICE
 from supportable.facts.truth import FALSE, TRUE
@@ -38,7 +46,7 @@ def ask_if_ruled_out(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
     if not test_field or ledger.state.attribution == "unrelated":
         return None
     # `test_field` names the lab's result first. The order may also be: that result, a conclusion, and then a test without the component.
-    has_newer_test = ledger.state.without == "appears" and ledger.is_later("without", than="attribution")
+    has_newer_test = ledger.state.test_without == "appears" and ledger.is_later("without", than="attribution")
     if ledger.is_later("attribution", than=test_field) and not has_newer_test:
         return None  # The provider has already drawn its conclusion.
     finding = describe_appearance_elsewhere(ledger, duties)
@@ -49,11 +57,11 @@ def follow_test_without(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequ
     """Ask for the result of a test without the component, or for the conclusion if the issue stayed away."""
     state, name = ledger.state, ledger.component.name
     # The component was removed, and neither a test nor an effort was recorded since.
-    is_removal_untested = state.removal == "done" and all(ledger.is_later("removal", than=field) for field in ("without", "efforts"))
-    if state.without == "requested" or is_removal_untested:
+    is_removal_untested = state.removal_stage == "done" and all(ledger.is_later("removal", than=field) for field in ("without", "efforts"))
+    if state.test_without == "requested" or is_removal_untested:
         return Proposal(CUSTOMER, f"does the issue still appear without {name}?", ("record", "reproduction", "not-appeared"))
     has_conclusion = state.attribution == "shown" or ledger.is_later("attribution", than="without")
-    if state.without != "gone" or has_conclusion:
+    if state.test_without != "gone" or has_conclusion:
         return None
     if find_appearance_elsewhere(ledger.state, duties):
         return None  # The issue did appear without the component elsewhere, and one good test does not undo that.
@@ -67,14 +75,14 @@ def follow_trials(ledger: Ledger, causes: Sequence[str]) -> Proposal | None:
     """Return the step that follows from a cause found by trials, until someone acts on it."""
     state = ledger.state
     last_trial = max((attempt.number for attempt in ledger.attempts), default=0)
-    has_conclusion = state.attribution == "shown" or ledger.shown.get("attribution", 0) > last_trial
-    if not causes or has_conclusion or state.removal != "none":
+    has_conclusion = state.attribution == "shown" or ledger.last_set_by.get("attribution", 0) > last_trial
+    if not causes or has_conclusion or state.removal_stage != "none":
         return None
     finding = f"the trials point to {describe_causes(causes)}"
     if SERVICE in causes and ledger.component.id == CLUSTER_SERVICE.id:
         return propose_attribution(f"{finding}: do you believe it is the cause?", "shown", finding)
     # The trials point to something else, such as a driver, and nothing was tried since.
-    if ledger.shown.get("efforts", 0) < last_trial:
+    if ledger.last_set_by.get("efforts", 0) < last_trial:
         return propose_effort(f"{finding}: does changing it help?")
     return None
 
@@ -82,7 +90,7 @@ def follow_trials(ledger: Ledger, causes: Sequence[str]) -> Proposal | None:
 def finish_open_work(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
     """Ask for the answer to a request for removal, the result of an effort, or the rest of a finding."""
     state, name = ledger.state, ledger.component.name
-    if state.removal in ("suggested", "requested") and state.attribution != "unrelated":
+    if state.removal_stage in ("suggested", "requested") and state.attribution != "unrelated":
         decline = propose_act(CUSTOMER, "decline-removal", ledger.component, f"remove {name}, or decline")
         remove = ProposedOption("if you remove it", ("act", CUSTOMER, "remove-component"))
         return decline._replace(other_command=remove.command, options=(remove, offer_letter("decline", "if you decline")))
@@ -91,14 +99,14 @@ def finish_open_work(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
     if state.attribution in ("suspected", "shown") and not state.basis:
         return propose_attribution(f"what evidence points to {name}?", state.attribution, "what points to it")
     has_rule_on_known_issues = any("known-issue" in duty.clause.when for duty in _list_applicable(duties, state))
-    if has_rule_on_known_issues and "known_issue" not in ledger.shown and state.attribution == "unknown":
+    if has_rule_on_known_issues and "known_issue" not in ledger.last_set_by and state.attribution == "unknown":
         return Proposal(PROVIDER, "is this a known issue?", ("record", "known-issue", "no"))
     return None
 
 
 def restore_if_ruled_out(ledger: Ledger, duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Propose to put back a component that was removed in vain. If no rule says so, it is our advice, and is dropped once work goes on."""
-    if (ledger.state.attribution, ledger.state.removal) != ("unrelated", "done"):
+    if (ledger.state.attribution, ledger.state.removal_stage) != ("unrelated", "done"):
         return None
     step = propose_act(CUSTOMER, "restore-component", ledger.component)
     if any(duty.clause.act == "restore-component" for duty in duties_now):
@@ -117,16 +125,16 @@ def make_allowed_request(ledger: Ledger, duties: Sequence[Duty], duties_now: Seq
     All but the referral need a finding, with its basis, that the component is or may be the cause.
     """
     state, component = ledger.state, ledger.component
-    referral = refer(ledger, duties, duties_now)
+    referral = propose_referral(ledger, duties, duties_now)
     if not state.basis or state.attribution not in ("suspected", "shown"):
         return referral
-    if state.removal == state.without == "none":  # Neither was asked for or done yet.
+    if state.removal_stage == state.test_without == "none":  # Neither was asked for or done yet.
         if find_permits(ledger, duties, "request-removal"):
             return propose_act(PROVIDER, "request-removal", component, f"removal of {component.name} may be requested now")
         for request in REPRODUCTION_REQUESTS:
             if state.attribution == "suspected" and find_permits(ledger, duties, request):
                 return propose_act(PROVIDER, request, component, f"may {act_words(request, component)}")
-    if referral or state.vendor:
+    if referral or state.has_other_vendor:
         return referral
     if find_permits(ledger, duties, "engage-vendor", CUSTOMER):
         return engage_vendor(ledger)
@@ -137,12 +145,15 @@ def troubleshoot(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[Du
     """Return the step for a case in which nothing else is due."""
     state = ledger.state
     if state.reproduction == "undecided":
-        return Proposal(PROVIDER, "run more trials in the lab: the result is not conclusive yet", TRIAL)
-    if is_the_cause(ledger) and not state.vendor and not ledger.came_back:
+        return Proposal(PROVIDER, "run more trials in the lab: the result is not conclusive yet", TRIAL_COMMAND)
+    if is_the_cause(ledger) and not state.has_other_vendor and not ledger.came_back:
         return engage_vendor(ledger)
     if ledger.came_back:
         resume = propose_effort("resume troubleshooting, and record the next step and its result")
-        was_declined = ledger.replied is not None and (ledger.replied.party, ledger.replied.answer) == (ledger.component.party, "rejected")
+        was_declined = ledger.vendor_reply is not None and (ledger.vendor_reply.party, ledger.vendor_reply.answer) == (
+            ledger.component.party,
+            "rejected",
+        )
         if was_declined and state.attribution != "unrelated":
             return offer_reply(resume, ledger.component, accepts=True)
         return resume
@@ -150,7 +161,7 @@ def troubleshoot(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[Du
         return propose_effort("troubleshoot the issue, and record each step and its result")
     step = _ask_for_cause(ledger, duties) or propose_effort("continue troubleshooting, and record the next step and its result")
     if state.reproduction == "none" and any(allows_own_trials(duty.clause) for duty in duties_now):
-        return step._replace(words=f"try to reproduce the issue in a fully supported lab, or {step.words}", other_command=TRIAL)
+        return step._replace(words=f"try to reproduce the issue in a fully supported lab, or {step.words}", other_command=TRIAL_COMMAND)
     return step
 
 
@@ -171,12 +182,12 @@ def _ask_for_cause(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
     if state.attribution == "unknown" and (is_named or has_rule_on_component):
         return propose_attribution("say what may be the cause", "suspected", f"what points to {component.name}")
     # A rule whose only unmet condition is that the component is believed to be the cause.
-    waits_for_belief = any(duty.lacking == (("incompatibility-believed", FALSE),) for duty in applicable_duties)
+    waits_for_belief = any(duty.open_conditions == (("incompatibility-believed", FALSE),) for duty in applicable_duties)
     if state.attribution == "suspected" and (is_named or waits_for_belief):
         return propose_attribution(f"say whether {component.name} is believed to be the cause", "shown", "what shows it")
     return None
 
 
-def _list_applicable(duties: Sequence[Duty], state: State) -> list[DutyStatus]:
+def _list_applicable(duties: Sequence[Duty], state: CaseState) -> list[DutyStatus]:
     """Return the duties that apply to this system, whether or not the case has reached their stage."""
     return [duty for duty in duty_statuses(duties, state) if duty.applies is TRUE]

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.case.duties.case_policy import Contents, stored_deployment
+from supportable.case.duties.case_policy import ContentSource, stored_deployment
 from supportable.case.log.ledger import Environment, Ledger
 from supportable.errors import CaseError
 from supportable.facts.deployment import Deployment
@@ -22,14 +22,14 @@ from supportable.facts.fields import FIELDS
 from supportable.trials.attribution import Configuration, Difference, SearchStep, attribute, differences
 
 
-class Attribution(NamedTuple):
+class CauseSearch(NamedTuple):
     """The differences between the subject and the reference, and the state of the search among them."""
 
     differences: tuple[Difference, ...]
     step: SearchStep
 
 
-def attribution_of(store: Contents, ledger: Ledger, *, case: str) -> Attribution:
+def attribution_of(store: ContentSource, ledger: Ledger, *, case: str) -> CauseSearch:
     """Return the components that cause the issue, or the configuration to try next."""
     components = {name: _components_of_environment(store, ledger, environment) for name, environment in ledger.environments.items()}
     subject = components[_find_only_environment(ledger, "subject", case)]
@@ -43,10 +43,10 @@ def attribution_of(store: Contents, ledger: Ledger, *, case: str) -> Attribution
         configuration = _find_configuration(differing, components[attempt.environment])
         if configuration is not None:
             trials += [(configuration, attempt.outcome)] * attempt.trials
-    return Attribution(differing, attribute(differing, trials, ledger.goal))
+    return CauseSearch(differing, attribute(differing, trials, ledger.goal))
 
 
-def causes_of(store: Contents, ledger: Ledger) -> tuple[str, ...]:
+def causes_of(store: ContentSource, ledger: Ledger) -> tuple[str, ...]:
     """Return the components that the trials have shown to cause the issue, if any."""
     roles = [environment.role for environment in ledger.environments.values()]
     if (roles.count("subject"), roles.count("reference")) != (1, 1):
@@ -72,15 +72,15 @@ def _find_only_environment(ledger: Ledger, role: str, case: str) -> str:
     return names[0]
 
 
-def _components_of_environment(store: Contents, ledger: Ledger, environment: Environment) -> Mapping[str, str]:
+def _components_of_environment(store: ContentSource, ledger: Ledger, environment: Environment) -> Mapping[str, str]:
     """Return the components of an environment: those named by its trials, or else the facts of its deployment."""
     for attempt in ledger.attempts:
         if attempt.environment == environment.name and attempt.components:
             return dict(attempt.components)
-    return components_of(stored_deployment(store, environment.digest))
+    return comparable_values_of(stored_deployment(store, environment.digest))
 
 
-def components_of(deployment: Deployment) -> dict[str, str]:
+def comparable_values_of(deployment: Deployment) -> dict[str, str]:
     """Return the known values by field, as strings. Free text is omitted, as are node fields that differ between nodes."""
     by_field = {}
     for name, fact in deployment.facts.items():

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from supportable.case.log.ledger import Environment
 
 
-class Record(NamedTuple):
+class RecordEntry(NamedTuple):
     """An entry that is not an action: `what` is effort, attribution, note, ... `record_details.py` lists the `details` of each."""
 
     what: str
@@ -22,7 +22,7 @@ class Record(NamedTuple):
     details: Mapping[str, Any]
 
 
-class Perform(NamedTuple):
+class PerformAct(NamedTuple):
     """An action by a party."""
 
     party: str
@@ -31,7 +31,7 @@ class Perform(NamedTuple):
     text: str = ""
 
 
-class Try(NamedTuple):
+class RecordTrials(NamedTuple):
     """One or more attempts, all with the same outcome, to reproduce the issue in an environment."""
 
     environment: Environment
@@ -45,7 +45,7 @@ class Try(NamedTuple):
     vouched_by: str = ""
 
 
-class Close(NamedTuple):
+class CloseCase(NamedTuple):
     """Closes the case as resolved, referred, withdrawn or unresolved."""
 
     end: str
@@ -54,7 +54,7 @@ class Close(NamedTuple):
     text: str = ""
 
 
-class Ask(NamedTuple):
+class MakeRequest(NamedTuple):
     """A request from one party to another, with an optional ISO due date."""
 
     party: str
@@ -64,7 +64,7 @@ class Ask(NamedTuple):
     until: str = ""
 
 
-class Arrive(NamedTuple):
+class FulfilRequest(NamedTuple):
     """The fulfilment of a request. `event` is its number, or 0 for the only open request."""
 
     by: str
@@ -73,7 +73,7 @@ class Arrive(NamedTuple):
     text: str = ""
 
 
-class Reply(NamedTuple):
+class RecordReply(NamedTuple):
     """Another vendor's reply to a hand-over, with its ticket number, its engineer and the date of the next update."""
 
     party: str
@@ -85,7 +85,7 @@ class Reply(NamedTuple):
     text: str = ""
 
 
-class Correct(NamedTuple):
+class RetractEntry(NamedTuple):
     """Retracts an entry. It stays in the log but has no effect."""
 
     event: int
@@ -94,7 +94,7 @@ class Correct(NamedTuple):
     when: str
 
 
-class Reopen(NamedTuple):
+class ReopenCase(NamedTuple):
     """Reopens a closed case."""
 
     why: str
@@ -102,24 +102,36 @@ class Reopen(NamedTuple):
     when: str
 
 
-class Judge(NamedTuple):
+class AddEvidence(NamedTuple):
     """New evidence about the system. `event_body` has its facts and result, in the same fields as the opening event."""
 
-    found: Mapping[str, Any]
+    event_body: Mapping[str, Any]
     by: str
     when: str
 
 
-class Erase(NamedTuple):
+class EraseTexts(NamedTuple):
     """An erasure of names and free text. `event_body` is what `erasure.plan_erasure` returns."""
 
-    found: Mapping[str, Any]
+    event_body: Mapping[str, Any]
     why: str
     by: str
     when: str
 
 
-Command = Record | Perform | Try | Close | Ask | Arrive | Reply | Correct | Reopen | Judge | Erase
+CaseCommand = (
+    RecordEntry
+    | PerformAct
+    | RecordTrials
+    | CloseCase
+    | MakeRequest
+    | FulfilRequest
+    | RecordReply
+    | RetractEntry
+    | ReopenCase
+    | AddEvidence
+    | EraseTexts
+)
 
 
 class EntryDetails(NamedTuple):

@@ -13,24 +13,24 @@ from typing import Any
 
 from supportable.case.duties.actions import ACTS
 from supportable.case.duties.components import components_in, is_of_a_component
-from supportable.case.duties.rules import ENDS, RELATED, Duty
+from supportable.case.duties.rules import CASE_ENDS, RELATED_ANSWERS, Duty
 from supportable.case.log.act_names import act_named, check_act, normalise_name
 from supportable.case.log.command_types import (
-    Arrive,
-    Ask,
-    Close,
-    Command,
-    Correct,
+    AddEvidence,
+    CaseCommand,
+    CloseCase,
     EntryDetails,
-    Erase,
-    Judge,
-    Perform,
-    Record,
-    Reopen,
-    Reply,
-    Try,
+    EraseTexts,
+    FulfilRequest,
+    MakeRequest,
+    PerformAct,
+    RecordEntry,
+    RecordReply,
+    RecordTrials,
+    ReopenCase,
+    RetractEntry,
 )
-from supportable.case.log.events import Event, append, is_time
+from supportable.case.log.events import Event, chain_event, is_time
 from supportable.case.log.input_checks import require_date, require_one_of, require_text
 from supportable.case.log.ledger import Environment
 from supportable.case.log.record_details import read_record_details
@@ -45,7 +45,7 @@ from supportable.trials.trial import OUTCOMES
 
 ROLES = ("subject", "reference", "other")
 """What the environment of a trial is: the system with the issue, a lab that is meant to be fully supported, or neither."""
-REPLIES = ("accepted", "information", "rejected")
+VENDOR_REPLIES = ("accepted", "information", "rejected")
 """The replies of another vendor, in the terms of TSANet Connect."""
 TRIALS_MAX = 10_000
 EVERY_TIME = {"rate": 0.9}
@@ -70,12 +70,16 @@ ERASABLE_FIELDS = (
 """The body fields with names or free text. They are hashed separately so that they can be erased."""
 
 
-def begin(case: str, at: str, opening: Mapping[str, Any], salt: str = "", entry_details: EntryDetails = EntryDetails()) -> Event:  # noqa: B008 - a value
+def make_opening_event(
+    case: str, at: str, opening: Mapping[str, Any], salt: str = "", entry_details: EntryDetails = EntryDetails()
+) -> Event:  # noqa: B008 - a value
     """Return the first event of a case. Raise `UsageError` if the issue is empty."""
     if not str(opening.get("title", "")).strip():
         raise UsageError("a case needs a description of the issue", hint='describe it in one sentence: `--issue "..."`')
-    require_one_of(str(opening.get("related", "unknown")), RELATED, "answer to whether the issue is related to the provider's product")
-    return append((), case, at, "opened", redact_values({**opening, **_author_and_files(entry_details)}), salt, ERASABLE_FIELDS)
+    require_one_of(
+        str(opening.get("related", "unknown")), RELATED_ANSWERS, "answer to whether the issue is related to the provider's product"
+    )
+    return chain_event((), case, at, "opened", redact_values({**opening, **_author_and_files(entry_details)}), salt, ERASABLE_FIELDS)
 
 
 def _author_and_files(entry_details: EntryDetails) -> dict[str, Any]:
@@ -83,10 +87,10 @@ def _author_and_files(entry_details: EntryDetails) -> dict[str, Any]:
     return {name: value for name, value in details.items() if value}
 
 
-def handle(
+def make_event(
     log: Sequence[Event],
     duties: Iterable[Duty],
-    command: Command,
+    command: CaseCommand,
     at: str,
     salt: str = "",
     entry_details: EntryDetails = EntryDetails(),  # noqa: B008 - a value
@@ -104,7 +108,7 @@ def handle(
         raise UsageError(f"`{command.when}` is not a time", hint="use the format 2026-11-25T15:46:00Z")
     if command.when > at:
         raise CaseError(f"{command.when} is in the future (it is now {at})", hint="record it after it has happened")
-    if not isinstance(command, Perform | Reply):
+    if not isinstance(command, PerformAct | RecordReply):
         require_one_of(command.by, PARTIES, "party")
 
     duties = tuple(duties)
@@ -114,26 +118,26 @@ def handle(
     # An entry that names no component is read as one about the cluster service.
     if component != CLUSTER_SERVICE and (is_of_a_component(kind, body) or body.get("act") in component_acts):
         body["component"] = component.plain()
-    if isinstance(command, Reopen | Close):
+    if isinstance(command, ReopenCase | CloseCase):
         previous = _last_close_or_reopen(log)
         if previous is not None:
             # Closing and reopening must alternate, even if the writers' clocks disagree.
             body["when"] = max(command.when, str(previous.body["when"]))
-    return append(log, log[0].case, at, kind, redact_values({**body, **_author_and_files(entry_details)}), salt, ERASABLE_FIELDS)
+    return chain_event(log, log[0].case, at, kind, redact_values({**body, **_author_and_files(entry_details)}), salt, ERASABLE_FIELDS)
 
 
-def _check_open_or_closed(log: Sequence[Event], command: Command, store: str) -> None:
+def _check_open_or_closed(log: Sequence[Event], command: CaseCommand, store: str) -> None:
     """Refuse to reopen an open case, or to go on working on a closed one."""
     case, closing = log[0].case, closed_by(log)
-    is_note = isinstance(command, Record) and command.what in ("note", "issue")
-    if closing is not None and not is_note and not isinstance(command, Correct | Reopen | Erase):
+    is_note = isinstance(command, RecordEntry) and command.what in ("note", "issue")
+    if closing is not None and not is_note and not isinstance(command, RetractEntry | ReopenCase | EraseTexts):
         reopen = case_command("reopen", case, "--why", "...", store=store)
         raise CaseError(
             f"case `{case}` was closed on {str(closing.body['when'])[:10]}",
             hint=f"only notes and corrections can be added; to continue: `{reopen}`",
             form_hint="only notes and corrections can be added; to continue, reopen it",
         )
-    if closing is None and isinstance(command, Reopen):
+    if closing is None and isinstance(command, ReopenCase):
         raise CaseError(f"case `{case}` is already open", hint="see `supportable case --help` for the commands that add to it")
 
 
@@ -151,46 +155,46 @@ def _last_close_or_reopen(log: Sequence[Event]) -> Event | None:
     return None
 
 
-def _make_body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command, component: Component) -> tuple[str, dict[str, Any]]:
+def _make_body(log: Sequence[Event], duties: tuple[Duty, ...], command: CaseCommand, component: Component) -> tuple[str, dict[str, Any]]:
     """Validate what is particular to a command, and return the kind and body of its event."""
     match command:
-        case Record():
+        case RecordEntry():
             details = read_record_details(log, command, component)
             return "recorded", {"what": command.what, "by": command.by, "when": command.when, **details}
-        case Perform():
+        case PerformAct():
             party = normalise_name(command.party, PARTIES)
             act = act_named(command.act, party, duties, component)
             check_act(party, act, duties, component)
             return "acted", {"party": party, "act": act, "when": command.when, "text": command.text}
-        case Try():
+        case RecordTrials():
             return "tried", _trial_body(log, command)
-        case Close():
-            require_one_of(command.end, ENDS, "way to end a case")
+        case CloseCase():
+            require_one_of(command.end, CASE_ENDS, "way to end a case")
             if command.end == "withdrawn" and command.by != "customer":
-                raise UsageError("only the customer can withdraw a case", hint=f"a case can end as: {', '.join(ENDS)}")
+                raise UsageError("only the customer can withdraw a case", hint=f"a case can end as: {', '.join(CASE_ENDS)}")
             return "closed", {"end": command.end, "by": command.by, "when": command.when, "text": command.text}
-        case Ask():
+        case MakeRequest():
             require_one_of(command.party, PARTIES, "party")
             require_text({"text": command.text}, "text", "describe what is requested")
             if command.until:
                 require_date(command.until)
             return "asked", {"party": command.party, "text": command.text, "until": command.until, "by": command.by, "when": command.when}
-        case Arrive():
+        case FulfilRequest():
             request_number = _find_open_request(log, command.event)
             return "arrived", {"event": request_number, "by": command.by, "when": command.when, "text": command.text}
-        case Reply():
+        case RecordReply():
             return "answered", _reply_body(command)
-        case Correct():
+        case RetractEntry():
             _check_correction(log, command.event)
             require_text({"why": command.why}, "why", 'explain why it was a mistake: `--why "..."`')
             return "corrected", {"event": command.event, "by": command.by, "when": command.when, "text": command.why}
-        case Reopen():
+        case ReopenCase():
             require_text({"why": command.why}, "why", 'explain why the case is reopened: `--why "..."`')
             return "reopened", {"by": command.by, "when": command.when, "text": command.why}
-        case Judge():
-            return "judged", {**command.found, "by": command.by, "when": command.when}
-        case Erase():
-            return "removed", {**command.found, "by": command.by, "when": command.when, "text": command.why}
+        case AddEvidence():
+            return "judged", {**command.event_body, "by": command.by, "when": command.when}
+        case EraseTexts():
+            return "removed", {**command.event_body, "by": command.by, "when": command.when, "text": command.why}
 
 
 def _find_open_request(log: Sequence[Event], event: int) -> int:
@@ -211,9 +215,9 @@ def _find_open_request(log: Sequence[Event], event: int) -> int:
     raise CaseError(problem, hint=hint)
 
 
-def _reply_body(command: Reply) -> dict[str, Any]:
+def _reply_body(command: RecordReply) -> dict[str, Any]:
     require_one_of(command.party, VENDORS, "vendor")
-    require_one_of(command.answer, REPLIES, "vendor reply")
+    require_one_of(command.answer, VENDOR_REPLIES, "vendor reply")
     if command.until:
         require_date(command.until)
     return {
@@ -250,7 +254,7 @@ def _check_correction(log: Sequence[Event], number: int) -> None:
         raise CaseError(f"the facts of event {number} are included in the evidence of event {unretracted[-1]}", hint=hint)
 
 
-def _trial_body(log: Sequence[Event], command: Try) -> dict[str, Any]:
+def _trial_body(log: Sequence[Event], command: RecordTrials) -> dict[str, Any]:
     environment = command.environment
     require_one_of(command.outcome, OUTCOMES, "outcome of a trial")
     require_one_of(environment.role, ROLES, "role of an environment")

@@ -11,10 +11,10 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
-from supportable.case.duties.actions import ACTS, HELP, ONGOING, PROVIDER, act_words, kind_of
+from supportable.case.duties.actions import ACTS, HELP, ONGOING_ACTS, PROVIDER, act_words, demand_kind_of
 from supportable.case.duties.components import is_about
 from supportable.case.duties.objections import NOT_MET, Objection, is_permission, is_promise
-from supportable.case.duties.rules import Duty, DutyStatus, State, after_act, duty_statuses
+from supportable.case.duties.rules import CaseState, Duty, DutyStatus, after_act, duty_statuses
 from supportable.case.duties.ruling import Ruling, may_refuse_all_help, ruling_on
 from supportable.case.log.events import Event
 from supportable.case.log.ledger import Ledger
@@ -71,7 +71,7 @@ _FINISHABLE_MODALITIES = ("must", "will-try", "should")
 """Modalities whose duties are finished once they are done, unlike permissions and prohibitions."""
 
 
-def next_acts(state: State, duties: Sequence[Duty]) -> tuple[PartyDuties, ...]:
+def group_duties_by_party(state: CaseState, duties: Sequence[Duty]) -> tuple[PartyDuties, ...]:
     """Return each party's duties by status, in the order of `PARTIES`."""
     statuses = [_end_if_moot(duty, duties, state) for duty in duty_statuses(duties, state)]
     by_party = []
@@ -83,10 +83,10 @@ def next_acts(state: State, duties: Sequence[Duty]) -> tuple[PartyDuties, ...]:
     return tuple(by_party)
 
 
-def _end_if_moot(duty: DutyStatus, duties: Sequence[Duty], state: State) -> DutyStatus:
+def _end_if_moot(duty: DutyStatus, duties: Sequence[Duty], state: CaseState) -> DutyStatus:
     """End the permission for a demand that has no point any more, such as the removal of a component that is already gone."""
     clause = duty.clause
-    if duty.ended or not kind_of(clause.act) or not is_permission(duty, clause.act):
+    if duty.ended or not demand_kind_of(clause.act) or not is_permission(duty, clause.act):
         return duty
     moot = ruling_on(duties, state, clause.act, duty.component, clause.party).moot
     return duty._replace(truth=FALSE, ended=moot) if moot else duty
@@ -99,20 +99,20 @@ def _status_group(duty: DutyStatus) -> str:
     if duty.ended:
         return "ended"
     if duty.truth is TRUE:
-        can_be_finished = clause.modality in _FINISHABLE_MODALITIES and clause.act not in ONGOING
+        can_be_finished = clause.modality in _FINISHABLE_MODALITIES and clause.act not in ONGOING_ACTS
         return "done" if duty.done and can_be_finished else "now"
     if clause.modality == "may" or duty.truth is FALSE:
         return "not_yet"
     # A duty with unrecorded conditions is not due yet, but one that may or may not apply could be.
-    return "not_yet" if duty.lacking and duty.applies is TRUE else "unclear"
+    return "not_yet" if duty.open_conditions and duty.applies is TRUE else "unclear"
 
 
-Earlier = Sequence[tuple[str, Sequence[Duty]]]
+EarlierDuties = Sequence[tuple[str, Sequence[Duty]]]
 """The duties under previous evidence, each with the time at which it was superseded."""
 
 
-def conduct(
-    log: Sequence[Event], duties: Sequence[Duty], today: str, earlier_duties: Earlier = (), component: Component = CLUSTER_SERVICE
+def find_compliance_problems(
+    log: Sequence[Event], duties: Sequence[Duty], today: str, earlier_duties: EarlierDuties = (), component: Component = CLUSTER_SERVICE
 ) -> tuple[ComplianceProblem, ...]:
     """Return the objections to recorded actions in chronological order, followed by the unfulfilled duties.
 
@@ -131,7 +131,7 @@ def conduct(
 
 
 def actions_in_doubt(
-    log: Sequence[Event], duties: Sequence[Duty], earlier_duties: Earlier, component: Component
+    log: Sequence[Event], duties: Sequence[Duty], earlier_duties: EarlierDuties, component: Component
 ) -> Iterator[ActionInDoubt]:
     """Yield the actions that were questionable, or had no known rule, in chronological order."""
     for event, duties_then, state in _replay_actions(log, LedgerBuilder(log[0], component), duties, earlier_duties):
@@ -142,20 +142,20 @@ def actions_in_doubt(
 
 
 def _replay_actions(
-    log: Sequence[Event], builder: LedgerBuilder, duties: Sequence[Duty], earlier_duties: Earlier
-) -> Iterator[tuple[DatedEvent, Sequence[Duty], State]]:
+    log: Sequence[Event], builder: LedgerBuilder, duties: Sequence[Duty], earlier_duties: EarlierDuties
+) -> Iterator[tuple[DatedEvent, Sequence[Duty], CaseState]]:
     """Feed the log to `builder`, and yield each action and closing with the duties and the state just before it."""
     events = [event for event in effective_events(log) if is_about(event.kind, event.body, builder.component)]
     for position, event in enumerate(events):
         if event.kind in ("acted", "closed"):
             duties_then = next((old_duties for superseded_at, old_duties in earlier_duties if event.when < superseded_at), duties)
             state = builder.state_now()
-            if event.is_demand and ACTS[event.body["act"]].denies:
+            if event.is_demand and ACTS[event.body["act"]].refuses:
                 # "We cannot go on; please ask the vendor" is one message, in whichever order its parts are recorded.
                 for later in takewhile(lambda later: later.is_providers_action, events[position + 1 :]):
                     state = after_act(state, PROVIDER, later.body["act"])
             yield event, duties_then, state
-        builder.take(event)
+        builder.apply_event(event)
 
 
 def merge_problems(problems_by_component: Sequence[Sequence[ComplianceProblem]]) -> tuple[ComplianceProblem, ...]:
@@ -170,7 +170,7 @@ def merge_problems(problems_by_component: Sequence[Sequence[ComplianceProblem]])
     return tuple(sorted(distinct.values(), key=lambda problem: (not problem.number, problem.when)))
 
 
-def _find_objections(duties: Sequence[Duty], state: State, event: DatedEvent, component: Component) -> Iterator[Objection]:
+def _find_objections(duties: Sequence[Duty], state: CaseState, event: DatedEvent, component: Component) -> Iterator[Objection]:
     """Yield the objections to an action, or to the closing of the case."""
     body = event.body
     if event.kind == "acted":
@@ -247,6 +247,6 @@ def _find_unkept_promises(ledger: Ledger, promises: Sequence[DutyStatus], duties
         yield Objection(NOT_MET, clause.party, clause.act, clause, why, not_recorded=not_recorded)
 
 
-def _has_refused(state: State, party: str, act: str) -> bool:
-    refusals = {(actor, ACTS[action].denies) for actor, action in state.done if action in ACTS}
+def _has_refused(state: CaseState, party: str, act: str) -> bool:
+    refusals = {(actor, ACTS[action].refuses) for actor, action in state.done if action in ACTS}
     return (party, act) in refusals

@@ -15,7 +15,7 @@ from supportable.case.duties.components import is_about
 from supportable.case.duties.grounds import find_grounds
 from supportable.case.duties.rules import Duty
 from supportable.case.duties.ruling import ruling_on
-from supportable.case.log.compliance import Earlier, conduct
+from supportable.case.log.compliance import EarlierDuties, find_compliance_problems
 from supportable.case.log.events import Event
 from supportable.case.log.ledger import Ledger
 from supportable.case.log.state import LedgerBuilder, ledger_of
@@ -39,10 +39,12 @@ class ContestedDemand(NamedTuple):
     """Whether the customer has recorded which grounds support gave."""
 
 
-def find_contested(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], earlier: Earlier = ()) -> list[ContestedDemand]:
+def find_contested(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], earlier: EarlierDuties = ()) -> list[ContestedDemand]:
     """Return the contested demands about the ledger's component, the latest first."""
     component = ledger.component
-    events_with_problems = {problem.number for problem in conduct(log, duties, today="", earlier_duties=earlier, component=component)}
+    events_with_problems = {
+        problem.number for problem in find_compliance_problems(log, duties, today="", earlier_duties=earlier, component=component)
+    }
     contested = []
     has_worked_since = False
     for event in reversed(effective_events(log)):
@@ -64,13 +66,13 @@ def find_contested(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty],
     return contested
 
 
-def set_aside(contested: Sequence[ContestedDemand], log: Sequence[Event], ledger: Ledger) -> Ledger:
+def without_contested(contested: Sequence[ContestedDemand], log: Sequence[Event], ledger: Ledger) -> Ledger:
     """Return the ledger as it would be if these demands had not been made."""
     if not contested:
         return ledger
     numbers = {demand.number for demand in contested}
     remaining = [event for event in log if event.number not in numbers]
-    return ledger_of(remaining, ledger.component)._replace(moved=ledger.moved)
+    return ledger_of(remaining, ledger.component)._replace(last_progress=ledger.last_progress)
 
 
 def _is_open_demand(event: DatedEvent, ledger: Ledger) -> bool:
@@ -80,13 +82,13 @@ def _is_open_demand(event: DatedEvent, ledger: Ledger) -> bool:
     act, state = event.body["act"], ledger.state
     if act in REMOVAL_REQUESTS:
         # The provider asks again after the customer declined.
-        is_repeated = state.removal == "declined" and event.number > ledger.shown["removal"]
-        return is_repeated or state.removal in ("suggested", "requested")
+        is_repeated = state.removal_stage == "declined" and event.number > ledger.last_set_by["removal"]
+        return is_repeated or state.removal_stage in ("suggested", "requested")
     if act in REPRODUCTION_REQUESTS:
-        return state.without == "requested" and state.removal != "done"
+        return state.test_without == "requested" and state.removal_stage != "done"
     if refers_to_vendor(act):
         contacts = {(CUSTOMER, "engage-vendor"), (CUSTOMER, "contact-hardware-vendor")}
-        return contacts.isdisjoint(state.done) and ledger.replied is None
+        return contacts.isdisjoint(state.done) and ledger.vendor_reply is None
     return is_burden(act)
 
 
@@ -96,7 +98,7 @@ def _with_grounds(demand: ContestedDemand, log: Sequence[Event], duties: Sequenc
     for event in effective_events(log):
         if event.number == demand.number:
             break
-        builder.take(event)
+        builder.apply_event(event)
         is_answered |= event.body.get("demand") == demand.number
     grounds = find_grounds(duties, builder.state_now(), demand.act, component)
     return demand._replace(grounds=tuple(grounds), is_answered=is_answered)

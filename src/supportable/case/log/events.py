@@ -1,6 +1,6 @@
 """The log of a support case: a chain of events with JSON bodies, in which each event holds the hash of the one before.
 
->>> opening = append((), "mail-1", "2026-11-25T15:46:00Z", "opened", {"title": "Eva's mail stops"}, salt="s3", erasable_fields=["title"])
+>>> opening = chain_event((), "mail-1", "2026-11-25T15:46:00Z", "opened", {"title": "Eva's mail stops"}, salt="s3", erasable_fields=["title"])
 >>> hashed_body(opening)["title"], texts_of(opening), check_log([opening])
 ('[removed]', {'title': "Eva's mail stops"}, [])
 
@@ -56,26 +56,26 @@ class Event(NamedTuple):
     """For each erasable body field, the hash of the salt and the value."""
 
 
-SEALED = "sealed"
+TEXT_HASHES_KEY = "sealed"
 """The key in a hashed body that holds the hashes of its erasable fields."""
 REMOVED_TEXT = "[removed]"
-REMOVAL = "removed"
+ERASURE_KIND = "removed"
 """The kind of an erasure event. `emptied` in its body lists the events that lost their whole body."""
 
 _TYPE_BY_KEY = {"case": str, "number": int, "at": str, "kind": str, "body": dict, "previous": str, "digest": str}
 """The keys of a stored event with their types, in the order of the fields of `Event`."""
 
 
-def canonical(value: object) -> bytes:
+def canonical_json(value: object) -> bytes:
     """Return the canonical JSON of a value: keys sorted by code point, no spaces, UTF-8, floats as Python's `repr`.
 
-    >>> canonical({"rate": 0.05, "b": [True, None, "Zürich"]}).decode()
+    >>> canonical_json({"rate": 0.05, "b": [True, None, "Zürich"]}).decode()
     '{"b":[true,null,"Zürich"],"rate":0.05}'
     """
     return _encode_json(_copy_as_json(value, "value", MAX_DEPTH)).encode()
 
 
-def parse(text: str | bytes) -> Any:
+def parse_strict_json(text: str | bytes) -> Any:
     """Parse JSON strictly, rejecting duplicate keys, `NaN` and anything that `canonical` would reject."""
     try:
         return _copy_as_json(_STRICT_DECODER.decode(text if isinstance(text, str) else text.decode()), "value", MAX_DEPTH)
@@ -89,7 +89,7 @@ def hashed_body(event: Event) -> dict[str, Any]:
     if not event.text_hashes:
         return dict(event.body)
     placeholders = {name: [] if isinstance(event.body.get(name), list) else REMOVED_TEXT for name in event.text_hashes}
-    return {**event.body, **placeholders, SEALED: dict(event.text_hashes)}
+    return {**event.body, **placeholders, TEXT_HASHES_KEY: dict(event.text_hashes)}
 
 
 def texts_of(event: Event) -> dict[str, Any]:
@@ -99,7 +99,7 @@ def texts_of(event: Event) -> dict[str, Any]:
 
 def with_texts(event: Event, salt: str, texts: Mapping[str, Any]) -> Event:
     """Rebuild a readable event from its hashed body and its separately stored text. If they do not fit, return the event as it is."""
-    text_hashes = event.body.get(SEALED)
+    text_hashes = event.body.get(TEXT_HASHES_KEY)
     if not isinstance(text_hashes, Mapping) or not text_hashes:
         return event
     if not all(type(text_hash) is str and _DIGEST.fullmatch(text_hash) for text_hash in text_hashes.values()):
@@ -109,11 +109,11 @@ def with_texts(event: Event, salt: str, texts: Mapping[str, Any]) -> Event:
     # After an erasure there is no salt, and no text.
     if salt and text_hashes.keys() != texts.keys():
         return event
-    body = {name: value for name, value in event.body.items() if name != SEALED}
+    body = {name: value for name, value in event.body.items() if name != TEXT_HASHES_KEY}
     return event._replace(body={**body, **texts}, salt=salt, text_hashes=dict(text_hashes))
 
 
-def append(
+def chain_event(
     log: Sequence[Event], case: str, at: str, kind: str, body: Mapping[str, Any], salt: str = "", erasable_fields: Collection[str] = ()
 ) -> Event:
     """Return the event that follows `log`. Only the last event of `log` is used.
@@ -151,7 +151,7 @@ def has_valid_hashes(event: Event) -> bool:
 
 
 def _salted_hash(salt: str, value: Any) -> str:
-    return sha256(canonical([salt, value])).hexdigest()
+    return sha256(canonical_json([salt, value])).hexdigest()
 
 
 def _modified_texts(event: Event) -> list[str]:
@@ -168,7 +168,7 @@ def check_log(
     each event for error messages.
     """
     problems: list[ErrorDetail] = []
-    erasures = [event for event in events if event.kind == REMOVAL and has_valid_hashes(event)]
+    erasures = [event for event in events if event.kind == ERASURE_KIND and has_valid_hashes(event)]
     emptied = {number for erasure in erasures for number in erasure.body.get("emptied", ())}
     expected, previous_digests = 1, {""}
     for position, event in enumerate(events):
@@ -201,7 +201,7 @@ def to_line(event: Event) -> str:
     fields = {**_hashed_fields(event), "digest": event.digest}
     if event.salt:
         fields |= {"salt": event.salt, "texts": texts_of(event)}
-    return canonical(fields).decode()
+    return canonical_json(fields).decode()
 
 
 def event_of(stored: object) -> Event:
@@ -235,7 +235,7 @@ def _digest_or_empty(event: Event) -> str:
 
 
 def _digest(event: Event) -> str:
-    return sha256(canonical(_hashed_fields(event))).hexdigest()
+    return sha256(canonical_json(_hashed_fields(event))).hexdigest()
 
 
 def _hashed_fields(event: Event) -> dict[str, Any]:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from supportable.case.duties.rules import State
+from supportable.case.duties.rules import CaseState
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.trials.goal import TrialThresholds
 
@@ -34,7 +34,7 @@ class Environment(NamedTuple):
     supposed: tuple[str, ...] = ()
     missing: tuple[str, ...] = ()
     vouched: bool = False
-    without: tuple[str, ...] = ()
+    absent_components: tuple[str, ...] = ()
     apart_from_end: str = ""
     """Its level apart from the end of support, if the system with the issue is past its end too."""
     lacks: Sequence[tuple[str, str, bool]] = ()
@@ -50,7 +50,7 @@ class Environment(NamedTuple):
             "supposed": self.supposed,
             "missing": self.missing,
             "vouched": self.vouched,
-            "without": self.without,
+            "without": self.absent_components,
             "apart_from_end": self.apart_from_end,
             "lacks": self.lacks,
         }
@@ -83,7 +83,7 @@ class Environment(NamedTuple):
         return self.level or UNDECIDED_LEVEL
 
 
-class Attempt(NamedTuple):
+class TrialBatch(NamedTuple):
     """The trials of one event."""
 
     number: int
@@ -106,7 +106,7 @@ class Deadline(NamedTuple):
     until: str
 
 
-class Request(NamedTuple):
+class PartyRequest(NamedTuple):
     """A request to a party, with its due date ("" for none) and the event that fulfilled it (0 while it is open)."""
 
     number: int
@@ -149,23 +149,23 @@ class CaseDetails(NamedTuple):
 class Ledger(NamedTuple):
     """What the log says about one third-party component, such as the cluster service or a backup agent."""
 
-    state: State
+    state: CaseState
     """The findings and actions on which the rules of the policy depend."""
-    shown: Mapping[str, int]
+    last_set_by: Mapping[str, int]
     """For each field of `state`, by its key in `STATE_KEYS`, the number of the event that last set it."""
     goal: TrialThresholds
     """The statistical goal of the trials: how rare an issue they must detect."""
     efforts: Mapping[int, str]
     """The outcome of each troubleshooting step, by the number of the event that first named it."""
     environments: Mapping[str, Environment]
-    attempts: tuple[Attempt, ...]
+    attempts: tuple[TrialBatch, ...]
     deadlines: tuple[Deadline, ...]
     first_done: Mapping[tuple[str, str], str]
     """For a party and an action, when the party first took it."""
-    requests: tuple[Request, ...] = ()
-    replied: VendorReply | None = None
+    requests: tuple[PartyRequest, ...] = ()
+    vendor_reply: VendorReply | None = None
     about: CaseDetails = CaseDetails()
-    moved: str = ""
+    last_progress: str = ""
     """The time of the last progress. A note or a new owner is no progress."""
     pending: tuple[str, ...] = ()
     """The names of the efforts that have no outcome yet."""
@@ -179,4 +179,4 @@ class Ledger(NamedTuple):
 
     def is_later(self, field: str, *, than: str) -> bool:
         """Whether one field of the state was recorded after another."""
-        return self.shown.get(field, 0) > self.shown.get(than, 0)
+        return self.last_set_by.get(field, 0) > self.last_set_by.get(than, 0)

@@ -13,10 +13,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from supportable.case.duties.actions import CUSTOMER, HELP, PROVIDER, UPDATE, act_words, refused_by, word_for
+from supportable.case.duties.actions import CUSTOMER, HELP, PROVIDER, REQUEST_UPDATE, act_words, refused_by, word_for
 from supportable.case.duties.grounds import NO_GROUND, describe_grounds
 from supportable.case.duties.outcomes import NOT_SUPPORTED, OPEN
-from supportable.case.duties.rules import Duty, DutyStatus, State, duty_statuses
+from supportable.case.duties.rules import CaseState, Duty, DutyStatus, duty_statuses
 from supportable.case.log import cause_steps, vendor_steps
 from supportable.case.log.contested import ContestedDemand
 from supportable.case.log.ledger import Ledger
@@ -46,7 +46,7 @@ class StepOption(NamedTuple):
     command: str
 
 
-class Step(NamedTuple):
+class NextStep(NamedTuple):
     """The next step: the responsible party, a description, the command that records it, and the waiting and due dates."""
 
     party: str
@@ -92,7 +92,7 @@ def next_step(
     has_ended: bool = False,
     store: str = "",
     possible_demands: Sequence[str] = (),
-) -> Step | None:
+) -> NextStep | None:
     """Return the next step, or `None` if the case is closed.
 
     `causes` come from its trials, `other_ledgers` are those of other components, and `covered` names the provider's own products.
@@ -111,7 +111,7 @@ def next_step(
     # 1. What someone waits for, and what ends or interrupts the work.
     step = _propose_awaited_step(ledger)  # Logs were requested, and have not arrived.
     step = step or _ask_which_demand(possible_demands, ledger.component)  # It is unclear what support said.
-    step = step or vendor_steps.end_case(ledger, duties, duties_now)  # An effort resolved the issue.
+    step = step or vendor_steps.propose_ending(ledger, duties, duties_now)  # An effort resolved the issue.
     step = step or vendor_steps.return_to_provider(ledger, duties_now)  # The component's vendor declined the case.
     step = step or _object_to(contested, ledger.component)  # Support demanded a removal too early.
     # 2. A test without the component, or work with its vendor, is under way.
@@ -140,10 +140,10 @@ def next_step(
     step = add_providers_letters(step, ledger.component)
     step = recall_removals(step, (ledger, *other_ledgers))
     selection = ("--component", component.id) if other_ledgers else ()
-    return _fill_in_commands(step._replace(since=step.since or ledger.moved), case, component, selection, store)
+    return _fill_in_commands(step._replace(since=step.since or ledger.last_progress), case, component, selection, store)
 
 
-def _fill_in_commands(step: Proposal, case: str, component: Component, selection: tuple[str, ...], store: str) -> Step:
+def _fill_in_commands(step: Proposal, case: str, component: Component, selection: tuple[str, ...], store: str) -> NextStep:
     """Turn the commands of a proposal into command lines. `selection` is the option `--component ID`, if the case has several."""
 
     def write(command: tuple[str, ...]) -> str:
@@ -160,7 +160,7 @@ def _fill_in_commands(step: Proposal, case: str, component: Component, selection
     words_by_command = {option.command: option.words for option in step.options}
     for command in filter(None, (step.other_command, step.command)):
         words_by_command.setdefault(command, "")
-    return Step(
+    return NextStep(
         party=step.party,
         words=step.words,
         command=write(step.command),
@@ -248,13 +248,13 @@ def _ask_about_unknown_words(ledger: Ledger, answer: Mapping[str, Any] | None) -
 
 
 def _settle_whether_help_is_owed(
-    state: State, answer: Mapping[str, Any] | None, duties_now: Sequence[DutyStatus], covered: str, *, has_ended: bool
+    state: CaseState, answer: Mapping[str, Any] | None, duties_now: Sequence[DutyStatus], covered: str, *, has_ended: bool
 ) -> Proposal | None:
     """Return the step that determines whether help is owed. Questions are skipped if help is owed anyway or has started."""
     if state.related == "unknown":
         words = f"does the issue involve {covered or OWN_PRODUCT}? The vendor's help depends on it"
         return Proposal(CUSTOMER, words, ("record", "related", "yes"))
-    if answer is None or state.removal != "none":
+    if answer is None or state.removal_stage != "none":
         return None
     if answer["status"] == NOT_SUPPORTED:
         return _restore_support(state, has_ended=has_ended)
@@ -278,13 +278,13 @@ def _ask_for_fact(question: Mapping[str, Any]) -> Proposal:
     return Proposal(CUSTOMER, question["text"], ("evidence", fact))
 
 
-def _restore_support(state: State, *, has_ended: bool) -> Proposal | None:
+def _restore_support(state: CaseState, *, has_ended: bool) -> Proposal | None:
     """Return the step for an unsupported system, or `None` if the provider works on it although its release is past its end of support."""
     words = "change the deployment to a supported configuration and send new evidence"
     change = Proposal(CUSTOMER, words, ("evidence", "PATH"))
     if not has_ended:
         return change
-    work = {act for party, act in state.done if party == PROVIDER} - {"refuse-help", "end-help", UPDATE}
+    work = {act for party, act in state.done if party == PROVIDER} - {"refuse-help", "end-help", REQUEST_UPDATE}
     if work or state.attribution != "unknown":
         return None
     effort = propose_effort(f"if support still takes the case, record what it tries; otherwise {words}")

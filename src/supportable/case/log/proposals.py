@@ -12,11 +12,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.case.duties.actions import CUSTOMER, PROVIDER, REFERRAL, act_words, kind_of
+from supportable.case.duties.actions import CUSTOMER, PROVIDER, REFERRAL, act_words, demand_kind_of
 from supportable.case.log.ledger import Ledger
 from supportable.facts.component import Component
 
-TRIAL = ("trial", "LAB", "--outcome", "not-appeared")
+TRIAL_COMMAND = ("trial", "LAB", "--outcome", "not-appeared")
 
 
 class ProposedOption(NamedTuple):
@@ -74,8 +74,8 @@ def add_providers_letters(step: Proposal, component: Component) -> Proposal:
     for command in (step.other_command, step.command):
         if command in (("refer",), ("act", PROVIDER, component.referral)):
             options += [offer_letter(REFERRAL), ProposedOption("", command)]
-        elif command[:2] == ("act", PROVIDER) and kind_of(command[2]) not in ("", REFERRAL):
-            options += [offer_letter(kind_of(command[2])), ProposedOption("", command)]
+        elif command[:2] == ("act", PROVIDER) and demand_kind_of(command[2]) not in ("", REFERRAL):
+            options += [offer_letter(demand_kind_of(command[2])), ProposedOption("", command)]
     return step._replace(options=tuple(options))
 
 
@@ -84,7 +84,7 @@ def recall_removals(step: Proposal, ledgers: Sequence[Ledger]) -> Proposal:
     if ("close",) not in (step.command[:1], step.other_command[:1]):
         return step
     for ledger in ledgers:
-        if ledger.state.removal == "done":
+        if ledger.state.removal_stage == "done":
             selection = ("--component", ledger.component.id) if len(ledgers) > 1 else ()
             restore = ProposedOption("", ("act", CUSTOMER, "restore-component", *selection))
             step = step._replace(words=f"{step.words}. {warn_of_removal(ledger)}", options=(restore, *step.options))
@@ -93,6 +93,6 @@ def recall_removals(step: Proposal, ledgers: Sequence[Ledger]) -> Proposal:
 
 def warn_of_removal(ledger: Ledger) -> str:
     """Return what to do about a component that is still removed."""
-    is_innocent = ledger.state.attribution == "unrelated" or ledger.state.without == "appears"
+    is_innocent = ledger.state.attribution == "unrelated" or ledger.state.test_without == "appears"
     advice = "restore it" if is_innocent else "agree with {maker} how to restore it, or replace it"
     return ledger.component.fill(f"The system still lacks {{component}} (our advice: {advice})")

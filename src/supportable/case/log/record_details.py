@@ -1,4 +1,4 @@
-"""Validates the details of a `Record`: an entry in a support case that is no action, such as a finding, a deadline or a note.
+"""Validates the details of a `RecordEntry`: an entry in a support case that is no action, such as a finding, a deadline or a note.
 
 An effort is a troubleshooting step. Its details `{"effort": "restart", "outcome": "pending"}` pass, and gain `first`: the number of the
 event that first named the restart. An attribution says whether a third-party component is the cause. Grounds are the reasons that
@@ -11,9 +11,9 @@ from collections.abc import Sequence
 from typing import Any
 
 from supportable.case.duties.components import is_about
-from supportable.case.duties.grounds import GROUNDS, NO_GROUND, OWN_ENTRIES
-from supportable.case.duties.rules import ATTRIBUTIONS, EFFORTS, RELATED
-from supportable.case.log.command_types import Record
+from supportable.case.duties.grounds import COMMAND_BY_GROUND, GROUNDS, NO_GROUND
+from supportable.case.duties.rules import ATTRIBUTIONS, EFFORT_OUTCOMES, RELATED_ANSWERS
+from supportable.case.log.command_types import RecordEntry
 from supportable.case.log.events import Event
 from supportable.case.log.input_checks import require_date, require_one_of, require_text
 from supportable.case.log.state import ledger_of
@@ -47,12 +47,12 @@ _DETAILS: dict[str, tuple[str, ...]] = {
 """The fields of each kind of record."""
 
 
-def read_record_details(log: Sequence[Event], command: Record, component: Component) -> dict[str, Any]:
+def read_record_details(log: Sequence[Event], command: RecordEntry, component: Component) -> dict[str, Any]:
     """Return the fields of a record's event, or raise `UsageError` or `CaseError`. Details that its kind does not have are dropped."""
     require_one_of(command.what, tuple(_DETAILS), "kind of record")
     details = {name: command.details[name] for name in _DETAILS[command.what] if name in command.details}
     if command.what == "effort":
-        require_one_of(str(details.get("outcome", "")), EFFORTS, "outcome of an effort")
+        require_one_of(str(details.get("outcome", "")), EFFORT_OUTCOMES, "outcome of an effort")
         require_text(details, "effort", "describe what was tried")
         details["first"] = _find_first_mention(log, redact(details["effort"]))
     elif command.what == "attribution":
@@ -62,7 +62,7 @@ def read_record_details(log: Sequence[Event], command: Record, component: Compon
         grounds = _parse_grounds(details["grounds"])
         details = {"grounds": grounds, "demand": _find_demand(log, command.when, component, grounds)}
     elif command.what == "related":
-        require_one_of(str(details.get("related", "")), RELATED, "answer to whether the issue is related to the provider's product")
+        require_one_of(str(details.get("related", "")), RELATED_ANSWERS, "answer to whether the issue is related to the provider's product")
     elif command.what == "reproduction":
         require_one_of(str(details.get("outcome", "")), REPRODUCTIONS, "outcome of a reproduction without the component")
     elif command.what == "known-issue":
@@ -109,7 +109,7 @@ def _find_demand(log: Sequence[Event], when: str, component: Component, grounds:
             return int(event.number)
     hint = "record the demand first, as an action of the provider"
     if grounds:
-        entries = " and ".join(f"`{OWN_ENTRIES[ground]}`" for ground in grounds)
+        entries = " and ".join(f"`{COMMAND_BY_GROUND[ground]}`" for ground in grounds)
         hint += f"; without a demand, use {entries}"
     raise CaseError("no demand of support is recorded up to that time", hint=hint)
 

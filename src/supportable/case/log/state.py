@@ -15,9 +15,9 @@ from collections.abc import Iterable, Sequence
 from supportable.case.duties.actions import CUSTOMER, HELP, PROVIDER, REPRODUCE, WORK_TOGETHER, refers_to_vendor
 from supportable.case.duties.components import components_in, default_component, is_about
 from supportable.case.duties.grounds import after_grounds
-from supportable.case.duties.rules import STATE_KEYS, State, after_act, after_change
+from supportable.case.duties.rules import STATE_KEYS, CaseState, after_act, after_change
 from supportable.case.log.events import Event
-from supportable.case.log.ledger import Attempt, CaseDetails, Deadline, Environment, Ledger, Request, VendorReply
+from supportable.case.log.ledger import CaseDetails, Deadline, Environment, Ledger, PartyRequest, TrialBatch, VendorReply
 from supportable.case.log.timeline import DatedEvent, effective_events, entries_of
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.trials.decision import TrialDecision, decide
@@ -33,7 +33,7 @@ def ledger_of(log: Sequence[Event], component: Component | None = None) -> Ledge
         component = default_component(entries, components_in(entries))
     builder = LedgerBuilder(log[0], component)
     for event in effective_events(log):
-        builder.take(event)
+        builder.apply_event(event)
     return builder.ledger()
 
 
@@ -95,37 +95,37 @@ class LedgerBuilder:
 
     def __init__(self, opening: Event, component: Component = CLUSTER_SERVICE) -> None:
         self.component = component
-        self.state = State(related=str(opening.body.get("related", "unknown")))
-        self.shown: dict[str, int] = {"is_open": opening.number, "related": opening.number}
+        self.state = CaseState(related=str(opening.body.get("related", "unknown")))
+        self.last_set_by: dict[str, int] = {"is_open": opening.number, "related": opening.number}
         self.goal: TrialThresholds | None = None
         self.efforts: dict[int, str] = {}
         self.environments: dict[str, Environment] = {}
-        self.attempts: list[Attempt] = []
+        self.attempts: list[TrialBatch] = []
         self.deadlines: list[Deadline] = []
         self.first_done: dict[tuple[str, str], str] = {}
         self.reference_trials = _TrialSeries()
         self.trials_without_component = _TrialSeries()
-        self.requests: dict[int, Request] = {}
-        self.replied: VendorReply | None = None
+        self.requests: dict[int, PartyRequest] = {}
+        self.vendor_reply: VendorReply | None = None
         owner, priority, ticket = (str(opening.body.get(key) or default) for key, default in CaseDetails().to_json().items())
         self.about = CaseDetails(owner, priority, ticket)
-        self.moved = str(opening.body.get("when", opening.at))
+        self.last_progress = str(opening.body.get("when", opening.at))
         self.effort_names: dict[int, str] = {}
         self.arrivals: dict[int, int] = {}  # From the event of a request to the event that fulfilled it.
         self.replies: dict[str, VendorReply] = {}  # The latest of each vendor.
         self.came_back = False
         self.awaits_return = False
 
-    def state_now(self) -> State:
+    def state_now(self) -> CaseState:
         """Return the state, including the result of the trials so far."""
         by_trials = self.reference_trials.conclude(self.goal)
         # What support reported stands, unless a recorded trial contradicts it.
         is_only_reported = self.state.reproduction == "not-reproduced" and by_trials != "reproduced"
         return self.state if is_only_reported else self.state._replace(reproduction=by_trials)
 
-    def take(self, event: DatedEvent) -> None:
+    def apply_event(self, event: DatedEvent) -> None:
         if not is_about(event.kind, event.body, self.component):
-            self.moved = max(self.moved, event.when)
+            self.last_progress = max(self.last_progress, event.when)
             return
         before = self.state
         self.awaits_return = self.awaits_return and not event.is_providers_work
@@ -134,10 +134,10 @@ class LedgerBuilder:
             self.first_done.setdefault(party_and_act, event.when)
         for key, old, new in zip(STATE_KEYS, before, self.state, strict=True):
             if old != new:
-                self.shown[key] = event.number
+                self.last_set_by[key] = event.number
         is_bookkeeping = event.kind in ("corrected", "removed") or event.body.get("what") in _BOOKKEEPING_RECORDS
         if not is_bookkeeping:
-            self.moved = max(self.moved, event.when)
+            self.last_progress = max(self.last_progress, event.when)
 
     def _apply(self, event: DatedEvent) -> None:
         if event.kind == "recorded":
@@ -152,7 +152,7 @@ class LedgerBuilder:
             self._reopen()
         elif event.kind == "asked":
             party, text, until, by = (str(event.body[name]) for name in ("party", "text", "until", "by"))
-            self.requests[event.number] = Request(number=event.number, party=party, text=text, until=until, when=event.when, by=by)
+            self.requests[event.number] = PartyRequest(number=event.number, party=party, text=text, until=until, when=event.when, by=by)
         elif event.kind == "arrived":
             self.arrivals[event.body["event"]] = event.number
         elif event.kind == "answered":
@@ -161,7 +161,7 @@ class LedgerBuilder:
     def _apply_action(self, number: int, party: str, act: str) -> None:
         self.state = after_act(self.state, party, act)
         if act == "decline-removal":
-            self.shown["removal"] = number  # A second refusal changes no state, but it answers the second request.
+            self.last_set_by["removal"] = number  # A second refusal changes no state, but it answers the second request.
         if act in ("engage-vendor", WORK_TOGETHER) or refers_to_vendor(act):
             self.came_back = False
 
@@ -170,11 +170,11 @@ class LedgerBuilder:
         state = self.state
         self.efforts = {first: "not-resolved" if outcome == "resolved" else outcome for first, outcome in self.efforts.items()}
         # The issue stayed away without the component, but now it is back. So that test no longer counts.
-        if state.without == "gone" and (state.end == "resolved" or state.removal == "done"):
+        if state.test_without == "gone" and (state.end == "resolved" or state.removal_stage == "done"):
             self.trials_without_component = _TrialSeries()
-            state = state._replace(without="none")
+            state = state._replace(test_without="none")
         # The component was blamed and removed, and the issue came back without it. So the cause is unknown again.
-        if (state.end, state.removal, state.attribution) == ("resolved", "done", "shown"):
+        if (state.end, state.removal_stage, state.attribution) == ("resolved", "done", "shown"):
             state = state._replace(attribution="unknown", basis=False)
         self.state = state._replace(is_open=True, end="", efforts=_sum_up_efforts(self.efforts.values()))
         self.came_back = True
@@ -189,14 +189,14 @@ class LedgerBuilder:
             self.arrivals.setdefault(previous.event, event.number)
         if answer == "information":
             self.requests[event.number] = self._make_information_request(reply, event.body["text"])
-        self.replied = self.replies[party] = reply
+        self.vendor_reply = self.replies[party] = reply
         self.came_back = answer == "rejected"
         # If support contacted the vendor itself, the customer has no rejection to bring back to support.
         is_providers_contact = (PROVIDER, WORK_TOGETHER) in self.state.done and (CUSTOMER, "engage-vendor") not in self.state.done
         self.awaits_return = self.came_back and party == self.component.party and not is_providers_contact
-        self.state = self.state._replace(vendor=True)
+        self.state = self.state._replace(has_other_vendor=True)
 
-    def _make_information_request(self, reply: VendorReply, details: str) -> Request:
+    def _make_information_request(self, reply: VendorReply, details: str) -> PartyRequest:
         if reply.party == self.component.party and self.component.maker:
             vendor = self.component.maker
         else:
@@ -207,7 +207,7 @@ class LedgerBuilder:
         # The provider is no liaison for a vendor that the customer engaged.
         is_customers_contact = (CUSTOMER, "engage-vendor") in self.state.done and (PROVIDER, WORK_TOGETHER) not in self.state.done
         party = CUSTOMER if is_customers_contact else PROVIDER
-        return Request(number=reply.event, party=party, text=text, until=reply.until, when=reply.when, by=reply.party)
+        return PartyRequest(number=reply.event, party=party, text=text, until=reply.until, when=reply.when, by=reply.party)
 
     def _apply_record(self, event: DatedEvent) -> None:
         body, state = event.body, self.state
@@ -216,24 +216,24 @@ class LedgerBuilder:
                 self.efforts[body["first"]] = body["outcome"]
                 self.effort_names[body["first"]] = body["effort"]
                 self.state = state._replace(efforts=_sum_up_efforts(self.efforts.values()))
-                self.shown["efforts"] = event.number
+                self.last_set_by["efforts"] = event.number
                 if body["by"] == PROVIDER:
                     self.state = self.state._replace(done=self.state.done | {(PROVIDER, HELP)})
             case "attribution":
                 self.state = state._replace(attribution=body["attribution"], basis=bool(str(body.get("basis", "")).strip()))
-                self.shown["attribution"] = self.shown["basis"] = event.number
+                self.last_set_by["attribution"] = self.last_set_by["basis"] = event.number
             case "grounds":
                 self._apply_grounds(body["grounds"])
             case "related":
                 self.state = state._replace(related=body["related"])
             case "reproduction":
                 self._apply_test_without_component(appears=body["outcome"] == "appeared")
-                self.shown["without"] = event.number
+                self.last_set_by["without"] = event.number
             case "known-issue":
                 self.state = state._replace(known_issue=body["known"] == "yes")
-                self.shown["known_issue"] = event.number
+                self.last_set_by["known_issue"] = event.number
             case "vendor":
-                self.state = state._replace(vendor=True)
+                self.state = state._replace(has_other_vendor=True)
             case "change":
                 self.state = after_change(state)
             case "deadline":
@@ -258,13 +258,13 @@ class LedgerBuilder:
 
     def _apply_test_without_component(self, *, appears: bool) -> None:
         """Apply a reproduction without the component. If the issue still appears, the case returns to the provider."""
-        self.state = self.state._replace(without="appears" if appears else "gone", done=self.state.done | {(CUSTOMER, REPRODUCE)})
-        self.came_back = self.came_back or (appears and self.state.vendor)
+        self.state = self.state._replace(test_without="appears" if appears else "gone", done=self.state.done | {(CUSTOMER, REPRODUCE)})
+        self.came_back = self.came_back or (appears and self.state.has_other_vendor)
 
     def _apply_trials(self, event: DatedEvent) -> None:
         body = event.body
         environment = self._update_environment(Environment.from_json(body["environment"]))
-        attempt = Attempt(
+        attempt = TrialBatch(
             number=event.number,
             when=event.when,
             environment=environment.name,
@@ -299,21 +299,21 @@ class LedgerBuilder:
         self.environments[environment.name] = environment
         return environment
 
-    def _count_trials(self, reference: Environment, attempt: Attempt) -> None:
+    def _count_trials(self, reference: Environment, attempt: TrialBatch) -> None:
         """Apply trials in a fully supported environment. If it lacks the component, they are also a test without that."""
         outcomes = [attempt.outcome] * attempt.trials
         # Without a goal, the trial in which the issue appeared stays the deciding event, even if later trials go well.
         if attempt.outcome == "appeared" or self.goal or self.reference_trials.conclude(goal=None) != "reproduced":
-            self.shown["reproduction"] = attempt.number
+            self.last_set_by["reproduction"] = attempt.number
         self.reference_trials.outcomes += outcomes
-        lacks_component = any(map(self.component.has_id, reference.without))
+        lacks_component = any(map(self.component.has_id, reference.absent_components))
         if not lacks_component:
             return
         self.trials_without_component.outcomes += outcomes
         result = self.trials_without_component.conclude(self.goal)
         if result == "reproduced" and attempt.outcome == "appeared":
             self._apply_test_without_component(appears=True)
-        elif result == "not-reproduced" and self.state.without != "appears":
+        elif result == "not-reproduced" and self.state.test_without != "appears":
             self._apply_test_without_component(appears=False)
 
     def ledger(self) -> Ledger:
@@ -322,7 +322,7 @@ class LedgerBuilder:
         pending = tuple(self.effort_names[first] for first, outcome in self.efforts.items() if outcome == "pending")
         return Ledger(
             state=self.state_now(),
-            shown=self.shown,
+            last_set_by=self.last_set_by,
             goal=self.goal or TrialThresholds(),
             has_goal=self.goal is not None,
             efforts=self.efforts,
@@ -331,9 +331,9 @@ class LedgerBuilder:
             deadlines=tuple(self.deadlines),
             first_done=self.first_done,
             requests=requests,
-            replied=self.replied,
+            vendor_reply=self.vendor_reply,
             about=self.about,
-            moved=self.moved,
+            last_progress=self.last_progress,
             pending=pending,
             came_back=self.came_back,
             awaits_return=self.awaits_return and self.came_back,

@@ -14,14 +14,14 @@ from collections.abc import Sequence
 
 from supportable.case.duties.actions import ACTS, ASSIST, CUSTOMER, PROVIDER, WORK_TOGETHER, refers_to_vendor
 from supportable.case.duties.objections import is_promise
-from supportable.case.duties.rules import Duty, DutyStatus, State
+from supportable.case.duties.rules import CaseState, Duty, DutyStatus
 from supportable.case.duties.ruling import ruling_on
 from supportable.case.log.ledger import Ledger
 from supportable.case.log.proposals import Proposal, ProposedOption, offer_letter, propose_act, propose_closing, propose_effort
 from supportable.facts.component import CLUSTER_SERVICE, Component
 
 
-def end_case(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal | None:
+def propose_ending(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Return the last steps of a case that is resolved, or in which the provider rightly gives no help."""
     state = ledger.state
     if state.efforts == "resolved":
@@ -35,11 +35,11 @@ def end_case(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutySt
     # Otherwise the case ends only if support gives no help, and no other vendor is involved. A case that came back forgets a refusal.
     is_refused = not ledger.came_back and bool({(PROVIDER, "refuse-help"), (PROVIDER, "end-help")} & state.done)
     gets_no_help = is_refused or state.related == "no"
-    if not gets_no_help or state.vendor:
+    if not gets_no_help or state.has_other_vendor:
         return None
-    if ruling_on(duties, state, "end-help", ledger.component).compliance_problems or state.removal == "requested":
+    if ruling_on(duties, state, "end-help", ledger.component).compliance_problems or state.removal_stage == "requested":
         return None  # The provider still owes help, or waits for an answer.
-    if is_the_cause(ledger) or state.went_with_removal or (is_refused and state.removal == "declined"):
+    if is_the_cause(ledger) or state.went_with_removal or (is_refused and state.removal_stage == "declined"):
         return engage_vendor(ledger)
     why = "help was refused" if is_refused else "the issue is not related to the provider's product"
     return _meet_open_duty(state, duties_now) or propose_closing("unresolved", why)
@@ -48,22 +48,22 @@ def end_case(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutySt
 def _is_resolved_by_removal(ledger: Ledger) -> bool:
     """Whether the component was removed, and nothing shows that the issue went on without it."""
     state = ledger.state
-    if state.removal != "done" or state.attribution == "unrelated" or state.without == "appears":
+    if state.removal_stage != "done" or state.attribution == "unrelated" or state.test_without == "appears":
         return False
-    removal_event = ledger.shown.get("removal", 0)
+    removal_event = ledger.last_set_by.get("removal", 0)
     return not any(number > removal_event and outcome == "not-resolved" for number, outcome in ledger.efforts.items())
 
 
 def _is_engaged(ledger: Ledger) -> bool:
     """Whether the other vendor knows of the case: the customer contacted it, or it has replied."""
-    return (CUSTOMER, "engage-vendor") in ledger.state.done or ledger.replied is not None
+    return (CUSTOMER, "engage-vendor") in ledger.state.done or ledger.vendor_reply is not None
 
 
 def engage_vendor(ledger: Ledger) -> Proposal:
     """Send the customer to the component's vendor, who alone can fix it."""
     component = ledger.component
     step = _propose_engaging(component)
-    if ledger.state.removal != "done":
+    if ledger.state.removal_stage != "done":
         return step
     missing_part = "a cluster" if component.id == CLUSTER_SERVICE.id else f"its {component.noun}"
     return step._replace(words=f"the system now runs without {missing_part}: {step.words}, and ask how to restore {component.name}")
@@ -97,11 +97,11 @@ def offer_reply(step: Proposal, component: Component, *, accepts: bool) -> Propo
 def is_the_cause(ledger: Ledger) -> bool:
     """Whether the component is believed to be the cause. A later removal puts that in doubt, unless the issue went with it."""
     state = ledger.state
-    is_in_doubt = state.removal == "done" and state.without != "gone" and ledger.is_later("removal", than="attribution")
+    is_in_doubt = state.removal_stage == "done" and state.test_without != "gone" and ledger.is_later("removal", than="attribution")
     return state.attribution == "shown" and not is_in_doubt
 
 
-def _meet_open_duty(state: State, duties_now: Sequence[DutyStatus]) -> Proposal | None:
+def _meet_open_duty(state: CaseState, duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Return a duty that would be unmet if the case closed without a solution now. The customer's duties come first."""
     for party in (CUSTOMER, PROVIDER):
         for duty in duties_now:
@@ -118,7 +118,7 @@ def work_with_vendor(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequenc
 
     `vendor` is that party. It is usually the component's vendor, but may be another, such as the hardware vendor.
     """
-    state, reply, component = ledger.state, ledger.replied, ledger.component
+    state, reply, component = ledger.state, ledger.vendor_reply, ledger.component
     vendor = _find_involved_vendor(ledger)
     if not vendor:
         return None
@@ -140,20 +140,20 @@ def work_with_vendor(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequenc
         return offer_reply(step, component, accepts=False) if vendor == component.party else step
     # The vendor has accepted the case, but the provider has not referred the customer to it.
     command = ("record", "effort", "what the vendor did", "--by", vendor, "--outcome", "resolved")
-    return refer(ledger, duties, duties_now) or Proposal(vendor, "investigate the cause", command, until=reply.until)
+    return propose_referral(ledger, duties, duties_now) or Proposal(vendor, "investigate the cause", command, until=reply.until)
 
 
 def _find_involved_vendor(ledger: Ledger) -> str:
     """Return the other vendor's party, or "" if the case is with the provider."""
     state, maker = ledger.state, ledger.component.party
-    if not state.vendor or ledger.came_back:
+    if not state.has_other_vendor or ledger.came_back:
         return ""
     # A removal after the vendor was involved takes the case back, unless the component is still believed to be the cause.
-    is_removed_since = state.removal == "done" and not ledger.is_later("vendor", than="removal")
+    is_removed_since = state.removal_stage == "done" and not ledger.is_later("vendor", than="removal")
     if is_removed_since and not is_the_cause(ledger):
         return ""
-    if ledger.replied is not None:
-        vendor = ledger.replied.party
+    if ledger.vendor_reply is not None:
+        vendor = ledger.vendor_reply.party
     elif (CUSTOMER, "contact-hardware-vendor") in state.done:
         vendor = "hardware-vendor"
     else:
@@ -173,7 +173,7 @@ def find_permits(ledger: Ledger, duties: Sequence[Duty], act: str, party: str = 
     return [duty for duty in unused_permits if duty.clause.when or duty.clause.until]
 
 
-def refer(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal | None:
+def propose_referral(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Return a referral that the policy allows now, with the suggestion of a removal where that is the other choice."""
     component = ledger.component
     referrals = (duty.clause.act for duty in duties_now if refers_to_vendor(duty.clause.act))
@@ -185,6 +185,6 @@ def refer(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatu
     verb = "may be" if permit.clause.modality == "may" else "is to be"
     reading = "" if permit.is_quoted else "as we read the policy, "
     step = Proposal(PROVIDER, f"{reading}the customer {verb} referred to {component.vendor} now", ("refer",))
-    if ledger.state.removal != "none" or not find_permits(ledger, duties, "suggest-removal"):
+    if ledger.state.removal_stage != "none" or not find_permits(ledger, duties, "suggest-removal"):
         return step
     return step._replace(words=f"removal may be suggested, or {step.words}", other_command=("act", PROVIDER, "suggest-removal"))

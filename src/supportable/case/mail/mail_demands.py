@@ -45,14 +45,14 @@ def demand_made(text: str) -> Demand | None:
     >>> str(demand_made("You need not uninstall it, and we will continue to help. Please disable it."))
     'remove'
     """
-    demand_text = asked_part(text)
+    demand_text = demanding_clauses(text)
     demand = guess_demand(demand_text)
     if demand in (None, Demand.REFUSE, Demand.UPDATE) and any(map(_sends_to_maker, sentences_of(demand_text))):
         return Demand.REFER
     return demand
 
 
-def asked_part(text: str) -> str:
+def demanding_clauses(text: str) -> str:
     """Return a text without the clauses that waive a demand, report a test of support, promise help in any case, or are asides."""
     sentences = ("".join(filter(_may_demand, _CLAUSE_START.split(sentence))).strip(" ,;:") for sentence in sentences_of(text))
     return join_as_sentences(sentences)

@@ -21,7 +21,7 @@ from supportable.ask.demands.named_products import find_components, list_system_
 from supportable.ask.demands.questions import is_suggestion
 from supportable.ask.statements.named_kinds import find_named_kinds, unknown_names
 from supportable.ask.text.posts import sentences_of
-from supportable.case.mail.mail_demands import asked_part, demand_made, join_as_sentences, leaves_product_open, without_lab_platform
+from supportable.case.mail.mail_demands import demand_made, demanding_clauses, join_as_sentences, leaves_product_open, without_lab_platform
 from supportable.case.mail.mail_text import Mail
 from supportable.case.short_texts import first_words, one_line
 from supportable.evidence.names import issuer_called, issuer_name
@@ -112,7 +112,7 @@ class MailFacts(NamedTuple):
             yield "Not read", f"the text after the first {READ_MAX:,} characters"
 
 
-def facts_of(mail: Mail, confirmed_demand: str = "") -> MailFacts:
+def read_mail_facts(mail: Mail, confirmed_demand: str = "") -> MailFacts:
     """Return the date, ticket, vendor and products of a mail, and the kind of demand that its words suggest.
 
     Products in the subject or in an earlier message of the thread do not count as demanded: that demand may have been met.
@@ -120,7 +120,7 @@ def facts_of(mail: Mail, confirmed_demand: str = "") -> MailFacts:
     """
     # Someone other than a vendor forwarded the vendor's mail.
     if mail.forwarded and not _issuer_of(mail.sender):
-        return facts_of(mail.forwarded, confirmed_demand)
+        return read_mail_facts(mail.forwarded, confirmed_demand)
     text = _ADDRESS.sub(" ", redact_typed(mail.text[:READ_MAX]))
     newest_message = _EARLIER_MESSAGE.split(text, maxsplit=1)[0]
     newest_sentences = _as_sentences(newest_message)
@@ -169,7 +169,7 @@ def _earlier_demand(text: str, newest: str) -> Demand | None:
 
 def _extract_demands(text: str, confirmed_demand: str) -> str:
     """Return the sentences that make a demand, without their clauses that demand nothing."""
-    return " ".join(asked_part(sentence) for sentence in sentences_of(text) if _makes_demand(sentence, confirmed_demand))
+    return " ".join(demanding_clauses(sentence) for sentence in sentences_of(text) if _makes_demand(sentence, confirmed_demand))
 
 
 def _makes_demand(sentence: str, confirmed_demand: str) -> bool:

@@ -20,10 +20,19 @@ from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.cause_steps import allows_own_trials
 from supportable.case.log.compliance import PartyDuties
-from supportable.case.log.proposals import TRIAL
+from supportable.case.log.proposals import TRIAL_COMMAND
 from supportable.case.log.record_details import PRIORITIES
 from supportable.case.stores.store import CaseRow
-from supportable.case.words import TimeFormatter, caveat, duty_sentence, duty_words, known_so_far, provider_name, replaced_note, the_party
+from supportable.case.words import (
+    TimeFormatter,
+    caveat,
+    describe_findings,
+    duty_sentence,
+    duty_words,
+    provider_name,
+    replaced_note,
+    the_party,
+)
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, component_from
 from supportable.pages.status import LABELS
@@ -34,7 +43,7 @@ from supportable.verdict.words import cite_clause, describe_strict_level
 _DEMANDS_ABOUT_A_COMPONENT = ("remove", "remove-before-help", "reproduce", "refuse")
 
 
-def heading(case: CaseFile, width: int) -> Iterator[str]:
+def heading_lines(case: CaseFile, width: int) -> Iterator[str]:
     """Yield the title, the support status, the fixes for an unsupported deployment, and the findings so far."""
     yield from wrap_lines(f"{case.id}: {printable(case.opening['title'])}", width, 0, 2)
     if not case.ledger.state.is_open:
@@ -44,7 +53,7 @@ def heading(case: CaseFile, width: int) -> Iterator[str]:
     if case.answer is not None:
         yield from _fix_lines(case.answer, width)
     yield from component_lines(case, width)
-    findings = known_so_far(case)
+    findings = describe_findings(case)
     if findings:
         yield from wrap_lines(f"findings so far: {findings}", width, 0, 2)
 
@@ -62,7 +71,7 @@ def component_lines(case: CaseFile, width: int) -> Iterator[str]:
         yield from wrap_lines(printable(f"third party: {describe_component(case.component)}"), width, 0, 2)
     for other in case.components:
         if other.id != case.component.id:
-            cause = _ATTRIBUTION_SUFFIXES.get(case.about(other).ledger.state.attribution, "")
+            cause = _ATTRIBUTION_SUFFIXES.get(case.view_for(other).ledger.state.attribution, "")
             text = f"other component: {describe_component(other)}{cause}; use `--component {other.id}` to show it"
             yield from wrap_lines(printable(text), width, 0, 2)
 
@@ -163,7 +172,7 @@ def now_lines(case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str
             yield from wrap_lines(caveat(clause, packs.get(clause.id)), width, 2, 2)
             if allows_own_trials(clause):
                 yield from wrap_lines("to record it (LAB is a file or description; the other outcome is `appeared`):", width, 2, 4)
-                yield command_line(case.command(*TRIAL), 4)
+                yield command_line(case.command(*TRIAL_COMMAND), 4)
     yield ""
     for note in filter(None, notes_on_old_texts):
         yield from wrap_lines(f"`--all` lists the rules of an old text: {note}", width, 0, 2)
@@ -176,7 +185,7 @@ def now_lines(case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str
         yield from wrap_lines(hint, width, 0, 2)
 
 
-def changed(comparison: EvidenceComparison, issuer: str, width: int) -> Iterator[str]:
+def comparison_lines(comparison: EvidenceComparison, issuer: str, width: int) -> Iterator[str]:
     """Yield the answers before and after new evidence, and the changes to each party's duties."""
     yield from wrap_lines(printable(f"before: {comparison.before}"), width, 2, 4)
     yield from wrap_lines(printable(f"now: {comparison.after}"), width, 2, 4)

@@ -15,7 +15,7 @@ from supportable.case.duties.actions import ACTS, act_words
 from supportable.case.duties.answers import overall_of, stack_of, vendor_line
 from supportable.case.duties.components import describe_component
 from supportable.case.duties.objections import AGAINST, NOT_MET, NOT_PROVIDED, NOT_RECORDED, NOT_SHOWN
-from supportable.case.duties.relationships import FOLLOWED, relationships
+from supportable.case.duties.relationships import FOLLOWED_BY_OUTCOME, find_contracts
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.letters.letter_parts import address_of
 from supportable.case.log.case_file import CaseFile
@@ -33,20 +33,20 @@ from supportable.case.rehearsal.stages import GROUPS, TONES, diagram
 from supportable.case.stores.store import CaseRow
 from supportable.case.words import (
     CONDITION_LABELS,
-    MODAL,
-    REMOVED,
+    MODAL_VERBS,
+    REMOVED_COMPONENT_HINT,
     TimeFormatter,
     caveat,
-    doubt_words,
-    ended_by,
-    event_words,
-    goal_words,
-    in_order,
-    missing_for,
+    describe_doubt,
+    describe_duty_end,
+    describe_event,
+    describe_goal,
+    in_time_order,
+    missing_facts_by_clause,
     opening_command,
+    packs_by_clause,
     parties_without_duties,
     party_name,
-    sources_of,
     status_rows,
     the_party,
     unmet_conditions,
@@ -64,7 +64,7 @@ from supportable.verdict.judge import Verdict
 from supportable.verdict.words import CitationText, cite_clause, describe_revision, describe_strict_level
 
 # The keys of `PartyDuties.by_status`, each with its heading.
-PLACES = (("now", "Now"), ("unclear", "Possibly now"), ("not_yet", "Not yet"), ("done", "Done"), ("ended", "Ended"))
+DUTY_HEADINGS = (("now", "Now"), ("unclear", "Possibly now"), ("not_yet", "Not yet"), ("done", "Done"), ("ended", "Ended"))
 
 KIND_WORDS = {
     AGAINST: "The record shows a breach of the policy.",
@@ -90,7 +90,7 @@ def interval(decision: TrialDecision) -> Interval:
     return Interval(*(20 + round(480 * rate) for rate in (decision.lower, decision.upper, decision.goal.rate)))
 
 
-def grouped(problems: Sequence[ComplianceProblem]) -> list[tuple[str, list[tuple[str, list[ComplianceProblem]]]]]:
+def group_problems(problems: Sequence[ComplianceProblem]) -> list[tuple[str, list[tuple[str, list[ComplianceProblem]]]]]:
     """Group objections by party and then by kind, preserving their order."""
     by_party: dict[str, dict[str, list[ComplianceProblem]]] = {}
     for problem in problems:
@@ -121,7 +121,7 @@ class Report:
         filters: dict[str, Callable[..., Any]] = {
             "local": self.local,
             "happened": lambda event: self.local(str(event.body.get("when", event.at))),
-            "event_words": event_words,
+            "event_words": describe_event,
             "party": lambda party, issuer="": party_name(party, issuer, component),
             "the_party": lambda party, issuer="": the_party(party, issuer, component),
             "issuer": issuer_name,
@@ -130,19 +130,19 @@ class Report:
             "is_plain": lambda clause: clause.act in ACTS,
             "described": describe_component,
             "caveat": lambda clause: caveat(clause, packs.get(clause.id)),
-            "doubt_words": doubt_words,
-            "modality": MODAL.__getitem__,
+            "doubt_words": describe_doubt,
+            "modality": MODAL_VERBS.__getitem__,
             "quoted": quoted,
             "dated": describe_revision,
             "address": address_of,
             "unmet_conditions": unmet_conditions,
-            "ended_by": ended_by,
+            "ended_by": describe_duty_end,
             "together": compare_environments,
             "come_to": status_rows,
             "decided": describe_trial_result,
             "finding": describe_finding,
             "few_trials": remark_on_few_trials,
-            "goal": goal_words,
+            "goal": describe_goal,
             "answer": describe_strict_level,
             "tone": tone_of,
             "overall": overall_of,
@@ -176,7 +176,7 @@ class Report:
             "case/pages/show.html.jinja",
             "Support case",
             case,
-            events=in_order(case.log),
+            events=in_time_order(case.log),
             struck=retracted_events(case.log),
             removed=REMOVED_TEXT,
         )
@@ -196,11 +196,11 @@ class Report:
             case,
             nexts=shown_duties,
             silent=silent_parties,
-            places=PLACES,
+            places=DUTY_HEADINGS,
             wide=True,
-            missing=missing_for(case.verdict),
+            missing=missing_facts_by_clause(case.verdict),
             labels=CONDITION_LABELS,
-            removed=case.component.fill(REMOVED),
+            removed=case.component.fill(REMOVED_COMPONENT_HINT),
         )
 
     def conduct(self, case: CaseFile, problems: Sequence[ComplianceProblem], today: str) -> str:
@@ -210,7 +210,7 @@ class Report:
             "case/pages/conduct.html.jinja",
             "Compliance with the policy",
             case,
-            groups=grouped(problems),
+            groups=group_problems(problems),
             in_doubt=case.in_doubt(),
             kind_words=KIND_WORDS,
             events={event.number: event for event in case.log},
@@ -225,7 +225,7 @@ class Report:
             "Recorded",
             case,
             recorded=case.log[-1],
-            groups=grouped(problems),
+            groups=group_problems(problems),
             in_doubt=[action for action in case.in_doubt() if action.number == case.log[-1].number],
             kind_words=KIND_WORDS,
             events={event.number: event for event in case.log},
@@ -235,16 +235,16 @@ class Report:
         stage_diagram = diagram(report.rehearsal, stage=report.stage)
         return self._page(
             "case/pages/rehearsal.html.jinja",
-            sources_of(report.verdict, *report.others),
+            packs_by_clause(report.verdict, *report.others),
             stage_diagram.component,
             title=f"{report.deployment.name}: possible outcomes of a support case",
             rehearsed=report,
             found=report.rehearsal,
             shown=stage_diagram,
             map=draw(stage_diagram),
-            related=relationships(report.deployment, report.verdict, report.as_of),
+            related=find_contracts(report.deployment, report.verdict, report.as_of),
             relation_tones=_RELATION_TONES,
-            followed=FOLLOWED,
+            followed=FOLLOWED_BY_OUTCOME,
             gap_titles=GAP_TITLES,
         )
 

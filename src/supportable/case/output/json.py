@@ -11,19 +11,19 @@ import json
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
-from supportable.case.casework import Verified
+from supportable.case.casework import VerificationResult
 from supportable.case.duties.case_policy import stored_levels
-from supportable.case.duties.relationships import relationships
+from supportable.case.duties.relationships import find_contracts
 from supportable.case.duties.rules import DutyStatus, describe_conditions, is_our_reading
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.compliance import ActionInDoubt, ComplianceProblem, PartyDuties
 from supportable.case.log.events import Event
-from supportable.case.log.ledger import Environment, Request, VendorReply
+from supportable.case.log.ledger import Environment, PartyRequest, VendorReply
 from supportable.case.rehearsal.exploration import Transition
 from supportable.case.rehearsal.rehearsal import WorstOutcome
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
-from supportable.case.rehearsal.stage_edges import picture
+from supportable.case.rehearsal.stage_edges import list_diagram_edges
 from supportable.case.stores.store import CaseRow
 from supportable.policy.engine.clauses import Clause
 from supportable.trials.attribution import Difference, SearchStep
@@ -37,18 +37,18 @@ def _to_json_text(**parts: Any) -> str:
     return json.dumps({"schema": SCHEMA, **parts}, indent=2, ensure_ascii=False) + "\n"
 
 
-def case_of(case: CaseFile) -> dict[str, Any]:
+def case_to_json(case: CaseFile) -> dict[str, Any]:
     """Return a case as plain values, without its events."""
     state, ledger, step = case.ledger.state, case.ledger, case.next_step()
-    components = [{**component.plain(), "attribution": case.about(component).ledger.state.attribution} for component in case.components]
-    replied = _reply_to_json(ledger.replied) if ledger.replied is not None else None
+    components = [{**component.plain(), "attribution": case.view_for(component).ledger.state.attribution} for component in case.components]
+    replied = _reply_to_json(ledger.vendor_reply) if ledger.vendor_reply is not None else None
     next_step = step.plain() if step is not None else None
     return {
         "id": case.id,
         "opening": dict(case.opening),
         "component": case.component.plain(),
         "components": components,
-        "verdict_now": verdict_of(case.verdict),
+        "verdict_now": verdict_to_json(case.verdict),
         "state": {
             "open": state.is_open,
             "end": state.end or None,
@@ -57,13 +57,13 @@ def case_of(case: CaseFile) -> dict[str, Any]:
             "basis_stated": state.basis,
             "efforts": state.efforts,
             "reproduction": state.reproduction,
-            "removal": state.removal,
-            "vendor_involved": state.vendor,
+            "removal": state.removal_stage,
+            "vendor_involved": state.has_other_vendor,
             "done": [{"party": party, "act": act} for party, act in sorted(state.done)],
         },
-        "without_component": state.without,
+        "without_component": state.test_without,
         "known_issue": state.known_issue,
-        "shown_by": dict(sorted(ledger.shown.items())),
+        "shown_by": dict(sorted(ledger.last_set_by.items())),
         "deadlines": [{"number": due.number, "party": due.party, "act": due.act, "until": due.until} for due in ledger.deadlines],
         "receipt": {"number": case.log[-1].number, "digest": case.log[-1].digest},
         "answer": case.answer,
@@ -75,7 +75,7 @@ def case_of(case: CaseFile) -> dict[str, Any]:
     }
 
 
-def _request_to_json(request: Request) -> dict[str, Any]:
+def _request_to_json(request: PartyRequest) -> dict[str, Any]:
     return {
         "number": request.number,
         "party": request.party,
@@ -99,12 +99,12 @@ def _reply_to_json(reply: VendorReply) -> dict[str, Any]:
     }
 
 
-def verdict_of(verdict: Verdict) -> dict[str, Any]:
+def verdict_to_json(verdict: Verdict) -> dict[str, Any]:
     """Return the level of a verdict and its bounds."""
     return {"issuer": verdict.issuer, **stored_levels(verdict), "label": verdict.label}
 
 
-def event_of(event: Event) -> dict[str, Any]:
+def event_to_json(event: Event) -> dict[str, Any]:
     """Return an event as plain values."""
     return {
         "case": event.case,
@@ -118,7 +118,7 @@ def event_of(event: Event) -> dict[str, Any]:
     }
 
 
-def clause_of(clause: Clause | None) -> dict[str, Any] | None:
+def clause_to_json(clause: Clause | None) -> dict[str, Any] | None:
     """Return a clause with its citation."""
     if clause is None:
         return None
@@ -131,7 +131,7 @@ def clause_of(clause: Clause | None) -> dict[str, Any] | None:
     }
 
 
-def duty_status_of(duty: DutyStatus) -> dict[str, Any]:
+def duty_status_to_json(duty: DutyStatus) -> dict[str, Any]:
     """Return the status of a duty as JSON values."""
     clause = duty.clause
     return {
@@ -142,24 +142,24 @@ def duty_status_of(duty: DutyStatus) -> dict[str, Any]:
         "done": duty.done,
         "lacking": [
             {"condition": name, "truth": truth.name.lower(), "record": f"that {describe_conditions([name], duty.component)}"}
-            for name, truth in duty.lacking
+            for name, truth in duty.open_conditions
         ],
-        **(clause_of(clause) or {}),
+        **(clause_to_json(clause) or {}),
     }
 
 
-def duty_of(duty: DutyStatus) -> dict[str, Any]:
+def duty_to_json(duty: DutyStatus) -> dict[str, Any]:
     """Like `duty_status_to_json`, plus two fields that the packet schema lacks: whether the duty is from an old text, or only inferred."""
-    return {**duty_status_of(duty), "replaced": duty.replaced or None, "our_reading": is_our_reading(duty.clause)}
+    return {**duty_status_to_json(duty), "replaced": duty.replaced or None, "our_reading": is_our_reading(duty.clause)}
 
 
-def party_duties_of(party_duties: PartyDuties, convert: Callable[[DutyStatus], dict[str, Any]]) -> dict[str, Any]:
+def party_duties_to_json(party_duties: PartyDuties, convert: Callable[[DutyStatus], dict[str, Any]]) -> dict[str, Any]:
     """Return a party's duties by their status."""
     by_status = {status: list(map(convert, duties)) for status, duties in party_duties.by_status.items()}
     return {"party": party_duties.party, **by_status}
 
 
-def doubts_of(actions: Iterable[ActionInDoubt]) -> dict[str, list[dict[str, Any]]]:
+def doubts_to_json(actions: Iterable[ActionInDoubt]) -> dict[str, list[dict[str, Any]]]:
     """Return the actions for which no rule is known, and those that the findings speak against, as JSON values."""
     no_rule, questionable = [], []
     for number, when, party, ruling, component in actions:
@@ -171,7 +171,7 @@ def doubts_of(actions: Iterable[ActionInDoubt]) -> dict[str, list[dict[str, Any]
     return {"no_rule": no_rule, "questionable": questionable}
 
 
-def objection_of(problem: ComplianceProblem) -> dict[str, Any]:
+def problem_to_json(problem: ComplianceProblem) -> dict[str, Any]:
     """Return a compliance problem as JSON values."""
     objection = problem.objection
     return {
@@ -183,11 +183,11 @@ def objection_of(problem: ComplianceProblem) -> dict[str, Any]:
         "act": objection.act,
         "component": objection.component.id,
         "why": objection.why,
-        "clause": clause_of(objection.clause),
+        "clause": clause_to_json(objection.clause),
     }
 
 
-def course_of(course: Sequence[Transition]) -> list[dict[str, Any]]:
+def course_to_json(course: Sequence[Transition]) -> list[dict[str, Any]]:
     """Return a sequence of steps as JSON values."""
     return [
         {
@@ -204,10 +204,10 @@ def course_of(course: Sequence[Transition]) -> list[dict[str, Any]]:
 def _worst_outcome_of(worst: WorstOutcome | None) -> dict[str, Any] | None:
     if worst is None:
         return None
-    return {"end": worst.end, "course": course_of(worst.course), "left_undone": [clause_of(clause) for clause in worst.neglected]}
+    return {"end": worst.end, "course": course_to_json(worst.course), "left_undone": [clause_to_json(clause) for clause in worst.neglected]}
 
 
-def decision_of(environment: Environment, decision: TrialDecision) -> dict[str, Any]:
+def decision_to_json(environment: Environment, decision: TrialDecision) -> dict[str, Any]:
     """Return the trial result for one environment."""
     return {
         "environment": environment.to_json(),
@@ -237,18 +237,18 @@ class Report:
         return _to_json_text(cases=cases)
 
     def show(self, case: CaseFile) -> str:
-        return _to_json_text(case=case_of(case), events=[event_of(event) for event in case.log])
+        return _to_json_text(case=case_to_json(case), events=[event_to_json(event) for event in case.log])
 
     def opened(self, case: CaseFile) -> str:
         return self.next_acts(case, case.next_acts())
 
     def compared(self, case: CaseFile, comparison: EvidenceComparison) -> str:
         changes = [
-            {"party": change.party, "now": change.now, "act": change.clause.act, **(clause_of(change.clause) or {})}
+            {"party": change.party, "now": change.now, "act": change.clause.act, **(clause_to_json(change.clause) or {})}
             for change in comparison.changes
         ]
         return _to_json_text(
-            case=case_of(case),
+            case=case_to_json(case),
             before=comparison.before,
             after=comparison.after,
             changes=changes,
@@ -257,35 +257,39 @@ class Report:
         )
 
     def next_acts(self, case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
-        parties = [party_duties_of(party_duties, duty_of) for party_duties in duties_by_party if party in ("", party_duties.party)]
-        return _to_json_text(case=case_of(case), next=parties if case.ledger.state.is_open else [])
+        parties = [
+            party_duties_to_json(party_duties, duty_to_json) for party_duties in duties_by_party if party in ("", party_duties.party)
+        ]
+        return _to_json_text(case=case_to_json(case), next=parties if case.ledger.state.is_open else [])
 
     def conduct(self, case: CaseFile, problems: Sequence[ComplianceProblem], today: str) -> str:
-        return _to_json_text(case=case_of(case), until=today, objections=list(map(objection_of, problems)), **doubts_of(case.in_doubt()))
+        return _to_json_text(
+            case=case_to_json(case), until=today, objections=list(map(problem_to_json, problems)), **doubts_to_json(case.in_doubt())
+        )
 
     def rehearsal(self, report: RehearsalReport) -> str:
-        rehearsal, contracts = report.rehearsal, relationships(report.deployment, report.verdict, report.as_of)
+        rehearsal, contracts = report.rehearsal, find_contracts(report.deployment, report.verdict, report.as_of)
         other_components = [component.plain() for component in report.other_components]
         requests = [
             {
                 "act": request.act,
                 "possible": request.course is not None,
-                "course": course_of(request.course or ()),
-                "clause": clause_of(request.clause),
+                "course": course_to_json(request.course or ()),
+                "clause": clause_to_json(request.clause),
             }
             for request in rehearsal.requests
         ]
-        ends = [{"end": end, "course": course_of(course)} for end, course in rehearsal.ends]
+        ends = [{"end": end, "course": course_to_json(course)} for end, course in rehearsal.ends]
         gaps = [
-            {"kind": gap.kind, "why": gap.why, "course": course_of(gap.course), "clauses": list(map(clause_of, gap.clauses))}
+            {"kind": gap.kind, "why": gap.why, "course": course_to_json(gap.course), "clauses": list(map(clause_to_json, gap.clauses))}
             for gap in rehearsal.gaps
         ]
-        recommended = [{"outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in contracts.recommended]
+        recommended = [{"outcome": finding.outcome, **(clause_to_json(finding.clause) or {})} for finding in contracts.recommended]
         return _to_json_text(
             deployment=report.deployment.name,
             as_of=report.as_of,
             known=report.known,
-            verdict=verdict_of(report.verdict),
+            verdict=verdict_to_json(report.verdict),
             answer=report.answer,
             component=rehearsal.exploration.component.plain(),
             other_components=other_components,
@@ -308,12 +312,14 @@ class Report:
                     "clause": edge.clause,
                     "kind": edge.kind,
                 }
-                for edge in picture(rehearsal.exploration)
+                for edge in list_diagram_edges(rehearsal.exploration)
             ],
         )
 
     def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, TrialDecision]], _statistics: bool = True) -> str:
-        return _to_json_text(case=case_of(case), goal=case.ledger.goal.to_json(), environments=[decision_of(*result) for result in results])
+        return _to_json_text(
+            case=case_to_json(case), goal=case.ledger.goal.to_json(), environments=[decision_to_json(*result) for result in results]
+        )
 
     def plan(self, plan: TrialPlan) -> str:
         return _to_json_text(
@@ -328,10 +334,10 @@ class Report:
 
     def recorded(self, case: CaseFile, problems: Sequence[ComplianceProblem]) -> str:
         event = case.log[-1]
-        doubts = doubts_of(action for action in case.in_doubt() if action.number == event.number)
-        return _to_json_text(case=case_of(case), event=event_of(event), objections=list(map(objection_of, problems)), **doubts)
+        doubts = doubts_to_json(action for action in case.in_doubt() if action.number == event.number)
+        return _to_json_text(case=case_to_json(case), event=event_to_json(event), objections=list(map(problem_to_json, problems)), **doubts)
 
-    def verified(self, verification: Verified, by_receipt: bool) -> str:
+    def verified(self, verification: VerificationResult, by_receipt: bool) -> str:
         problems = [problem.message for problem in verification.problems]
         receipt = {"number": verification.number, "digest": verification.digest}
         removed = [{"at": event.at, "events": event.body["events"], "why": event.body["text"]} for event in verification.removed]
@@ -346,14 +352,14 @@ class Report:
 
     def run(self, lab: str, results: Sequence[tuple[Environment, TrialDecision]], folder: str, case: str, recorded: int) -> str:
         return _to_json_text(
-            lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_of(*result) for result in results]
+            lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_to_json(*result) for result in results]
         )
 
     def attribution(self, case: CaseFile, differences: Sequence[Difference], step: SearchStep) -> str:
         tried = [{"as_in_the_subject": sorted(configuration), "outcome": decision.outcome} for configuration, decision in step.tried]
         skipped = [{"as_in_the_subject": sorted(configuration), "reason": reason} for configuration, reason in step.skipped]
         return _to_json_text(
-            case=case_of(case),
+            case=case_to_json(case),
             differences=[{"component": part.component, "subject": part.subject, "reference": part.reference} for part in differences],
             causes=step.causes,
             next=sorted(step.next) if step.next is not None else None,

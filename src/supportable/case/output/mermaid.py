@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
-from supportable.case.rehearsal.stages import CASE, ENDS, SEARCH, TONES, Diagram, diagram, members
+from supportable.case.rehearsal.stages import END_STAGES, OPEN_STAGES, SEARCH_STAGES, TONES, Diagram, diagram, stages_in_group
 from supportable.case.words import party_name
 
 _COLOURS = {
@@ -22,10 +22,10 @@ _COLOURS = {
 }
 
 
-def plain(text: str) -> str:
+def mermaid_text(text: str) -> str:
     """Remove all characters that have a meaning in Mermaid.
 
-    >>> plain("support provider: refer; `now` %%{init}")
+    >>> mermaid_text("support provider: refer; `now` %%{init}")
     'support provider - refer now init'
     """
     return " ".join(re.sub(r"[^\w\s.,()/-]", "", text.replace(":", " -")).split())
@@ -44,7 +44,7 @@ class Report:
     """The Mermaid report, for rehearsals only."""
 
     def rehearsal(self, report: RehearsalReport) -> str:
-        return "\n".join(_diagram_lines(diagram(report.rehearsal), plain(report.deployment.name), report.verdict.issuer)) + "\n"
+        return "\n".join(_diagram_lines(diagram(report.rehearsal), mermaid_text(report.deployment.name), report.verdict.issuer)) + "\n"
 
 
 def _diagram_lines(chart: Diagram, name: str, issuer: str) -> Iterator[str]:
@@ -53,7 +53,7 @@ def _diagram_lines(chart: Diagram, name: str, issuer: str) -> Iterator[str]:
     yield "    direction TB"
     yield from _group_lines("case", chart, "    ")
     for stage in chart.stages:
-        if stage not in CASE:
+        if stage not in OPEN_STAGES:
             yield f"    {_declare_state(stage, chart)}"
     yield f"    [*] --> {identifier(chart.stages[0])}"
     entries = {entry.number: entry for entry in chart.entries}
@@ -63,26 +63,26 @@ def _diagram_lines(chart: Diagram, name: str, issuer: str) -> Iterator[str]:
             entry = entries[number]
             who = f"{party_name(entry.party, issuer, chart.component)} - " if entry.kind == "act" else ""
             clause = f" ({entry.clause})" if entry.clause else ""
-            labels.append(plain(f"{number} {who}{entry.words}{clause}"))
+            labels.append(mermaid_text(f"{number} {who}{entry.words}{clause}"))
         yield f"    {identifier(arrow.origin)} --> {identifier(arrow.target)} : {' / '.join(labels)}"
     for stage in chart.stages:
-        if stage in ENDS:
+        if stage in END_STAGES:
             yield f"    {identifier(stage)} --> [*]"
     yield from (f"    classDef {tone} {colour}" for tone, colour in _COLOURS.items())
-    yield from (f"    class {identifier(stage)} {TONES[ENDS.index(stage)]}" for stage in chart.stages if stage in ENDS)
-    yield from (f"    class {identifier(stage)} marked" for stage in chart.marked if stage not in ENDS)
+    yield from (f"    class {identifier(stage)} {TONES[END_STAGES.index(stage)]}" for stage in chart.stages if stage in END_STAGES)
+    yield from (f"    class {identifier(stage)} marked" for stage in chart.marked if stage not in END_STAGES)
 
 
 def _declare_state(stage: str, chart: Diagram) -> str:
-    return f'state "{plain(chart.label(stage))}" as {identifier(stage)}'
+    return f'state "{mermaid_text(chart.label(stage))}" as {identifier(stage)}'
 
 
 def _group_lines(name: str, chart: Diagram, indent: str) -> Iterator[str]:
-    stages = members(name, chart.stages)
-    yield f'{indent}state "{plain(chart.label(name))}" as {identifier(name)} {{'
+    stages = stages_in_group(name, chart.stages)
+    yield f'{indent}state "{mermaid_text(chart.label(name))}" as {identifier(name)} {{'
     if name == "case":
         yield from _group_lines("search", chart, indent + "    ")
     for stage in stages:
-        if name == "search" or stage not in SEARCH:
+        if name == "search" or stage not in SEARCH_STAGES:
             yield f"{indent}    {_declare_state(stage, chart)}"
     yield f"{indent}}}"

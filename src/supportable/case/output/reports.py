@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Protocol, cast
 
-from supportable.case.casework import Verified
+from supportable.case.casework import VerificationResult
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.compliance import ComplianceProblem, PartyDuties
@@ -56,7 +56,7 @@ class CaseReport(Protocol):
     def attribution(self, case: CaseFile, differences: Sequence[Difference], step: SearchStep) -> str:
         """Which component makes the issue appear, or what to try next."""
 
-    def verified(self, verification: Verified, by_receipt: bool) -> str:
+    def verified(self, verification: VerificationResult, by_receipt: bool) -> str:
         """The result of verifying a case."""
 
 

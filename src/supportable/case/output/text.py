@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.output.stack_text import stack_paragraph
-from supportable.case.casework import Verified
+from supportable.case.casework import VerificationResult
 from supportable.case.duties.actions import KINDS_OF_DEMAND, act_words
 from supportable.case.duties.answers import stack_of
 from supportable.case.evidence import EvidenceComparison
@@ -23,7 +23,7 @@ from supportable.case.log.case_file import CaseFile
 from supportable.case.log.compliance import ComplianceProblem, PartyDuties
 from supportable.case.log.events import REMOVED_TEXT, Event
 from supportable.case.log.ledger import Environment
-from supportable.case.log.proposals import TRIAL
+from supportable.case.log.proposals import TRIAL_COMMAND
 from supportable.case.log.timeline import effective_events, retracted_events
 from supportable.case.output import brief, text_rehearsal, text_trials
 from supportable.case.output.shortfalls import find_shortfall
@@ -32,15 +32,15 @@ from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.stores.store import CaseRow
 from supportable.case.words import (
     CONDITION_LABELS,
-    REMOVED,
+    REMOVED_COMPONENT_HINT,
     TimeFormatter,
     caveat,
-    doubt_words,
+    describe_doubt,
+    describe_duty_end,
+    describe_event,
     duty_sentence,
-    ended_by,
-    event_words,
-    in_order,
-    missing_for,
+    in_time_order,
+    missing_facts_by_clause,
     opening_command,
     parties_without_duties,
     party_name,
@@ -61,7 +61,7 @@ def _status_lines(case: CaseFile, width: int) -> Iterator[str]:
 
 
 def _ticket_lines(case: CaseFile, width: int) -> Iterator[str]:
-    details, reply = case.ledger.about, case.ledger.replied
+    details, reply = case.ledger.about, case.ledger.vendor_reply
     for label, text in (("owner", details.owner), ("priority", details.priority), ("ticket", details.ticket)):
         if text and text != "normal":
             yield from wrap_lines(f"{label}: {printable(text)}", width, 2, 4)
@@ -90,7 +90,7 @@ _DUTY_STATUS_LABELS = {"now": "now", "unclear": "possibly now", "not_yet": "not 
 
 def _duty_lines(case: CaseFile, duties: PartyDuties, width: int) -> Iterator[str]:
     """Yield a party's duties by their status, each with its source and with what it still depends on."""
-    packs, missing, issuer = case.sources, missing_for(case.verdict), case.opening["issuer"]
+    packs, missing, issuer = case.sources, missing_facts_by_clause(case.verdict), case.opening["issuer"]
     for status, label in _DUTY_STATUS_LABELS.items():
         for duty in duties.by_status[status]:
             clause = duty.clause
@@ -98,7 +98,7 @@ def _duty_lines(case: CaseFile, duties: PartyDuties, width: int) -> Iterator[str
             if status == "now" and duty.done:
                 yield from wrap_lines("(this was done anyway)" if "not" in clause.modality else "(done)", width, 4, 4)
             elif status == "ended":
-                yield from wrap_lines(f"because: {ended_by(duty)}", width, 4, 6)
+                yield from wrap_lines(f"because: {describe_duty_end(duty)}", width, 4, 6)
             elif status != "now":
                 for kind, reason in unmet_conditions(duty, missing):
                     yield from wrap_lines(f"{CONDITION_LABELS[kind]}: {reason}", width, 4, 6)
@@ -123,7 +123,7 @@ def trial_hint(case: CaseFile) -> tuple[str, str]:
         advice = "if there were more trials, record them:"
     else:
         advice = "if that reproduction ran in a fully supported environment, record its trials:"
-    return advice, brief.command_line(case.command(*TRIAL, "--count", "N"), 2)
+    return advice, brief.command_line(case.command(*TRIAL_COMMAND, "--count", "N"), 2)
 
 
 def _shortfall_lines(case: CaseFile, width: int) -> Iterator[str]:
@@ -169,11 +169,11 @@ def _history_lines(case: CaseFile, local: TimeFormatter, width: int) -> Iterator
     retracted = retracted_events(case.log)
     corrections = [event for event in case.log if event.kind == "corrected" and event.number not in retracted]
     retracted_by = {correction.body["event"]: correction.number for correction in corrections}
-    for event in in_order(case.log):
+    for event in in_time_order(case.log):
         person = f" ({printable(event.body['person'])})" if event.body.get("person", REMOVED_TEXT) != REMOVED_TEXT else ""
         mark = f"[retracted by event {retracted_by[event.number]}] " if event.number in retracted_by else ""
         when = local(str(event.body.get("when", event.at)))
-        yield from wrap_lines(f"{event.number:>4}  {when}  {mark}{event_words(event)}{person}", width, 0, 6)
+        yield from wrap_lines(f"{event.number:>4}  {when}  {mark}{describe_event(event)}{person}", width, 0, 6)
         for name, _ in event.body.get("files", ()):
             yield from wrap_lines(f"file: {printable(name)}", width, 6, 8)
 
@@ -193,12 +193,12 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def opened(self, case: CaseFile) -> str:
-        lines = [*brief.heading(case, self.width), *brief.demand_lines(case, self.width), *brief.step_lines(case, self.width)]
+        lines = [*brief.heading_lines(case, self.width), *brief.demand_lines(case, self.width), *brief.step_lines(case, self.width)]
         return "\n".join(lines) + "\n"
 
     def compared(self, case: CaseFile, comparison: EvidenceComparison) -> str:
         lines = wrap_lines(f"{case.id}: event {case.log[-1].number}: checked again with the new evidence", self.width, 0, 2)
-        lines += [*brief.changed(comparison, case.opening["issuer"], self.width), *brief.step_lines(case, self.width, 2)]
+        lines += [*brief.comparison_lines(comparison, case.opening["issuer"], self.width), *brief.step_lines(case, self.width, 2)]
         return "\n".join(lines) + "\n"
 
     def show(self, case: CaseFile) -> str:
@@ -214,7 +214,7 @@ class Report:
     def next_acts(self, case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str = "", full: bool = True) -> str:
         local, width = self.local, self.width
         if not full and case.ledger.state.is_open:
-            lines = [*brief.heading(case, width), *brief.now_lines(case, duties_by_party, party, width)]
+            lines = [*brief.heading_lines(case, width), *brief.now_lines(case, duties_by_party, party, width)]
             lines += [*brief.demand_lines(case, width), *brief.step_lines(case, width)]
             return "\n".join(lines) + "\n"
         issuer, component = case.opening["issuer"], case.component
@@ -225,8 +225,8 @@ class Report:
         for party_duties in duties_by_party:
             if party in ("", party_duties.party):
                 lines += ["", party_name(party_duties.party, issuer, component), *_duty_lines(case, party_duties, width)]
-        if case.ledger.state.removal == "done":
-            lines += ["", *wrap_lines(printable(component.fill(REMOVED)), width, 0, 2)]
+        if case.ledger.state.removal_stage == "done":
+            lines += ["", *wrap_lines(printable(component.fill(REMOVED_COMPONENT_HINT)), width, 0, 2)]
             lines.append(brief.command_line(case.command("evidence", "PATH"), 2))
             return "\n".join(lines) + "\n"
         for name in parties_without_duties(case, duties_by_party, party):
@@ -241,8 +241,8 @@ class Report:
         action_count = sum(event.kind in ("acted", "closed") for event in effective_events(case.log))
         events = {event.number: event for event in case.log}
         for action in case.in_doubt():
-            lines += wrap_lines(f"event {action.number}, {local(action.when)}: {event_words(events[action.number])}", width, 0, 2)
-            lines += [*wrap_lines(doubt_words(action, issuer), width, 2, 4), ""]
+            lines += wrap_lines(f"event {action.number}, {local(action.when)}: {describe_event(events[action.number])}", width, 0, 2)
+            lines += [*wrap_lines(describe_doubt(action, issuer), width, 2, 4), ""]
         if not problems:
             lines += wrap_lines(f"{counted(action_count, 'action')} checked up to {today}: no compliance problems found", width, 0, 2)
             return "\n".join(lines) + "\n"
@@ -254,7 +254,7 @@ class Report:
                 if previous_number is not None:
                     lines.append("")
                 if number:
-                    lines += wrap_lines(f"event {number}, {local(when)}: {event_words(events[number])}", width, 0, 2)
+                    lines += wrap_lines(f"event {number}, {local(when)}: {describe_event(events[number])}", width, 0, 2)
                 else:
                     party, act = party_name(objection.party, issuer, objection.component), act_words(objection.act, objection.component)
                     lines += wrap_lines(printable(f"{party}, to {act}:"), width, 0, 2)
@@ -273,12 +273,12 @@ class Report:
     def recorded(self, case: CaseFile, problems: Sequence[ComplianceProblem]) -> str:
         width = self.width
         event = case.log[-1]
-        lines = wrap_lines(f"{case.id}: recorded as event {event.number}: {event_words(event)}", width, 0, 2)
+        lines = wrap_lines(f"{case.id}: recorded as event {event.number}: {describe_event(event)}", width, 0, 2)
         for problem in problems:
             lines += _objection_lines(case, problem, width)
         for action in case.in_doubt():
             if action.number == event.number:
-                lines += wrap_lines(doubt_words(action, case.opening["issuer"]), width, 2, 4)
+                lines += wrap_lines(describe_doubt(action, case.opening["issuer"]), width, 2, 4)
         lines += _warn_of_repeated_action(case, event, width)
         lines += _shortfall_lines(case, width)
         lines += _letter_hints(case, event, width)
@@ -295,7 +295,7 @@ class Report:
     def plan(self, plan: TrialPlan) -> str:
         return text_trials.render_plan(plan, self.width)
 
-    def verified(self, verification: Verified, by_receipt: bool) -> str:
+    def verified(self, verification: VerificationResult, by_receipt: bool) -> str:
         width = self.width
         lines: list[str] = []
         for problem in verification.problems:

@@ -10,14 +10,14 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.case.duties.actions import act_words
 from supportable.case.duties.components import describe_component
-from supportable.case.duties.relationships import FOLLOWED, relationships
+from supportable.case.duties.relationships import FOLLOWED_BY_OUTCOME, find_contracts
 from supportable.case.output import brief
 from supportable.case.output.text_parts import quotation_lines
 from supportable.case.rehearsal.exploration import Transition
 from supportable.case.rehearsal.gaps import GAP_TITLES
 from supportable.case.rehearsal.rehearsal import WorstOutcome
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
-from supportable.case.words import duty_sentence, party_name, sources_of
+from supportable.case.words import duty_sentence, packs_by_clause, party_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.pages.words import counted, day_in_words, printable, wrap_lines
 from supportable.policy.engine.clauses import Pack
@@ -25,7 +25,7 @@ from supportable.policy.engine.clauses import Pack
 
 def render_rehearsal(report: RehearsalReport, width: int) -> str:
     """Render the possible outcomes of a case."""
-    packs = sources_of(report.verdict, *report.others)
+    packs = packs_by_clause(report.verdict, *report.others)
     rehearsal = report.rehearsal
     component = rehearsal.exploration.component
     title = f"{printable(report.deployment.name)}: possible outcomes of a support case on {day_in_words(report.as_of)}"
@@ -87,11 +87,13 @@ def _worst_outcome_lines(worst: WorstOutcome | None, condition: str, component: 
 
 
 def _contract_lines(report: RehearsalReport, packs: Mapping[str, Pack], width: int) -> Iterator[str]:
-    contracts = relationships(report.deployment, report.verdict, report.as_of)
+    contracts = find_contracts(report.deployment, report.verdict, report.as_of)
     for vendor in contracts.vendors:
         yield from wrap_lines(f"{party_name(vendor.party)}: {vendor.words}", width, 2, 4)
     for finding in contracts.recommended:
-        yield from wrap_lines(f"recommended: {finding.clause.says} ({FOLLOWED.get(finding.outcome, finding.outcome)})", width, 2, 4)
+        yield from wrap_lines(
+            f"recommended: {finding.clause.says} ({FOLLOWED_BY_OUTCOME.get(finding.outcome, finding.outcome)})", width, 2, 4
+        )
         yield from quotation_lines(finding.clause, packs, width, 4)
     if not contracts.recommended:
         yield "  no rule recommends a support contract"

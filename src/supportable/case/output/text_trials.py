@@ -14,7 +14,7 @@ from supportable.case.log.ledger import Environment
 from supportable.case.output import brief
 from supportable.case.output.text_parts import full_heading
 from supportable.case.output.trial_words import compare_environments, describe_finding, describe_trial_result, remark_on_few_trials
-from supportable.case.words import TimeFormatter, goal_words
+from supportable.case.words import TimeFormatter, describe_goal
 from supportable.pages.words import counted, printable, wrap_lines
 from supportable.trials.attribution import Difference, SearchStep
 from supportable.trials.decision import TrialDecision, TrialPlan
@@ -27,7 +27,7 @@ def render_results(
     ledger = case.ledger
     lines = list(full_heading(case, format_time, width))
     if statistics:
-        lines += wrap_lines(f"goal: {goal_words(ledger.goal)}", width, 0, 2)
+        lines += wrap_lines(f"goal: {describe_goal(ledger.goal)}", width, 0, 2)
         lines += wrap_lines(compare_environments(results), width, 0, 2)
     for environment, decision in results:
         sentences = describe_trial_result(environment, decision) if statistics else describe_finding(environment, decision, ledger)
@@ -45,7 +45,7 @@ def render_plan(plan: TrialPlan, width: int) -> str:
     """Return how many trials a goal needs."""
     absent, present = plan.expected
     lines = [
-        f"goal: {goal_words(plan.goal)}",
+        f"goal: {describe_goal(plan.goal)}",
         f'sequential test: {counted(plan.when_none_appear, "trial")} in a row without the issue mean "not reproduced"; on average '
         f"{absent:.1f} trials are needed if the issue is absent, {present:.1f} if it appears at a rate of {plan.goal.rate:g}",
         "stop as soon as the result is conclusive: checking after every trial does not change the error rates",

@@ -16,32 +16,36 @@ from typing import Any, NamedTuple
 from supportable.case.evidence import case_headline
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import retracted_events
-from supportable.case.short_texts import one_line, within
-from supportable.case.words import event_words, in_order, known_so_far, party_name
+from supportable.case.short_texts import one_line, truncate
+from supportable.case.words import describe_event, describe_findings, in_time_order, party_name
 from supportable.errors import UsageError
 from supportable.policy.engine.clauses import VENDORS
 
 SiteValues = Mapping[str, str]
-"""Site-specific values, keyed by the names in `System.needs`."""
+"""Site-specific values, keyed by the names in `TicketSystem.needs`."""
 
 _DESCRIPTION_BYTES_MAX, _ENTRY_MAX = 32_767, 2_000
 _LEFT_OUT = "(earlier entries are omitted)"
 
 
 def _title(case: CaseFile, limit: int) -> str:
-    return within(one_line(str(case.opening["title"])), limit)
+    return truncate(one_line(str(case.opening["title"])), limit)
 
 
 def _description(case: CaseFile) -> str:
     """Return the status of a case and as many of its latest entries as fit."""
     step = case.next_step()
-    lines = [case_headline(case), known_so_far(case), f"Next step ({party_name(step.party)}): {step.words}" if step is not None else ""]
+    lines = [
+        case_headline(case),
+        describe_findings(case),
+        f"Next step ({party_name(step.party)}): {step.words}" if step is not None else "",
+    ]
     omitted = retracted_events(case.log) | {event.number for event in case.log if event.kind == "corrected"}
-    entries = [f"- {event.body['when'][:10]}: {event_words(event)}" for event in in_order(case.log) if event.number not in omitted]
-    head = within("\n".join(line for line in lines if line), 4 * _ENTRY_MAX)
+    entries = [f"- {event.body['when'][:10]}: {describe_event(event)}" for event in in_time_order(case.log) if event.number not in omitted]
+    head = truncate("\n".join(line for line in lines if line), 4 * _ENTRY_MAX)
     room = _DESCRIPTION_BYTES_MAX - len(f"{head}\n{_LEFT_OUT}".encode())
     included_lines = []
-    for line in (within(entry, _ENTRY_MAX) for entry in reversed(entries)):
+    for line in (truncate(entry, _ENTRY_MAX) for entry in reversed(entries)):
         room -= len(line.encode()) + 1
         if room < 0:
             included_lines.append(_LEFT_OUT)
@@ -51,7 +55,7 @@ def _description(case: CaseFile) -> str:
 
 
 def _other_vendors_ticket(case: CaseFile) -> str:
-    return one_line(case.ledger.replied.number) if case.ledger.replied is not None else ""
+    return one_line(case.ledger.vendor_reply.number) if case.ledger.vendor_reply is not None else ""
 
 
 def _service_now_fields(case: CaseFile, _own: SiteValues) -> dict[str, Any]:
@@ -69,7 +73,7 @@ def _service_now_fields(case: CaseFile, _own: SiteValues) -> dict[str, Any]:
         "description": _description(case),
         "state": state,
         "hold_reason": reason,
-        "correlation_id": within(_other_vendors_ticket(case), 100),
+        "correlation_id": truncate(_other_vendors_ticket(case), 100),
     }
 
 
@@ -88,7 +92,7 @@ def _zammad_fields(case: CaseFile, site_values: SiteValues) -> dict[str, Any]:
         **customer,
         "state": "closed" if step is None else open_state,
         "pending_time": pending_time,
-        "note": within(f"ticket at the other vendor: {number}", 250) if number else "",
+        "note": truncate(f"ticket at the other vendor: {number}", 250) if number else "",
         "article": {"subject": title, "body": _description(case), "type": "note", "internal": True},
     }
 
@@ -99,7 +103,7 @@ def _jira_fields(case: CaseFile, site_values: SiteValues) -> dict[str, Any]:
     return {"serviceDeskId": site_values["desk"], "requestTypeId": site_values["request_type"], "requestFieldValues": values}
 
 
-class System(NamedTuple):
+class TicketSystem(NamedTuple):
     """A ticket system. `needs` maps its required site-specific values to their descriptions."""
 
     name: str
@@ -107,17 +111,19 @@ class System(NamedTuple):
     needs: Mapping[str, str] = {}
 
 
-SYSTEMS = {
-    "servicenow": System("ServiceNow", _service_now_fields),
-    "jira": System("Jira", _jira_fields, {"desk": "the id of your service desk", "request_type": "the id of the request type"}),
-    "zammad": System("Zammad", _zammad_fields, {"group": "the group of the ticket", "customer": "the customer's email address or login"}),
+TICKET_SYSTEMS = {
+    "servicenow": TicketSystem("ServiceNow", _service_now_fields),
+    "jira": TicketSystem("Jira", _jira_fields, {"desk": "the id of your service desk", "request_type": "the id of the request type"}),
+    "zammad": TicketSystem(
+        "Zammad", _zammad_fields, {"group": "the group of the ticket", "customer": "the customer's email address or login"}
+    ),
 }
 
 
-def document(case: CaseFile, system: str, site_values: SiteValues) -> str:
+def render_ticket(case: CaseFile, system: str, site_values: SiteValues) -> str:
     """Return the fields for a system as JSON. Required values that are missing from `site_values` are left empty."""
-    ticket_system = SYSTEMS[system]
-    for other in SYSTEMS.values():
+    ticket_system = TICKET_SYSTEMS[system]
+    for other in TICKET_SYSTEMS.values():
         for name, description in other.needs.items():
             if site_values.get(name) and other is not ticket_system:
                 raise UsageError(f"{description} is for {other.name}, not for {ticket_system.name}", hint="omit it")

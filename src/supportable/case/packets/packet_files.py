@@ -21,11 +21,11 @@ from supportable.case.duties.rules import DutyStatus
 from supportable.case.loading import latest_evidence
 from supportable.case.log.events import Event
 from supportable.case.log.state import reproduction_of
-from supportable.case.output.html import PLACES, Report, interval
-from supportable.case.packets.packet_json import count_pseudonyms, list_duties, list_facts, packet_of, receipt_of
+from supportable.case.output.html import DUTY_HEADINGS, Report, interval
+from supportable.case.packets.packet_json import count_pseudonyms, list_duties, list_facts, packet_to_json, receipt_of
 from supportable.case.packets.packet_parts import Packet, Referral
 from supportable.case.packets.summary import ITEMS_MAX, list_documents, list_efforts, summarise
-from supportable.case.words import CONDITION_LABELS, cause_rows, event_words, in_order, missing_for, the_party
+from supportable.case.words import CONDITION_LABELS, cause_rows, describe_event, in_time_order, missing_facts_by_clause, the_party
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.truth import TRUE
 from supportable.pages.words import counted, printable, shortened
@@ -47,15 +47,15 @@ MAX_SUMMARY, MAX_DESCRIPTION = 500, 5000
 """The limits that TSANet states for the summary and description of a note; a request states none of its own."""
 
 
-def members(packet: Packet, events: Sequence[Event]) -> Iterator[tuple[str, bytes]]:
+def render_members(packet: Packet, events: Sequence[Event]) -> Iterator[tuple[str, bytes]]:
     """Yield the files of a packet, with the manifest last. `events` are those that concern the recipient."""
-    ordered_events = in_order(events)
+    ordered_events = in_time_order(events)
     pages = _Pages(width=0, local=utc)
     documents = [
         ("packet.html", pages.summary(packet, ordered_events)),
         ("details.html", pages.details(packet, ordered_events)),
-        ("packet.json", _to_json_text(packet_of(packet, ordered_events))),
-        ("tsanet.json", _to_json_text(request_of(packet, ordered_events))),
+        ("packet.json", _to_json_text(packet_to_json(packet, ordered_events))),
+        ("tsanet.json", _to_json_text(tsanet_request(packet, ordered_events))),
     ]
     files = [(name, text.encode()) for name, text in documents]
     yield from files
@@ -85,10 +85,10 @@ def utc(at: str) -> str:
     return f"{at[:10]} {at[11:16]} UTC"
 
 
-def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
+def tsanet_request(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
     """Return a TSANet Connect collaboration request. Fields that the case does not know are empty, for the sender to complete."""
     case = packet.case
-    stored_answer, reply = latest_evidence(case.log).get("answer"), case.ledger.replied
+    stored_answer, reply = latest_evidence(case.log).get("answer"), case.ledger.vendor_reply
     level = stored_answer["status"].replace("-", " ").upper() if stored_answer else describe_strict_level(case.verdict)
     summary = f"{case.opening['title']} ({case.opening['issuer']}: {level})"
     lines = [f"Issue: {case.opening['title']}"]
@@ -101,7 +101,7 @@ def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
     lines.append(f"Policy: {case.opening['issuer']}, {level}: {headline}")
     lines += map(_describe_referral, packet.referrals)
     lines.append("History:")
-    lines += [f"- {utc(event.body['when'])}: {event_words(event)}" for event in events]
+    lines += [f"- {utc(event.body['when'])}: {describe_event(event)}" for event in events]
     lines.append("Facts, trials and duties: packet.html and packet.json.")
     recipients_ticket = reply.number if reply is not None and reply.party == packet.recipient else ""
     return {
@@ -130,7 +130,7 @@ def _describe_referral(referral: Referral) -> str:
 
 
 def _list_fields_to_fill(packet: Packet) -> list[str]:
-    request = request_of(packet, ())
+    request = tsanet_request(packet, ())
     return [name for name in TO_FILL if not request.get(name)]
 
 
@@ -185,8 +185,8 @@ class _Pages(Report):
             opinion=opinion,
             documents=list_documents(case, cited_clauses),
             nexts=list_duties(packet),
-            places=PLACES,
-            missing=missing_for(case.verdict),
+            places=DUTY_HEADINGS,
+            missing=missing_facts_by_clause(case.verdict),
             labels=CONDITION_LABELS,
             interval=interval,
             lines=fact_lines(list_facts(case.deployment)),
@@ -210,7 +210,7 @@ def _cited_duties(packet: Packet) -> Iterator[DutyStatus]:
             yield from duties
 
 
-def describe(packet: Packet, output: str, form: str) -> str:
+def describe_packet(packet: Packet, output: str, form: str) -> str:
     """Summarise for the sender, as text or JSON, what a packet omits and replaces."""
     left_out, names = sum(packet.left_out.values()), count_pseudonyms(packet.renamed)
     if form == "json":

@@ -11,14 +11,21 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from supportable.case.log.compliance import PartyDuties, next_acts
+from supportable.case.log.compliance import PartyDuties, group_duties_by_party
 from supportable.case.log.events import Event
-from supportable.case.log.ledger import Attempt, Environment
+from supportable.case.log.ledger import Environment, TrialBatch
 from supportable.case.log.state import reproduction_of
-from supportable.case.output.json import case_of, clause_of, decision_of, duty_status_of, party_duties_of, verdict_of
+from supportable.case.output.json import (
+    case_to_json,
+    clause_to_json,
+    decision_to_json,
+    duty_status_to_json,
+    party_duties_to_json,
+    verdict_to_json,
+)
 from supportable.case.packets.packet_parts import Packet, Referral
-from supportable.case.packets.redaction import Renamed
-from supportable.case.words import event_words
+from supportable.case.packets.redaction import Pseudonym
+from supportable.case.words import describe_event
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known, Unknown
 from supportable.policy.engine.evaluate import FactUsed
@@ -27,16 +34,17 @@ from supportable.trials.decision import TrialDecision
 SCHEMA = "supportable/packet/1"
 
 
-def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
+def packet_to_json(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
     """Return a packet as plain values, schema `supportable/packet/1`."""
     case = packet.case
     opening = case.opening
     findings = [
-        {"kind": finding.clause.kind, "outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in case.verdict.findings
+        {"kind": finding.clause.kind, "outcome": finding.outcome, **(clause_to_json(finding.clause) or {})}
+        for finding in case.verdict.findings
     ]
     trials = [_round_floats(_trial_of(environment, decision, packet)) for environment, decision in reproduction_of(case.ledger)]
     entries = [
-        {"number": event.number, "when": event.body["when"], "kind": event.kind, "words": event_words(event), "body": _body_of(event)}
+        {"number": event.number, "when": event.body["when"], "kind": event.kind, "words": describe_event(event), "body": _body_of(event)}
         for event in events
     ]
     return {
@@ -49,15 +57,15 @@ def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
             "issuer": opening["issuer"],
             "as_of": opening["as_of"],
             "known": opening["known"],
-            "state": case_of(case)["state"],
+            "state": case_to_json(case)["state"],
             "receipt": receipt_of(packet),
         },
-        "verdict": {**verdict_of(case.verdict), "findings": findings},
+        "verdict": {**verdict_to_json(case.verdict), "findings": findings},
         "referral": {
             "recorded": list(map(_referral_of, packet.referrals)),
-            "possible": list(map(duty_status_of, packet.possible)),
+            "possible": list(map(duty_status_to_json, packet.possible)),
         },
-        "duties": [party_duties_of(party_duties, duty_status_of) for party_duties in list_duties(packet)],
+        "duties": [party_duties_to_json(party_duties, duty_status_to_json) for party_duties in list_duties(packet)],
         "events": entries,
         "trials": trials,
         "deployment": _deployment_of(case.deployment),
@@ -76,11 +84,11 @@ def _referral_of(referral: Referral) -> dict[str, Any]:
         "when": referral.done.when,
         "act": referral.done.body["act"],
         "text": referral.done.body["text"],
-        "clauses": [clause_of(duty.clause) for duty in referral.clauses],
+        "clauses": [clause_to_json(duty.clause) for duty in referral.clauses],
     }
 
 
-def count_pseudonyms(renamed: Sequence[Renamed]) -> Counter[str]:
+def count_pseudonyms(renamed: Sequence[Pseudonym]) -> Counter[str]:
     """Count the pseudonyms of each kind. Several names can share one."""
     return Counter(kind for kind, _ in {(name.kind, name.pseudonym) for name in renamed})
 
@@ -90,7 +98,7 @@ def list_duties(packet: Packet) -> list[PartyDuties]:
     case = packet.case
     if not case.ledger.state.is_open:
         return []
-    return [party_duties for party_duties in next_acts(case.ledger.state, case.duties) if party_duties.party in packet.sides]
+    return [party_duties for party_duties in group_duties_by_party(case.ledger.state, case.duties) if party_duties.party in packet.sides]
 
 
 _INTERNAL_ENVIRONMENT_FIELDS = ("digest", "supposed", "missing", "vouched", "without", "apart_from_end", "lacks")
@@ -122,7 +130,7 @@ def _body_of(event: Event) -> dict[str, Any]:
 
 
 def _trial_of(environment: Environment, decision: TrialDecision, packet: Packet) -> dict[str, Any]:
-    trial = decision_of(environment, decision)
+    trial = decision_to_json(environment, decision)
     trial["environment"] = {name: value for name, value in trial["environment"].items() if name not in _INTERNAL_ENVIRONMENT_FIELDS}
     attempts = [attempt for attempt in packet.case.ledger.attempts if attempt.environment == environment.name]
     trial["attempts"] = list(map(_attempt_of, attempts))
@@ -131,7 +139,7 @@ def _trial_of(environment: Environment, decision: TrialDecision, packet: Packet)
     return trial
 
 
-def _attempt_of(attempt: Attempt) -> dict[str, Any]:
+def _attempt_of(attempt: TrialBatch) -> dict[str, Any]:
     return {
         "event": attempt.number,
         "when": attempt.when,

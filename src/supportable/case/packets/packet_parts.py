@@ -8,7 +8,7 @@ from typing import NamedTuple
 from supportable.case.duties.rules import DutyStatus
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import DatedEvent
-from supportable.case.packets.redaction import Redacted, Renamed
+from supportable.case.packets.redaction import Pseudonym, RedactedDeployment
 
 
 class Referral(NamedTuple):
@@ -29,7 +29,7 @@ class Packet(NamedTuple):
     case: CaseFile
     stored_id: str
     recipient: str
-    renamed: tuple[Renamed, ...]
+    renamed: tuple[Pseudonym, ...]
     typed_names: tuple[str, ...]
     """The words of typed text that were taken for names. Only the sender sees them."""
     typed_text: tuple[str, ...]
@@ -38,7 +38,7 @@ class Packet(NamedTuple):
     events_left_out: int
     referrals: tuple[Referral, ...]
     possible: tuple[DutyStatus, ...]
-    environments: Mapping[str, Redacted]
+    environments: Mapping[str, RedactedDeployment]
     members: tuple[tuple[str, bytes], ...] = ()
 
     @property

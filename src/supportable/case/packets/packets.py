@@ -18,7 +18,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from supportable.case.duties.actions import ACTS
-from supportable.case.duties.case_policy import by_policy, duties_of, stored_deployment
+from supportable.case.duties.case_policy import duties_of, stored_deployment, verdict_under
 from supportable.case.duties.components import components_in, is_about, list_version_fields
 from supportable.case.duties.rules import Duty, DutyStatus, duty_statuses
 from supportable.case.loading import duties_after_removal
@@ -27,16 +27,16 @@ from supportable.case.log.events import Event
 from supportable.case.log.state import ledger_of
 from supportable.case.log.timeline import effective_events, entries_of, retracted_events
 from supportable.case.packets.packet_parts import Packet, Referral
-from supportable.case.packets.pseudonyms import guess_names, names_of
+from supportable.case.packets.pseudonyms import assign_pseudonyms, guess_names
 from supportable.case.packets.redaction import (
-    Redacted,
+    ClausesWithTables,
+    Pseudonym,
+    RedactedDeployment,
     Redaction,
-    Renamed,
-    Rules,
     fields_to_include,
     redact_deployment,
     redact_event,
-    texts_of,
+    strings_in,
 )
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
@@ -51,10 +51,10 @@ from supportable.verdict.judge import Verdict
 RECIPIENTS = tuple(party for party in PARTIES if party != "support-provider")
 
 
-def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, *, omit_typed: bool = False) -> Packet:
+def build_packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, *, omit_typed: bool = False) -> Packet:
     """Build the packet of a case. Raise `CaseError` if redaction would change its verdict, duties or state."""
     if case.component.party != recipient:
-        case = next((case.about(component) for component in case.components if component.party == recipient), case)
+        case = next((case.view_for(component) for component in case.components if component.party == recipient), case)
     rules = _collect_rules(case)
     environments = {name: stored_deployment(store, environment.digest) for name, environment in case.ledger.environments.items()}
     redaction = Redaction(_find_names(store, case, recipient, rules), rules, keep_names=keep_names, omit_typed=omit_typed)
@@ -70,7 +70,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, *
 
     typed_names = tuple(name for _, name in guess_names(case.log) if redaction.text(name) != name)
     redacted_environments = {
-        redaction.different("environment", name): redact_deployment(deployment, redaction, included_fields, sides)
+        redaction.keep_distinct("environment", name): redact_deployment(deployment, redaction, included_fields, sides)
         for name, deployment in environments.items()
     }
     bare_packet = Packet(
@@ -89,7 +89,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, *
     # Imported late, because only building a packet needs the page templates.
     from supportable.case.packets import packet_files
 
-    return bare_packet._replace(members=tuple(packet_files.members(bare_packet, events_for_recipient)))
+    return bare_packet._replace(members=tuple(packet_files.render_members(bare_packet, events_for_recipient)))
 
 
 def preview_typed_text(store: CaseStore, case: CaseFile) -> tuple[str, ...]:
@@ -100,25 +100,25 @@ def preview_typed_text(store: CaseStore, case: CaseFile) -> tuple[str, ...]:
     return _list_typed_text(events, redaction)
 
 
-def _find_names(store: CaseStore, case: CaseFile, recipient: str, rules: Rules) -> tuple[Renamed, ...]:
+def _find_names(store: CaseStore, case: CaseFile, recipient: str, rules: ClausesWithTables) -> tuple[Pseudonym, ...]:
     environments = [stored_deployment(store, environment.digest) for environment in case.ledger.environments.values()]
     # Free text may still name machines that were replaced, so earlier evidence counts too.
     digests = dict.fromkeys(event.body["deployment"]["digest"] for event in case.log if event.kind in ("opened", "judged"))
     earlier = [stored_deployment(store, digest) for digest in digests] if len(digests) > 1 else []
     deployments = (case.deployment, *environments, *earlier)
-    texts = [text for event in case.log for text in texts_of(event.body)]
-    return names_of(deployments, texts, recipient, rules, guess_names(case.log))
+    texts = [text for event in case.log for text in strings_in(event.body)]
+    return assign_pseudonyms(deployments, texts, recipient, rules, guess_names(case.log))
 
 
 def _list_typed_text(events: Sequence[Event], redaction: Redaction) -> tuple[str, ...]:
-    texts = dict.fromkeys(text for event in events for text in texts_of(event.body))
+    texts = dict.fromkeys(text for event in events for text in strings_in(event.body))
     return tuple(text for text in texts if text in redaction.free_texts)
 
 
 _BUG_HINT = "this is a bug in supportable; `--keep-names` may work around it"
 
 
-def _collect_rules(case: CaseFile) -> Rules:
+def _collect_rules(case: CaseFile) -> ClausesWithTables:
     """Return the clauses whose facts a packet retains: those of the case's vendor, and the duties of the component's vendor."""
     vendor_rules = [
         (clause, compiled.pack.matrices)
@@ -131,7 +131,7 @@ def _collect_rules(case: CaseFile) -> Rules:
     return [*vendor_rules, *makers_duties]
 
 
-def _choose_fields(case: CaseFile, rules: Rules, recipient: str) -> frozenset[str]:
+def _choose_fields(case: CaseFile, rules: ClausesWithTables, recipient: str) -> frozenset[str]:
     """Return the fields that a packet keeps: those for the rules and the trials, the topics, and the recipient's own versions."""
     in_trials: list[str] = []
     for attempt in case.ledger.attempts:
@@ -149,11 +149,13 @@ def _redact_log(case: CaseFile, redaction: Redaction) -> tuple[Event, ...]:
     return tuple(redact_event(_drop_other_components(event, case.component), redaction, acts) for event in case.log)
 
 
-def _replay_redacted(case: CaseFile, log: tuple[Event, ...], component: Component, redacted: Redacted, redaction: Redaction) -> CaseFile:
+def _replay_redacted(
+    case: CaseFile, log: tuple[Event, ...], component: Component, redacted: RedactedDeployment, redaction: Redaction
+) -> CaseFile:
     """Rebuild a case from its redacted log and deployment. Raise `CaseError` if its state or duties then differ."""
-    verdict = by_policy(redacted.deployment, case.policy)
+    verdict = verdict_under(redacted.deployment, case.policy)
     duties = duties_of(verdict, redacted.deployment, case.policy, case.answer, component, case.opening["as_of"])
-    if case.earlier and case.ledger.state.removal == "done":
+    if case.earlier_duties and case.ledger.state.removal_stage == "done":
         duties = duties_after_removal(case.duties, duties)
     redacted_case = CaseFile(redaction.text(case.id), log, redacted.deployment, verdict, duties, ledger_of(log, component), case.policy)
     if redacted_case.ledger.state != case.ledger.state or _without_sentences(redacted_case.duties) != _without_sentences(case.duties):
@@ -194,13 +196,13 @@ def _without_sentences(duties: Sequence[Duty]) -> list[Duty]:
     return [duty._replace(clause=duty.clause._replace(says=""), component=CLUSTER_SERVICE) for duty in duties]
 
 
-def _redact_keeping_verdict(case: CaseFile, redaction: Redaction, included: frozenset[str], sides: frozenset[str]) -> Redacted:
+def _redact_keeping_verdict(case: CaseFile, redaction: Redaction, included: frozenset[str], sides: frozenset[str]) -> RedactedDeployment:
     """Redact the deployment, omitting other parties' contracts if no clause depends on them. Raise if the verdict changes."""
     # `None` keeps the contracts with all parties.
     for parties in (sides, None):
         # The verdict's deployment lacks expired contracts. Redaction may drop a contract's date, and it would then look active.
         redacted = redact_deployment(case.verdict.deployment, redaction, included, parties)
-        if same_findings(case.verdict, by_policy(redacted.deployment, case.policy)):
+        if same_findings(case.verdict, verdict_under(redacted.deployment, case.policy)):
             return redacted
     raise CaseError("redaction would change the verdict; nothing was written", hint=_BUG_HINT)
 
@@ -254,7 +256,7 @@ def _list_possible_referrals(case: CaseFile, recipient: str) -> tuple[DutyStatus
     return tuple(duty for duty in on_referral if "not" not in duty.clause.modality and duty.is_quoted)
 
 
-def save(packet: Packet, output: Path, mapping: Path | None, replace: bool) -> None:
+def save_packet(packet: Packet, output: Path, mapping: Path | None, replace: bool) -> None:
     """Write the packet and the optional pseudonym mapping: both files or neither."""
     files = [(output, build_zip(packet.members))]
     if mapping is not None:

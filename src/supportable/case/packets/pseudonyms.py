@@ -22,10 +22,10 @@ from supportable.case.log.events import Event
 from supportable.case.packets.contacts import find_addresses
 from supportable.case.packets.redaction import (
     IP_ADDRESS,
-    NAMING,
+    NAME_KIND_BY_FIELD,
     TYPED_FIELDS,
-    Renamed,
-    Rules,
+    ClausesWithTables,
+    Pseudonym,
     host_of,
     is_searchable,
     literals_of,
@@ -63,9 +63,9 @@ _PLACEHOLDER = re.compile(r"node \d+|\((?:node )?\d+\)")
 """What this program calls a node whose name it was not told."""
 
 
-def names_of(
-    deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: Rules, guessed_names: Iterable[OwnName] = ()
-) -> tuple[Renamed, ...]:
+def assign_pseudonyms(
+    deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: ClausesWithTables, guessed_names: Iterable[OwnName] = ()
+) -> tuple[Pseudonym, ...]:
     """Assign pseudonyms to the names in deployments, to the domains and addresses in texts, and to `guessed_names`.
 
     Contracts with the recipient retain their names. So do values that a clause mentions, because the policy is public.
@@ -102,9 +102,9 @@ def names_of(
     return tuple(entry for entry in renamed if not _PLACEHOLDER.fullmatch(entry.name))
 
 
-def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: Rules) -> dict[str, _FoundName]:
+def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: ClausesWithTables) -> dict[str, _FoundName]:
     literals = literals_of(rules)
-    public = {kind: literals.get(field, ()) for field, kind in NAMING.items()}
+    public = {kind: literals.get(field, ()) for field, kind in NAME_KIND_BY_FIELD.items()}
     names: dict[str, _FoundName] = {}
     for deployment in deployments:
         for name in _names_in_deployment(deployment, recipient):
@@ -179,7 +179,7 @@ def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[OwnNa
             yield "node", host
 
 
-def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[Renamed, ...]:
+def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[Pseudonym, ...]:
     """Number the things of each kind, skipping pseudonyms that collide with a real name."""
     taken = {name.text.casefold() for name in new_names}
     pseudonyms: dict[tuple[str, str], str] = {}
@@ -193,7 +193,7 @@ def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[Renamed, ...]:
         while f"{stem}-{numbers[stem]}" in taken:
             numbers[stem] += 1
         pseudonyms[name.kind, name.thing] = f"{stem}-{numbers[stem]}"
-    return tuple(Renamed(name.kind, name.text, pseudonyms[name.kind, name.thing]) for name in new_names)
+    return tuple(Pseudonym(name.kind, name.text, pseudonyms[name.kind, name.thing]) for name in new_names)
 
 
 def _names_in_deployment(deployment: Deployment, recipient: str) -> Iterator[_FoundName]:
@@ -210,12 +210,12 @@ def _names_in_deployment(deployment: Deployment, recipient: str) -> Iterator[_Fo
         if host != name:
             yield _found_name("domain", name.partition(".")[2])
     for field, fact in _every_fact(deployment):
-        if field in NAMING:
+        if field in NAME_KIND_BY_FIELD:
             for name in _reported_values(fact):
-                yield _found_name(NAMING[field], name)
+                yield _found_name(NAME_KIND_BY_FIELD[field], name)
     for unattributed in deployment.unattributed:
-        if unattributed.field in NAMING and isinstance(unattributed.value, str):
-            yield _found_name(NAMING[unattributed.field], unattributed.value)
+        if unattributed.field in NAME_KIND_BY_FIELD and isinstance(unattributed.value, str):
+            yield _found_name(NAME_KIND_BY_FIELD[unattributed.field], unattributed.value)
     for item in deployment.listing("contracts").items:
         if party_of(item) != recipient:
             yield _found_name("contract", item.name)

@@ -29,17 +29,17 @@ from supportable.policy.engine.clauses import Clause, fields_read
 from supportable.redaction.settings import UNITS
 from supportable.redaction.text import ADDRESS, SECRET, redact, redact_with_accounts
 
-Rules = Sequence[tuple[Clause, tuple[Matrix, ...]]]
+ClausesWithTables = Sequence[tuple[Clause, tuple[Matrix, ...]]]
 """The clauses of a policy, each with the tables of its pack."""
 
-NAMING = {"cluster.name": "cluster", "nodes.domain": "domain", "nodes.ad_site": "site"}
+NAME_KIND_BY_FIELD = {"cluster.name": "cluster", "nodes.domain": "domain", "nodes.ad_site": "site"}
 """Fields whose values are names, each with the kind of its pseudonyms."""
 TYPED_FIELDS = ("title", "text", "effort", "basis", "reason", "engineer")
 """The fields of an event that hold free text."""
 LEFT_OUT = "[left out]"
 
 
-class Renamed(NamedTuple):
+class Pseudonym(NamedTuple):
     """A name and its pseudonym. A domain and its labels share one pseudonym."""
 
     kind: str
@@ -47,7 +47,7 @@ class Renamed(NamedTuple):
     pseudonym: str
 
 
-class Redacted(NamedTuple):
+class RedactedDeployment(NamedTuple):
     """A redacted deployment, and the number of omitted facts by field."""
 
     deployment: Deployment
@@ -125,7 +125,7 @@ def whole_words(names: Sequence[str], after: str = "") -> re.Pattern[str] | None
     return re.compile(rf"(?<![^\W_])(?:{any_name}){following}", re.IGNORECASE)
 
 
-def literals_of(rules: Rules) -> dict[str, frozenset[Value | Absence]]:
+def literals_of(rules: ClausesWithTables) -> dict[str, frozenset[Value | Absence]]:
     """Return for each field the values that a clause or a table compares it with."""
     literals: dict[str, set[Value | Absence]] = {}
     for clause, matrices in rules:
@@ -141,7 +141,7 @@ def literals_of(rules: Rules) -> dict[str, frozenset[Value | Absence]]:
     return {field: frozenset(values) for field, values in literals.items()}
 
 
-def fields_to_include(rules: Rules, components: Iterable[str]) -> frozenset[str]:
+def fields_to_include(rules: ClausesWithTables, components: Iterable[str]) -> frozenset[str]:
     """Return the fields and listings that a clause reads, and those that are components of trials."""
     clause_fields = {name for clause, matrices in rules for name in fields_read(clause, matrices)}
     wanted = set(components)
@@ -161,7 +161,9 @@ class Redaction:
     IP addresses are replaced even with `keep_names`.
     """
 
-    def __init__(self, renamed: Sequence[Renamed], rules: Rules, *, keep_names: bool = False, omit_typed: bool = False) -> None:
+    def __init__(
+        self, renamed: Sequence[Pseudonym], rules: ClausesWithTables, *, keep_names: bool = False, omit_typed: bool = False
+    ) -> None:
         self._keeps_names, self._omits_typed = keep_names, omit_typed
         self.renamed = () if keep_names else tuple(renamed)
         self.free_texts: set[str] = set()
@@ -232,10 +234,10 @@ class Redaction:
         """Redact a field value one-to-one. A value that a clause mentions is not changed."""
         if not isinstance(value, str) or FIELDS[field].kind != "text" or value in self._literals.get(field, ()):
             return value
-        exact = self._pseudonym_by_name.get((NAMING.get(field, ""), value.casefold()))
-        return self.different(field, value, exact or self.text(value))
+        exact = self._pseudonym_by_name.get((NAME_KIND_BY_FIELD.get(field, ""), value.casefold()))
+        return self.keep_distinct(field, value, exact or self.text(value))
 
-    def different(self, kind: str, original: str, replaced: str | None = None) -> str:
+    def keep_distinct(self, kind: str, original: str, replaced: str | None = None) -> str:
         """Return the redacted text, with a numeric suffix if another original of this kind has the same replacement."""
         replacements = self._replacements.setdefault(kind, {})
         if original not in replacements:
@@ -251,7 +253,7 @@ class Redaction:
     def item(self, listing: str, name: str) -> str:
         """Return the pseudonym of a list item."""
         key = host_of(name) if listing == "nodes" else name
-        return self.different(listing, name, self._pseudonym_by_name.get((listing.removesuffix("s"), key.casefold())))
+        return self.keep_distinct(listing, name, self._pseudonym_by_name.get((listing.removesuffix("s"), key.casefold())))
 
     def source(self, source: Source) -> Source:
         """Return a source with the names in its file and place replaced."""
@@ -270,7 +272,7 @@ class Redaction:
 
 def redact_deployment(
     deployment: Deployment, redaction: Redaction, included: frozenset[str], parties: frozenset[str] | None = None
-) -> Redacted:
+) -> RedactedDeployment:
     """Return a redacted deployment with only the fields in `included`.
 
     With `parties`, contracts with other parties are omitted too, and the list of contracts is marked incomplete.
@@ -301,7 +303,7 @@ def redact_deployment(
     # Unread words are left out, and so are their names under `accept_unchecked`.
     features = [name_feature(field, value) for values in redacted.node_views() for field, value in values.items()]
     redacted = redacted.with_accepted(name for name in deployment.accepted if is_among(name, features))
-    return Redacted(redacted, dict(sorted(left_out.items())))
+    return RedactedDeployment(redacted, dict(sorted(left_out.items())))
 
 
 def _redact_doubt(record: UnclearInput, redaction: Redaction, included: frozenset[str]) -> UnclearInput:
@@ -344,7 +346,7 @@ def redact_event(event: Event, redaction: Redaction, acts: frozenset[str]) -> Ev
     body: dict[str, Any] = {}
     for name, value in event.body.items():
         if name == "effort":
-            body[name] = redaction.different(name, value, redaction.typed(value))
+            body[name] = redaction.keep_distinct(name, value, redaction.typed(value))
         elif name == "text" and event.body.get("act") == "engage-vendor" and _TICKET.fullmatch(value):
             body[name] = redaction.ticket(value)
         elif name in TYPED_FIELDS and isinstance(value, str):
@@ -365,14 +367,14 @@ def _redact_event_field(name: str, value: Any, redaction: Redaction, acts: froze
             components.append([redaction.text(part), redacted])
         return components
     if name == "environment":
-        lab = redaction.different("environment", value["name"], redaction.label(value["name"]))
+        lab = redaction.keep_distinct("environment", value["name"], redaction.label(value["name"]))
         return {**value, "name": lab, "deployment": redaction.text(value["deployment"])}
     if name == "answer" and isinstance(value, Mapping):
         value = for_another_party(value)
     if name in ("number", "ticket") and isinstance(value, str):
         return redaction.ticket(value)
     if name == "act" and value not in acts:
-        return redaction.different(name, value, redaction.typed(value))
+        return redaction.keep_distinct(name, value, redaction.typed(value))
     if name in _GENERATED_FIELDS:
         return value
     if isinstance(value, Mapping):
@@ -382,13 +384,13 @@ def _redact_event_field(name: str, value: Any, redaction: Redaction, acts: froze
     return redaction.text(value) if isinstance(value, str) else value
 
 
-def texts_of(value: Any) -> Iterator[str]:
+def strings_in(value: Any) -> Iterator[str]:
     """Yield every string in a JSON value."""
     if isinstance(value, str):
         yield value
     elif isinstance(value, Mapping):
         for inner in value.values():
-            yield from texts_of(inner)
+            yield from strings_in(inner)
     elif isinstance(value, list | tuple):
         for inner in value:
-            yield from texts_of(inner)
+            yield from strings_in(inner)

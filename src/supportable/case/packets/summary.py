@@ -47,7 +47,7 @@ class Effort(NamedTuple):
     by: str
 
 
-class Summary(NamedTuple):
+class PacketSummary(NamedTuple):
     """The `system` as labelled rows, the latest finding on the cause, and the rules on the hand-over."""
 
     system: tuple[tuple[str, str], ...]
@@ -64,7 +64,7 @@ class Summary(NamedTuple):
     documents: tuple[Document, ...]
 
 
-def summarise(packet: Packet, events: Sequence[Event]) -> Summary:
+def summarise(packet: Packet, events: Sequence[Event]) -> PacketSummary:
     """Return the summary of the redacted case. `events` are those that the recipient may see."""
     case = packet.case
     component_events = [event for event in events if is_about(event.kind, event.body, case.component)]
@@ -77,7 +77,7 @@ def summarise(packet: Packet, events: Sequence[Event]) -> Summary:
     rules = tuple(dict.fromkeys(_select_rules(packet)))[:ITEMS_MAX]
     system = tuple((label, text) for label, text in _describe_system(case) if text)
     files = [name for event in events for name, _ in event.body.get("files", ())]
-    return Summary(
+    return PacketSummary(
         system=system,
         attribution=attribution,
         basis=first_words(basis, BASIS_WORDS_MAX),
@@ -103,7 +103,7 @@ def _find_basis(events: Sequence[Event], component: Component) -> tuple[Event | 
 
 
 def _find_ticket(packet: Packet, events: Sequence[Event]) -> str:
-    reply = packet.case.ledger.replied
+    reply = packet.case.ledger.vendor_reply
     if reply is not None and reply.party == packet.recipient and reply.number:
         return reply.number
     if packet.recipient != packet.case.component.party:
@@ -167,7 +167,7 @@ def _select_rules(packet: Packet) -> Iterator[Clause]:
     case = packet.case
     for referral in packet.referrals[-1:]:
         yield from (duty.clause for duty in referral.clauses if duty.truth is TRUE)
-    state_after_handover = case.ledger.state._replace(is_open=True, vendor=True)
+    state_after_handover = case.ledger.state._replace(is_open=True, has_other_vendor=True)
     for duty in duty_statuses(case.duties, state_after_handover):
         clause = duty.clause
         is_help = (clause.party, clause.act) == (PROVIDER, HELP) and not packet.referrals

@@ -13,8 +13,8 @@ from collections import deque
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.case.duties.actions import CUSTOMER, ONGOING, PROVIDER, REPRODUCE, act_for, act_words
-from supportable.case.duties.rules import Duty, State, after_act, duty_statuses
+from supportable.case.duties.actions import CUSTOMER, ONGOING_ACTS, PROVIDER, REPRODUCE, act_for, act_words
+from supportable.case.duties.rules import CaseState, Duty, after_act, duty_statuses
 from supportable.case.duties.ruling import ruling_on
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE
@@ -42,34 +42,34 @@ class Transition(NamedTuple):
     """A move and the state after it."""
 
     move: Move
-    after: State
+    after: CaseState
 
 
 class Exploration(NamedTuple):
     """All reachable states. `steps` has the transitions out of each, and `predecessors` the last step of a shortest path to it."""
 
-    start: State
-    steps: dict[State, tuple[Transition, ...]]
-    before: dict[State, tuple[State, Move]]
+    start: CaseState
+    steps: dict[CaseState, tuple[Transition, ...]]
+    predecessors: dict[CaseState, tuple[CaseState, Move]]
     component: Component = CLUSTER_SERVICE
 
-    def course(self, state: State) -> tuple[Transition, ...]:
+    def course(self, state: CaseState) -> tuple[Transition, ...]:
         """Return a shortest path from the start to a state."""
         transitions: list[Transition] = []
-        while state in self.before:
-            earlier, move = self.before[state]
+        while state in self.predecessors:
+            earlier, move = self.predecessors[state]
             transitions.append(Transition(move, state))
             state = earlier
         return tuple(reversed(transitions))
 
 
-def explore(duties: Sequence[Duty], start: State | None = None) -> Exploration:
+def explore(duties: Sequence[Duty], start: CaseState | None = None) -> Exploration:
     """Return every state reachable from `start`, by default a new case whose issue is related to the application."""
-    initial_state = start or State(related="yes")
+    initial_state = start or CaseState(related="yes")
     component = _component_of(duties)
     duties = [duty for duty in duties if duty.applies is not FALSE]
-    steps: dict[State, tuple[Transition, ...]] = {}
-    predecessors: dict[State, tuple[State, Move]] = {}
+    steps: dict[CaseState, tuple[Transition, ...]] = {}
+    predecessors: dict[CaseState, tuple[CaseState, Move]] = {}
     queue = deque([initial_state])
     while queue:
         state = queue.popleft()
@@ -85,7 +85,7 @@ def _component_of(duties: Sequence[Duty]) -> Component:
     return duties[0].component if duties else CLUSTER_SERVICE
 
 
-def moves(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
+def moves(state: CaseState, duties: Sequence[Duty]) -> Iterator[Transition]:
     """Yield everything that can happen next; nothing in a closed case."""
     if not state.is_open:
         return
@@ -95,7 +95,7 @@ def moves(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
     yield from _list_closings(state)
 
 
-def _list_actions(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
+def _list_actions(state: CaseState, duties: Sequence[Duty]) -> Iterator[Transition]:
     component = _component_of(duties)
     statuses = duty_statuses(duties, state)
     possible_acts: dict[tuple[str, str], None] = {}
@@ -104,21 +104,21 @@ def _list_actions(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
         if duty.truth is not TRUE or clause.modality not in DOABLE_MODALITIES:
             continue
         # Ongoing actions do not change the state, and a duty without conditions is no step in the course of a case.
-        if clause.act not in ONGOING and (clause.when or clause.until):
+        if clause.act not in ONGOING_ACTS and (clause.when or clause.until):
             possible_acts[clause.party, clause.act] = None
     for party, act in possible_acts:
         if after_act(state, party, act) != state:
             for permit in ruling_on(duties, state, act, component, party).stated_permits:
                 yield from _take_action(state, party, act, permit.clause, component)
     # The customer needs no rule to act.
-    if state.removal in ("suggested", "requested"):
+    if state.removal_stage in ("suggested", "requested"):
         for act in (act_for("remove-component", component), "decline-removal"):
             yield from _take_action(state, CUSTOMER, act, clause=None, component=component)
     if any("information-requested" in duty.clause.when for duty in statuses):
         yield from _take_action(state, CUSTOMER, "ask-for-information", clause=None, component=component)
 
 
-def _take_action(state: State, party: str, act: str, clause: Clause | None, component: Component) -> Iterator[Transition]:
+def _take_action(state: CaseState, party: str, act: str, clause: Clause | None, component: Component) -> Iterator[Transition]:
     after = after_act(state, party, act)
     if after != state:
         yield Transition(Move(kind="act", party=party, what=act, words=act_words(act, component), clause=clause), after)
@@ -127,7 +127,7 @@ def _take_action(state: State, party: str, act: str, clause: Clause | None, comp
 _EFFORT_WORDS = {"failed": "a less drastic effort does not resolve the issue", "resolved": "the issue is resolved by an effort"}
 
 
-def _list_findings(state: State, component: Component) -> Iterator[Transition]:
+def _list_findings(state: CaseState, component: Component) -> Iterator[Transition]:
     """Yield what can be found out next: the result of an effort or of a lab's trial, and what the cause is."""
     for outcome, words in _EFFORT_WORDS.items():
         if state.efforts not in ("resolved", outcome):
@@ -148,18 +148,18 @@ def _list_findings(state: State, component: Component) -> Iterator[Transition]:
         yield Transition(move, state._replace(attribution=attribution, basis=basis))
 
 
-def _list_optional_findings(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
+def _list_optional_findings(state: CaseState, duties: Sequence[Duty]) -> Iterator[Transition]:
     """Yield the findings that only some policies depend on. For other policies they would only multiply the states."""
     conditions = {name for duty in duties for name in (*duty.clause.when, *duty.clause.until)}
     if "known-issue" in conditions and not state.known_issue:
         move = Move(kind="known-issue", party=PROVIDER, what="yes", words="the issue is recognised as a known issue")
         yield Transition(move, state._replace(known_issue=True))
-    removal_is_a_test = state.removal == "done" and "gone-without-component" in conditions
+    removal_is_a_test = state.removal_stage == "done" and "gone-without-component" in conditions
     is_tried = (CUSTOMER, REPRODUCE) in state.done or removal_is_a_test
-    if state.without == "requested" or (state.without == "none" and is_tried):
+    if state.test_without == "requested" or (state.test_without == "none" and is_tried):
         for result, verb in (("appears", "also appears"), ("gone", "does not appear")):
             move = Move(kind="trial", party=CUSTOMER, what=result, words=f"the issue {verb} without {_component_of(duties).name}")
-            yield Transition(move, state._replace(without=result, done=state.done | {(CUSTOMER, REPRODUCE)}))
+            yield Transition(move, state._replace(test_without=result, done=state.done | {(CUSTOMER, REPRODUCE)}))
 
 
 _ATTRIBUTION_WORDS = {
@@ -169,8 +169,8 @@ _ATTRIBUTION_WORDS = {
 }
 
 
-def _list_closings(state: State) -> Iterator[Transition]:
-    if state.efforts == "resolved" or state.removal == "done":
+def _list_closings(state: CaseState) -> Iterator[Transition]:
+    if state.efforts == "resolved" or state.removal_stage == "done":
         words = "the case is closed as resolved"
         yield Transition(Move(kind="close", party=_ANYONE, what="resolved", words=words), state._replace(is_open=False, end="resolved"))
     if any(act.startswith("refer-to-") for _, act in state.done):
@@ -194,15 +194,15 @@ def ends_in_order(component: Component) -> tuple[str, ...]:
 END_ORDER = ends_in_order(CLUSTER_SERVICE)
 
 
-def end_rank(state: State) -> int:
+def end_rank(state: CaseState) -> int:
     """Return the index of a closed state in the order of outcomes."""
     if state.end == "resolved":
-        return 1 if state.removal == "done" else 0
+        return 1 if state.removal_stage == "done" else 0
     if state.end == "referred":
         return 2 if (CUSTOMER, "engage-vendor") in state.done else 3
     return 4
 
 
-def end_of(state: State, component: Component = CLUSTER_SERVICE) -> str:
+def end_of(state: CaseState, component: Component = CLUSTER_SERVICE) -> str:
     """Return the outcome of a closed state."""
     return ends_in_order(component)[end_rank(state)]

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.case.duties.actions import HELP, refers_to_vendor
-from supportable.case.duties.rules import Duty, State, duty_statuses
+from supportable.case.duties.rules import CaseState, Duty, duty_statuses
 from supportable.case.rehearsal.exploration import DOABLE_MODALITIES, Exploration, Transition
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import BINDING_MODALITIES, Clause
@@ -38,7 +38,7 @@ GAP_TITLES = {"silent vendor": "vendor's policy unknown", "circle": "circular re
 def support_gaps(exploration: Exploration, duties: Sequence[Duty]) -> tuple[Gap, ...]:
     """Return each kind of gap once, with the nearest state that shows it."""
     # Once the component is removed, the case is about another deployment.
-    with_component = [state for state in exploration.steps if state.removal != "done"]
+    with_component = [state for state in exploration.steps if state.removal_stage != "done"]
     open_states = [state for state in with_component if state.is_open]
     gaps = (
         _find_no_troubleshooter(exploration, duties, open_states),
@@ -52,7 +52,7 @@ _REDIRECTING_ACTS = ("engage-vendor", "contact-hardware-vendor", "refer-to-suppo
 """Actions other than vendor referrals that send the customer to another party."""
 
 
-def _find_no_troubleshooter(exploration: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Gap | None:
+def _find_no_troubleshooter(exploration: Exploration, duties: Sequence[Duty], states: Sequence[CaseState]) -> Gap | None:
     for state in states:
         statuses = duty_statuses(duties, state)
         on_help = [duty.clause for duty in statuses if duty.clause.act == HELP]
@@ -77,7 +77,7 @@ def _describe_lack_of_help(promises: tuple[Clause, ...], in_effect: Sequence[Cla
     return Gap(kind="no one troubleshoots", why=why, course=course, clauses=promises or redirections)
 
 
-def _find_no_liaison(exploration: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Gap | None:
+def _find_no_liaison(exploration: Exploration, duties: Sequence[Duty], states: Sequence[CaseState]) -> Gap | None:
     for state in states:
         in_effect = [duty for duty in duty_statuses(duties, state) if duty.truth is TRUE]
         liaison = [duty for duty in in_effect if duty.clause.act == "act-as-primary-liaison"]
@@ -88,7 +88,7 @@ def _find_no_liaison(exploration: Exploration, duties: Sequence[Duty], states: S
     return None
 
 
-def _find_referral_gaps(exploration: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Iterator[Gap]:
+def _find_referral_gaps(exploration: Exploration, duties: Sequence[Duty], states: Sequence[CaseState]) -> Iterator[Gap]:
     component = exploration.component
     to_vendor, back_to_provider = component.referral, "refer-to-support-provider"
     referred_states = [state for state in states if _has_done(state, to_vendor)]
@@ -106,5 +106,5 @@ def _find_referral_gaps(exploration: Exploration, duties: Sequence[Duty], states
         yield Gap(kind="circle", why=why, course=exploration.course(sent_back), clauses=(*referrals, *referrals_back))
 
 
-def _has_done(state: State, act: str) -> bool:
+def _has_done(state: CaseState, act: str) -> bool:
     return any(done_act == act for _, done_act in state.done)

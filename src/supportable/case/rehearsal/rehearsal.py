@@ -13,13 +13,13 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.case.duties.actions import ACTS, CUSTOMER
-from supportable.case.duties.rules import Duty, State, duty_statuses, is_our_reading
+from supportable.case.duties.rules import CaseState, Duty, duty_statuses, is_our_reading
 from supportable.case.rehearsal.exploration import Exploration, Transition, end_of, end_rank, ends_in_order, explore
 from supportable.case.rehearsal.gaps import Gap, support_gaps
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import BINDING_MODALITIES, Clause
 
-_REQUESTS = [act for act, action in ACTS.items() if action.burdens and not action.denies]
+_REQUESTS = [act for act, action in ACTS.items() if action.burdens and not action.refuses]
 """The actions that ask something of the customer. A refusal burdens them too, but asks nothing."""
 
 
@@ -57,7 +57,7 @@ class Rehearsal(NamedTuple):
 def rehearse(duties: Sequence[Duty], provider: str = "the support provider") -> Rehearsal:
     """Explore a case with these duties and summarise the results."""
     exploration = explore(duties)
-    nearest_ends: dict[str, State] = {}
+    nearest_ends: dict[str, CaseState] = {}
     for state in exploration.steps:
         if not state.is_open:
             nearest_ends.setdefault(end_of(state, exploration.component), state)
@@ -88,14 +88,14 @@ def _find_worst_outcomes(
     return _pick_worst(dutiful, exploration, duties), _pick_worst(neglectful, exploration, duties)
 
 
-def _pick_worst(closed_states: Sequence[State], exploration: Exploration, duties: Sequence[Duty]) -> WorstOutcome | None:
+def _pick_worst(closed_states: Sequence[CaseState], exploration: Exploration, duties: Sequence[Duty]) -> WorstOutcome | None:
     if not closed_states:
         return None
     state = max(closed_states, key=end_rank)
     return WorstOutcome(end_of(state, exploration.component), exploration.course(state), left_undone(state, duties))
 
 
-def left_undone(state: State, duties: Sequence[Duty]) -> tuple[Clause, ...]:
+def left_undone(state: CaseState, duties: Sequence[Duty]) -> tuple[Clause, ...]:
     """Return the customer's duties that are in effect and unfulfilled."""
     of_customer = [duty for duty in duties if duty.clause.party == CUSTOMER]
     binding = [duty for duty in of_customer if duty.clause.modality in BINDING_MODALITIES]

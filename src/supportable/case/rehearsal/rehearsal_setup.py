@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.case.duties.answers import vendor_answer
-from supportable.case.duties.case_policy import Policy, duties_of, select_policy
+from supportable.case.duties.case_policy import CasePolicy, duties_of, select_policy
 from supportable.case.duties.components import find_component
 from supportable.case.duties.new_facts import suspect_ids, with_components
 from supportable.case.duties.rules import Duty
@@ -68,7 +68,7 @@ def rehearse_evidence(
     others = judge_deployment(verdict.deployment, other_packs)
     for other in others:
         its_packs = tuple(compiled_pack for compiled_pack in other_packs if compiled_pack.pack.issuer == other.issuer)
-        other_duties = duties_of(other, verdict.deployment, Policy(other.issuer, its_packs), answer=None, component=selected)
+        other_duties = duties_of(other, verdict.deployment, CasePolicy(other.issuer, its_packs), answer=None, component=selected)
         # From another vendor's packs, use only the duties of vendors. Its own customers and support are not parties to this case.
         duties += tuple(duty for duty in other_duties if duty.clause.party in VENDORS)
     return RehearsalReport(

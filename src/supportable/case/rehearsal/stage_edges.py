@@ -2,7 +2,7 @@
 
 A state is shown at the furthest stage that it has reached:
 
->>> stage_of(State(attribution="suspected")), stage_of(State(attribution="suspected", removal="requested"))
+>>> stage_of(CaseState(attribution="suspected")), stage_of(CaseState(attribution="suspected", removal_stage="requested"))
 ('suspected', 'removal requested')
 """
 
@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, refers_to_vendor
-from supportable.case.duties.rules import State
+from supportable.case.duties.rules import CaseState
 from supportable.case.rehearsal.exploration import END_ORDER, Exploration, Transition, end_rank
 
 STAGES = (
@@ -24,21 +24,21 @@ STAGES = (
 """The stages of a diagram. Each state is shown as the furthest stage that it has reached. The last ones match `END_ORDER`."""
 
 
-def stage_of(state: State) -> str:
+def stage_of(state: CaseState) -> str:
     """Return the stage at which a state is shown."""
     if not state.is_open:
         closed_stages = STAGES[-len(END_ORDER) :]
         return closed_stages[end_rank(state)]
-    if state.removal == "done":
+    if state.removal_stage == "done":
         return "removed"
     if any(party == PROVIDER and refers_to_vendor(act) for party, act in state.done):
         return "vendor engaged" if (CUSTOMER, "engage-vendor") in state.done else "referred"
-    if state.removal != "none":
-        return f"removal {state.removal}"
+    if state.removal_stage != "none":
+        return f"removal {state.removal_stage}"
     if state.reproduction in ("reproduced", "not-reproduced"):
         return state.reproduction.replace("-", " ")
-    if state.without in ("appears", "gone"):
-        return "reproduced" if state.without == "appears" else "not reproduced"
+    if state.test_without in ("appears", "gone"):
+        return "reproduced" if state.test_without == "appears" else "not reproduced"
     return {"unrelated": "unrelated", "suspected": "suspected", "shown": "believed"}.get(state.attribution, "open")
 
 
@@ -58,7 +58,7 @@ class Edge(NamedTuple):
         return self.party, self.words, self.clause, self.kind
 
 
-def picture(exploration: Exploration) -> tuple[Edge, ...]:
+def list_diagram_edges(exploration: Exploration) -> tuple[Edge, ...]:
     """Return the distinct edges between stages, in the order in which they are reached.
 
     Backward edges are omitted, unless one is the only way to reach a stage.
@@ -78,7 +78,7 @@ def picture(exploration: Exploration) -> tuple[Edge, ...]:
 
 def within_stages(exploration: Exploration) -> tuple[Edge, ...]:
     """Return the moves that the diagram has no edge for, each with the first stage in which it can occur."""
-    shown = {edge.event for edge in picture(exploration)}
+    shown = {edge.event for edge in list_diagram_edges(exploration)}
     selected: dict[tuple[str, ...], Edge] = {}
     for edge in _list_edges(exploration):
         if edge.event not in shown:

@@ -10,7 +10,7 @@ from itertools import pairwise
 from textwrap import wrap
 from typing import NamedTuple
 
-from supportable.case.rehearsal.stages import ENDS, TONES, Connection, Diagram, members
+from supportable.case.rehearsal.stages import END_STAGES, TONES, Connection, Diagram, stages_in_group
 
 # In pixels: the size of a box, the size of a cell of the grid, and the centre of the top left cell.
 _BOX_WIDTH, _BOX_HEIGHT = 136.0, 44.0
@@ -195,19 +195,19 @@ def draw(diagram: Diagram) -> Drawing:
 def _make_box(stage: str, grid: _Grid, diagram: Diagram) -> Box:
     x, y = grid.middle(stage)
     tone = caption = ""
-    if stage in ENDS:
-        rank = ENDS.index(stage)
+    if stage in END_STAGES:
+        rank = END_STAGES.index(stage)
         tone = TONES[rank]
-        captions = {0: "best outcome", len(ENDS) - 1: "withdrawn"}
-        caption = captions.get(rank, f"outcome {rank + 1} of {len(ENDS)}")
+        captions = {0: "best outcome", len(END_STAGES) - 1: "withdrawn"}
+        caption = captions.get(rank, f"outcome {rank + 1} of {len(END_STAGES)}")
     lines = tuple(wrap(diagram.label(stage), 20))
     return Box(stage=stage, x=x, y=y, lines=lines, tone=tone, below=caption, marked=stage in diagram.marked)
 
 
 def _make_frames(diagram: Diagram, grid: _Grid) -> dict[str, Frame]:
     """Return a frame around each group. The inner frame is omitted if it would contain the same stages as the outer one."""
-    outer = [grid.middle(stage) for stage in members("case", diagram.stages)]
-    inner = [grid.middle(stage) for stage in members("search", diagram.stages)]
+    outer = [grid.middle(stage) for stage in stages_in_group("case", diagram.stages)]
+    inner = [grid.middle(stage) for stage in stages_in_group("search", diagram.stages)]
     frames = {"case": _frame_around(diagram.label("case"), outer, exits=[], padding=(13, 38, 32))}
     if inner != outer:
         # An arrow leaves a frame directly above its target, so the frame has to reach that far.

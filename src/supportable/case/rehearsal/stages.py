@@ -13,13 +13,13 @@ from typing import NamedTuple
 
 from supportable.case.rehearsal.exploration import END_ORDER
 from supportable.case.rehearsal.rehearsal import Rehearsal
-from supportable.case.rehearsal.stage_edges import STAGES, Edge, picture, stage_of, stages_along, within_stages
+from supportable.case.rehearsal.stage_edges import STAGES, Edge, list_diagram_edges, stage_of, stages_along, within_stages
 from supportable.facts.component import CLUSTER_SERVICE, Component
 
-ENDS = STAGES[-len(END_ORDER) :]
-SEARCH = ("open", "unrelated", "suspected", "believed")
-CASE = tuple(stage for stage in STAGES if stage not in (*ENDS, "removed"))
-GROUPS = {"case": CASE, "search": SEARCH}
+END_STAGES = STAGES[-len(END_ORDER) :]
+SEARCH_STAGES = ("open", "unrelated", "suspected", "believed")
+OPEN_STAGES = tuple(stage for stage in STAGES if stage not in (*END_STAGES, "removed"))
+GROUPS = {"case": OPEN_STAGES, "search": SEARCH_STAGES}
 """Groups of stages, the outer one first."""
 
 _TITLES = {"case": "the case is open, the {noun} is in place", "search": "before trials or requests"}
@@ -58,7 +58,7 @@ class Connection(NamedTuple):
     marked: bool
 
 
-class Entry(NamedTuple):
+class LegendEntry(NamedTuple):
     """A legend entry: the party, the event, its clause ("" for none) and the stages that it connects."""
 
     number: int
@@ -74,7 +74,7 @@ class Diagram(NamedTuple):
 
     stages: tuple[str, ...]
     ways: tuple[Connection, ...]
-    entries: tuple[Entry, ...]
+    entries: tuple[LegendEntry, ...]
     inside: tuple[Edge, ...]
     marked: tuple[str, ...]
     component: Component = CLUSTER_SERVICE
@@ -88,7 +88,7 @@ class Diagram(NamedTuple):
 def diagram(rehearsal: Rehearsal, *, stage: str = "") -> Diagram:
     """Build the diagram. It highlights `stage` if given, or else the shortest path to a request for removal."""
     exploration = rehearsal.exploration
-    edges = picture(exploration)
+    edges = list_diagram_edges(exploration)
     reached = {stage_of(exploration.start), *(edge.target for edge in edges)}
     stages = tuple(name for name in STAGES if name in reached)
     marked = (stage,) if stage else _find_stages_to("request-removal", rehearsal)
@@ -110,7 +110,7 @@ def _find_stages_to(act: str, rehearsal: Rehearsal) -> tuple[str, ...]:
     return ()
 
 
-def _make_legend(edges: Iterable[Edge], stages: tuple[str, ...]) -> tuple[Entry, ...]:
+def _make_legend(edges: Iterable[Edge], stages: tuple[str, ...]) -> tuple[LegendEntry, ...]:
     """Number the events in the order of the stages that they lead to."""
     edges_by_event: dict[tuple[str, str, str, str], list[Edge]] = {}
     for edge in sorted(edges, key=lambda edge: (STAGES.index(edge.target), STAGES.index(edge.origin), edge.clause)):
@@ -118,13 +118,13 @@ def _make_legend(edges: Iterable[Edge], stages: tuple[str, ...]) -> tuple[Entry,
     entries = []
     for number, (event, event_edges) in enumerate(edges_by_event.items(), 1):
         party, words, clause, kind = event
-        entries.append(Entry(number, party, words, clause, kind, ways=_merge_by_group(event_edges, stages)))
+        entries.append(LegendEntry(number, party, words, clause, kind, ways=_merge_by_group(event_edges, stages)))
     return tuple(entries)
 
 
-def _make_arrows(entries: Iterable[Entry], stages: tuple[str, ...], marked: tuple[str, ...]) -> tuple[Connection, ...]:
+def _make_arrows(entries: Iterable[LegendEntry], stages: tuple[str, ...], marked: tuple[str, ...]) -> tuple[Connection, ...]:
     """Return one arrow for each origin and target, with the numbers of all events between them."""
-    entries_by_pair: dict[tuple[str, str], list[Entry]] = {}
+    entries_by_pair: dict[tuple[str, str], list[LegendEntry]] = {}
     for entry in entries:
         for stage_pair in entry.ways:
             entries_by_pair.setdefault(stage_pair, []).append(entry)
@@ -133,12 +133,12 @@ def _make_arrows(entries: Iterable[Entry], stages: tuple[str, ...], marked: tupl
     for (origin, target), pair_entries in entries_by_pair.items():
         numbers = tuple(entry.number for entry in pair_entries)
         by_clause = any(entry.clause for entry in pair_entries)
-        is_marked = any((member, target) in marked_steps for member in members(origin, stages))
+        is_marked = any((member, target) in marked_steps for member in stages_in_group(origin, stages))
         arrows.append(Connection(origin, target, numbers, by_clause, is_marked))
     return tuple(arrows)
 
 
-def members(name: str, stages: Iterable[str]) -> tuple[str, ...]:
+def stages_in_group(name: str, stages: Iterable[str]) -> tuple[str, ...]:
     """Return the stages in a group, or the stage itself."""
     return tuple(stage for stage in GROUPS.get(name, (name,)) if stage in stages)
 
@@ -149,7 +149,7 @@ def _merge_by_group(edges: list[Edge], stages: tuple[str, ...]) -> tuple[tuple[s
     for target in dict.fromkeys(edge.target for edge in edges):
         origins = dict.fromkeys(edge.origin for edge in edges if edge.target == target)
         for group in GROUPS:
-            group_stages = members(group, stages)
+            group_stages = stages_in_group(group, stages)
             leaves_from_all = all(stage in origins for stage in group_stages)
             if leaves_from_all and len(group_stages) > 1 and target not in group_stages:
                 origins = {group: None, **{origin: None for origin in origins if origin not in group_stages}}

@@ -15,8 +15,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from hashlib import sha256
 from typing import Any, NamedTuple
 
-from supportable.case.log.events import REMOVAL, Event, canonical, check_log, event_of, parse, to_line
-from supportable.case.stores.store import NOTHING, CaseStore, Removal, files_only_of
+from supportable.case.log.events import ERASURE_KIND, Event, canonical_json, check_log, event_of, parse_strict_json, to_line
+from supportable.case.stores.store import NO_ERASURE, CaseStore, Erasure, files_only_of
 from supportable.errors import CaseFileError, ErrorDetail, EventError, Place, UnknownCase
 
 FORMAT, VERSION = "supportable case", 2
@@ -25,7 +25,7 @@ FORMAT, VERSION = "supportable case", 2
 _HEADER_TYPES: dict[str, type] = {"format": str, "version": int, "case": str, "events": int, "head": str, "contents": list}
 
 
-class Imported(NamedTuple):
+class ImportResult(NamedTuple):
     """The result of an import: the case, its number of events, whether the store had them all already, and how many it had `before`."""
 
     case: str
@@ -54,13 +54,13 @@ def export_case(store: CaseStore, case: str) -> Iterator[str]:
     # Contents after the events: another writer may add to both meanwhile, and each event must find its contents.
     events = store.events(case)
     digests = store.contents_of(case)
-    needs_version_2 = any(event.text_hashes or event.kind == REMOVAL for event in events)
+    needs_version_2 = any(event.text_hashes or event.kind == ERASURE_KIND for event in events)
     version = VERSION if needs_version_2 else 1
     head = events[-1].digest if events else ""
     header = {"format": FORMAT, "version": version, "case": case, "events": len(events), "head": head}
-    yield canonical(header | {"contents": digests}).decode()
+    yield canonical_json(header | {"contents": digests}).decode()
     for digest in digests:
-        yield canonical({"content": digest, "base64": b64encode(store.content(digest)).decode()}).decode()
+        yield canonical_json({"content": digest, "base64": b64encode(store.content(digest)).decode()}).decode()
     for event in events:
         yield to_line(event)
 
@@ -70,7 +70,7 @@ def import_case(
     lines: Iterable[str],
     place: Place,
     summarise: Callable[[Sequence[Event], Mapping[str, bytes]], Mapping[str, Any]] | None = None,
-) -> Imported:
+) -> ImportResult:
     """Check an exported case, and store all of it or nothing.
 
     A case that the store has with the same events is not changed; one that the file continues gets the new events. `summarise` returns its
@@ -93,11 +93,11 @@ def import_case(
         hint = "nothing was changed; export that case, and import one of the two into another store"
         raise CaseFileError([ErrorDetail(problem, Place(place.file, 1), hint)])
     if len(stored) == len(events):
-        return Imported(case, len(events), was_there=True)
+        return ImportResult(case, len(events), was_there=True)
     summary = summarise(events, parsed.contents) if summarise else None
-    removal = _find_removal(stored, events) if stored else NOTHING
+    removal = _find_removal(stored, events) if stored else NO_ERASURE
     store.append(events[len(stored) :], summary, parsed.contents, removal)
-    return Imported(case, len(events), was_there=False, before=len(stored))
+    return ImportResult(case, len(events), was_there=False, before=len(stored))
 
 
 def _count_common_events(stored: Sequence[Event], events: Sequence[Event]) -> int:
@@ -108,10 +108,10 @@ def _count_common_events(stored: Sequence[Event], events: Sequence[Event]) -> in
     return min(len(stored), len(events))
 
 
-def _find_removal(stored: Sequence[Event], events: Sequence[Event]) -> Removal:
+def _find_removal(stored: Sequence[Event], events: Sequence[Event]) -> Erasure:
     """Return what the new events erased from the stored ones, so that it is erased here too."""
     new = events[len(stored) :]
-    erasures = [event for event in new if event.kind == REMOVAL]
+    erasures = [event for event in new if event.kind == ERASURE_KIND]
     erased_numbers = {number for erasure in erasures for number in erasure.body.get("events", ())}
     texts, bodies = [], []
     for in_store, in_file in zip(stored, events, strict=False):
@@ -121,7 +121,7 @@ def _find_removal(stored: Sequence[Event], events: Sequence[Event]) -> Removal:
             texts.append(in_store.number)
         if in_store.body and not in_file.body:
             bodies.append(in_store.number)
-    return Removal(texts=tuple(texts), bodies=tuple(bodies), contents=files_only_of((*stored, *new), texts))
+    return Erasure(texts=tuple(texts), bodies=tuple(bodies), contents=files_only_of((*stored, *new), texts))
 
 
 def _parse_lines(lines: Iterable[str], place: Place) -> _ParsedFile:
@@ -132,7 +132,7 @@ def _parse_lines(lines: Iterable[str], place: Place) -> _ParsedFile:
             parsed.report(line_number, "the line is empty")
             continue
         try:
-            value = parse(line)
+            value = parse_strict_json(line)
             if line_number == 1:
                 parsed.header = _check_header(value)
             elif isinstance(value, dict) and "content" in value:

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
 from supportable.case.stores.sql import NOTHING_SAVED, SqlStore, Transaction
-from supportable.case.stores.store import BUSY_S, damaged
+from supportable.case.stores.store import BUSY_S, damage_error
 from supportable.errors import CaseConflict, StoreError
 from supportable.files.installation import install_command
 from supportable.files.postgresql import URL_FORM, configure_session, connect, describe_server, parameters_of_url, safe_reason
@@ -238,7 +238,7 @@ class PostgresqlStore(SqlStore):
                 raise StoreError(f"{self._where}: the connection to the server was lost", hint=_OUTCOME_UNKNOWN) from None
             reason = error.diag.message_primary or type(error).__name__
             if (error.sqlstate or "")[:2] in _DAMAGE_STATE_CLASSES:
-                raise damaged(self._where, f"is damaged, or not a case store: {reason}") from None
+                raise damage_error(self._where, f"is damaged, or not a case store: {reason}") from None
             raise StoreError(f"{self._where}: the server reported an error: {reason}", hint=_OUTCOME_UNKNOWN) from None
         finally:
             self._release_to_pool()
@@ -269,7 +269,7 @@ def _schema_version(connection: Connection[Any], where: str) -> int:
         return 0
     row = connection.execute("SELECT max(version) FROM supportable.store").fetchone()
     if row is None or row[0] is None:
-        raise damaged(where, "is damaged: the version of its schema is missing")
+        raise damage_error(where, "is damaged: the version of its schema is missing")
     if row[0] > len(MIGRATIONS):
         raise StoreError(
             f"{where}: has schema {row[0]}, this program knows schemas up to {len(MIGRATIONS)}",

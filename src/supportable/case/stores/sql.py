@@ -16,9 +16,9 @@ from contextlib import AbstractContextManager
 from hashlib import sha256
 from typing import Any, NamedTuple, Protocol
 
-from supportable.case.log.events import Event, canonical, event_of, has_valid_hashes, hashed_body, parse, texts_of
+from supportable.case.log.events import Event, canonical_json, event_of, has_valid_hashes, hashed_body, parse_strict_json, texts_of
 from supportable.case.printed_commands import case_command
-from supportable.case.stores.store import NOTHING, CaseRow, Removal, damaged
+from supportable.case.stores.store import NO_ERASURE, CaseRow, Erasure, damage_error
 from supportable.errors import CaseConflict, EventError, StoreError, UnknownCase, nearest
 
 NOTHING_SAVED = "nothing was saved, and the existing data is intact"
@@ -93,7 +93,7 @@ class SqlStore(ABC):
         events: Sequence[Event],
         summary: Mapping[str, Any] | None = None,
         contents: Mapping[str, bytes] | None = None,
-        removal: Removal = NOTHING,
+        removal: Erasure = NO_ERASURE,
     ) -> None:
         new_rows = _make_rows(events, summary, contents)
         with self._writing() as transaction:
@@ -103,7 +103,7 @@ class SqlStore(ABC):
             if head is not None:
                 number, digest = head
                 if transaction.rows("SELECT digest FROM events WHERE case_id = ? AND number = ?", new_rows.case, number) != [(digest,)]:
-                    raise damaged(self._where, f"event {number} of case `{new_rows.case}` is no longer the one that was acknowledged")
+                    raise damage_error(self._where, f"event {number} of case `{new_rows.case}` is no longer the one that was acknowledged")
             _write(transaction, new_rows, is_new=head is None)
             _remove(transaction, new_rows.case, removal)
 
@@ -172,7 +172,7 @@ def _write(transaction: Transaction, new_rows: _NewRows, *, is_new: bool) -> Non
     )
 
 
-def _remove(transaction: Transaction, case: str, removal: Removal) -> None:
+def _remove(transaction: Transaction, case: str, removal: Erasure) -> None:
     transaction.write("DELETE FROM texts WHERE case_id = ? AND number = ?", [(case, number) for number in removal.texts])
     transaction.write("UPDATE events SET body = '{}' WHERE case_id = ? AND number = ?", [(case, number) for number in removal.bodies])
     transaction.write("DELETE FROM case_contents WHERE case_id = ? AND digest = ?", [(case, digest) for digest in removal.contents])
@@ -193,12 +193,12 @@ def _make_rows(events: Sequence[Event], summary: Mapping[str, Any] | None, conte
             raise StoreError(
                 f"event {event.number} of case `{event.case}` cannot be saved: its hash is wrong, or it does not follow the previous event"
             )
-    bodies = [canonical(hashed_body(event)) for event in events]
+    bodies = [canonical_json(hashed_body(event)) for event in events]
     sorted_contents = dict(sorted((contents or {}).items()))
     for digest, data in sorted_contents.items():
         if sha256(data).hexdigest() != digest:
             raise StoreError(f"the content `{digest}` cannot be saved: the data has a different digest")
-    texts = [(event, canonical(texts_of(event))) for event in events if event.salt]
+    texts = [(event, canonical_json(texts_of(event))) for event in events if event.salt]
     all_json = [*bodies, *(text for _, text in texts)]
     mentioned_digests = {digest.decode() for text in all_json for digest in _DIGEST.findall(text)}
     rows = tuple(
@@ -206,7 +206,7 @@ def _make_rows(events: Sequence[Event], summary: Mapping[str, Any] | None, conte
         for event, body in zip(events, bodies, strict=True)
     )
     text_rows = tuple((event.case, event.number, event.salt, text.decode()) for event, text in texts)
-    summary_json = None if summary is None else canonical(summary).decode()
+    summary_json = None if summary is None else canonical_json(summary).decode()
     return _NewRows(
         case=events[0].case,
         events=tuple(events),
@@ -237,21 +237,21 @@ def _event_from_row(row: Sequence[Any], where: str) -> Event:
     case, number, at, kind, body, previous, digest, salt, texts = row
     fields = {"case": case, "number": number, "at": at, "kind": kind, "previous": previous, "digest": digest}
     try:
-        erasable = {"salt": salt, "texts": parse(texts)} if salt is not None else {}
-        return event_of({**fields, "body": parse(body), **erasable})
+        erasable = {"salt": salt, "texts": parse_strict_json(texts)} if salt is not None else {}
+        return event_of({**fields, "body": parse_strict_json(body), **erasable})
     except (EventError, TypeError) as error:
         reason = error.message if isinstance(error, EventError) else "its body is not text"
-        raise damaged(where, f"event {number} of case `{case}` cannot be read: {reason}") from None
+        raise damage_error(where, f"event {number} of case `{case}` cannot be read: {reason}") from None
 
 
 def _case_from_row(row: Sequence[Any], where: str) -> CaseRow:
     case, first_at, last_at, number, summary = row
     try:
-        fields = parse(summary)
+        fields = parse_strict_json(summary)
     except (EventError, TypeError):
         fields = None
     if not isinstance(fields, dict):
-        raise damaged(where, f"the summary of case `{case}` cannot be read")
+        raise damage_error(where, f"the summary of case `{case}` cannot be read")
     return CaseRow(case=case, first_at=first_at, last_at=last_at, number=number, summary=fields)
 
 
@@ -264,5 +264,5 @@ def _decompress_content(compressed: bytes | None, digest: str, where: str) -> by
     except (zlib.error, TypeError):
         data = None
     if data is None or sha256(data).hexdigest() != digest:
-        raise damaged(where, f"the content `{digest}` was changed: it no longer matches its digest")
+        raise damage_error(where, f"the content `{digest}` was changed: it no longer matches its digest")
     return data

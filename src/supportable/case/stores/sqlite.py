@@ -18,7 +18,7 @@ from typing import Any
 from urllib.parse import quote
 
 from supportable.case.stores.sql import NOTHING_SAVED, SqlStore, Transaction
-from supportable.case.stores.store import BUSY_S, damaged
+from supportable.case.stores.store import BUSY_S, damage_error
 from supportable.errors import StoreError, reason_of
 
 VERSION_TABLE = "supportable_store"
@@ -204,7 +204,7 @@ class SqliteStore(SqlStore):
             code = getattr(error, "sqlite_errorcode", sqlite3.SQLITE_ERROR) & 0xFF
             what, hint = _MESSAGES.get(code, ("", ""))
             if not what:
-                raise damaged(self._where, f"is damaged: {error}") from None
+                raise damage_error(self._where, f"is damaged: {error}") from None
             waited = f" (waited {self._busy_s:g} s)" if code == sqlite3.SQLITE_BUSY else ""
             raise StoreError(f"{self._where}: {what}{waited}", hint=hint) from None
         except OSError as error:
@@ -264,7 +264,7 @@ class SqliteStore(SqlStore):
             _roll_back(connection)
         if size < expected:
             self._disconnect()
-            raise damaged(self._where, f"is damaged: the file ends after {size} of {expected} bytes")
+            raise damage_error(self._where, f"is damaged: the file ends after {size} of {expected} bytes")
 
 
 def _schema_version(connection: sqlite3.Connection, where: str) -> int:
@@ -276,7 +276,7 @@ def _schema_version(connection: sqlite3.Connection, where: str) -> int:
         return 0
     version: int | None = connection.execute("SELECT CAST(max(version) AS INTEGER) FROM supportable_store").fetchone()[0]
     if version is None:
-        raise damaged(where, "is damaged: the version of its schema is missing")
+        raise damage_error(where, "is damaged: the version of its schema is missing")
     if version > len(MIGRATIONS):
         raise StoreError(
             f"{where}: has schema {version}, this program knows schemas up to {len(MIGRATIONS)}",

@@ -31,7 +31,7 @@ class CaseRow(NamedTuple):
     """The latest summary that was stored: title, status, deployment, ..."""
 
 
-class Removal(NamedTuple):
+class Erasure(NamedTuple):
     """What an append erases: the separately stored texts of events, the bodies of events without such texts, and contents."""
 
     texts: tuple[int, ...] = ()
@@ -39,7 +39,7 @@ class Removal(NamedTuple):
     contents: tuple[str, ...] = ()
 
 
-NOTHING = Removal()
+NO_ERASURE = Erasure()
 
 
 class CaseStore(Protocol):
@@ -53,7 +53,7 @@ class CaseStore(Protocol):
         events: Sequence[Event],
         summary: Mapping[str, Any] | None = None,
         contents: Mapping[str, bytes] | None = None,
-        removal: Removal = NOTHING,
+        removal: Erasure = NO_ERASURE,
     ) -> None:
         """Store events of one case atomically, with their contents and the case's summary.
 
@@ -98,7 +98,7 @@ def verify_case(store: CaseStore, case: str, head: str | None = None, count: int
     return problems
 
 
-def damaged(where: str, what: str) -> StoreError:
+def damage_error(where: str, what: str) -> StoreError:
     """Return the error for a store that no longer holds what was written."""
     return StoreError(f"{where}: {what}", hint="do not change it; restore the case from a backup or an export")
 

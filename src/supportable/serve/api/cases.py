@@ -18,7 +18,7 @@ from supportable.case.duties.rules import DutyStatus
 from supportable.case.evidence import case_headline
 from supportable.case.letters import letter_forms
 from supportable.case.log.case_file import CaseFile
-from supportable.case.output.json import case_of, duty_status_of, event_of, objection_of
+from supportable.case.output.json import case_to_json, duty_status_to_json, event_to_json, problem_to_json
 from supportable.case.words import duty_sentence, duty_words, provider_name
 from supportable.serve import clock
 from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_of_keys, reply
@@ -41,7 +41,7 @@ def _etag_header(case: CaseFile) -> dict[str, str]:
 
 
 def _reply_to_write(call: Call, case: CaseFile) -> Response:
-    objections = [objection_of(objection) for objection in case.conduct(clock.today()) if objection.number == case.log[-1].number]
+    objections = [problem_to_json(objection) for objection in case.conduct(clock.today()) if objection.number == case.log[-1].number]
     body = {
         "id": case.id,
         "number": case.log[-1].number,
@@ -67,17 +67,17 @@ def open_case(call: Call) -> Response:
 def get_case(call: Call) -> Response:
     """Get a case with all its entries and the policy's objections to them."""
     case = cases.load(call)
-    events = [event_of(event) for event in case.log]
-    objections = [objection_of(objection) for objection in case.conduct(clock.today())]
+    events = [event_to_json(event) for event in case.log]
+    objections = [problem_to_json(objection) for objection in case.conduct(clock.today())]
     downloads = [dict(row) for row in cases.list_downloads(call)]
-    body = {"case": case_of(case), "events": events, "objections": objections, "handed_out": downloads}
+    body = {"case": case_to_json(case), "events": events, "objections": objections, "handed_out": downloads}
     return reply(body, headers=_etag_header(case))
 
 
 def _duties_json(duties: Iterable[DutyStatus], issuer: str) -> list[dict[str, Any]]:
     return [
         {
-            **duty_status_of(duty),
+            **duty_status_to_json(duty),
             "text": duty_words(duty.clause, duty.component),
             "sentence": duty_sentence(duty.clause, issuer, duty.component),
         }
@@ -121,7 +121,7 @@ def get_letter(call: Call) -> Response:
     choice, letter = letters.letter_of(call, case)
     if call["format"]:
         return letters.as_file(case, choice, letter, call["format"])
-    return reply(letter_forms.plain(choice, letter), headers=_etag_header(case))
+    return reply(letter_forms.letter_to_json(choice, letter), headers=_etag_header(case))
 
 
 def add_event(call: Call) -> Response:
@@ -164,7 +164,7 @@ ROUTES = (
         get_letter,
         letters.INPUTS,
         response="Letters",
-        files=tuple(form.media for form in letter_forms.FORMS.values()),
+        files=tuple(form.media for form in letter_forms.LETTER_FORMATS.values()),
     ),
     Route(
         f"POST {_CASE_PATH}/events",

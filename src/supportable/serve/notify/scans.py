@@ -147,7 +147,7 @@ def scan_cases(database: Database, store: CaseStore) -> None:
 
     The cases are read before the database is locked. A request that opens a case holds that lock until the case has its owner.
     """
-    rows = summaries.listed(store)
+    rows = summaries.list_cases(store)
     cursors = events.load_marks(database, CASE_ASSIGNED)  # How many entries of each case's log have been scanned.
     enabled_at = events.load_mark(database, _ENABLED)
     changed: list[CaseRow] = []
@@ -186,7 +186,7 @@ def _case_event(kind: str, row: CaseRow, summary: str, *lines: str, **details: s
 
 def _handovers(store: CaseStore, row: CaseRow, cursor: int, since: str) -> Iterator[Event]:
     """Yield an event for each entry after the cursor that gives a case to somebody. In a case's log, "owner" means that person."""
-    for entry in erasure.restored(store.events(row.case))[cursor : row.number]:
+    for entry in erasure.refill_emptied_events(store.events(row.case))[cursor : row.number]:
         assignee, by = str(entry.body.get("owner") or ""), str(entry.body.get("person") or "")
         to_self = assignee.casefold() == by.casefold()
         is_opened_for_another = entry.kind == "opened" and not to_self

@@ -17,14 +17,14 @@ from hashlib import sha256
 from starlette.responses import Response
 
 from supportable.case import casework, erasure, evidence, summaries
-from supportable.case.attachments import MAX_ATTACHMENT_BYTES, files_of, read_attachments, warn_of_unredacted
-from supportable.case.casework import Opening
+from supportable.case.attachments import MAX_ATTACHMENT_BYTES, list_attachments, read_attachments, warn_of_unredacted
+from supportable.case.casework import CaseOpening
 from supportable.case.duties.case_policy import case_vendors
 from supportable.case.duties.new_facts import read_field_values
 from supportable.case.environments import judge_environment
 from supportable.case.loading import load_case, read_log
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.command_types import Command, EntryDetails, Erase, Record, Try
+from supportable.case.log.command_types import CaseCommand, EntryDetails, EraseTexts, RecordEntry, RecordTrials
 from supportable.case.log.commands import EVERY_TIME
 from supportable.case.log.state import ledger_of, reproduction_of
 from supportable.case.output import brief
@@ -75,7 +75,7 @@ def list_visible(call: Call, *, owner: str = "", is_open: bool = False, late: bo
     """Return the visible cases that match the filters."""
     is_visible, today = visibility.visible_cases(call.database, call.who), clock.today()
     with call.cases() as store:
-        rows = [_with_present_step(call, store, row) for row in summaries.listed(store) if is_visible(row.case)]
+        rows = [_with_present_step(call, store, row) for row in summaries.list_cases(store) if is_visible(row.case)]
     rows = [row for row in rows if brief.matches_filters(row.summary, today, owner=owner, is_open=is_open, late=late)]
     if ticket:
         return [row for row in rows if row.summary.get("ticket") == ticket]
@@ -118,14 +118,14 @@ def load(call: Call) -> CaseFile:
         if case.log != log:
             loaded.forget(name)
             case = loaded.get(name, read)
-    return case.about(str(call.sent.get("component") or "").strip())
+    return case.view_for(str(call.sent.get("component") or "").strip())
 
 
 def _cache_case(call: Call, case: CaseFile) -> CaseFile:
     """Cache a case that was just written, for the next page, and return it."""
     call.console.notifier.wake()
     call.console.loaded_cases.forget(case.id)
-    call.console.loaded_cases.get(case.id, lambda: case.about(ledger_of(case.log).component))
+    call.console.loaded_cases.get(case.id, lambda: case.view_for(ledger_of(case.log).component))
     return case
 
 
@@ -157,7 +157,7 @@ def open_case(call: Call) -> CaseFile:
         why = f"the deployment has no known {issuer_name(issuer)} product" if issuer else "several vendors are involved"
         raise Refusal(422, why, f"specify the vendor whose policy applies (`issuer`): {', '.join(map(issuer_name, involved))}")
     documents = (call["document"],) if call["document"] else ()
-    opening = Opening(
+    opening = CaseOpening(
         paths=intake.for_case(deployments.reading_without_words(call, known)),
         question=call.console.question(call["as_of"])._replace(documents=documents),
         issuer=issuer,
@@ -207,22 +207,22 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
             # This removes names and free text from all entries, so the stored notice of the last changes goes too.
             removal, erased = erasure.plan_erasure(case.log, ())
             replies.save_notice(call.database, case.id, receipt="", lines=())
-            return casework.forget(
-                store, case, Erase(found=erased, why=call["text"], by=by, when=at), at, removal, EntryDetails(call.who.person)
+            return casework.erase_texts(
+                store, case, EraseTexts(event_body=erased, why=call["text"], by=by, when=at), at, removal, EntryDetails(call.who.person)
             )
         if reading is None:
-            return _cache_case(call, casework.add_all(store, case, [entries.command_of(call.given, when)], at, contents, beside))
+            return _cache_case(call, casework.record_entries(store, case, [entries.command_of(call.given, when)], at, contents, beside))
         if kind != "trial":
             # The case's own facts change, so it is judged again. What that changed is stored for `consequences`.
             today = call.console.question()
-            case, compared = evidence.judge_again(
+            case, compared = evidence.add_evidence(
                 store, case, reading, at=at, when=when, by=by, today=today, entry_details=beside, contents=contents
             )
-            lines = [line.strip() for line in brief.changed(compared, case.opening["issuer"], 10_000)]
+            lines = [line.strip() for line in brief.comparison_lines(compared, case.opening["issuer"], 10_000)]
             replies.save_notice(call.database, case.id, receipt=receipt_of(case), lines=lines)
-            return case.about(components.new_component(call.given).id) if kind == "component" else case
+            return case.view_for(components.new_component(call.given).id) if kind == "component" else case
         commands, trial_files = _build_trial(call, store, case=case, reading=reading, when=when)
-        return casework.add_all(store, case, commands, at, {**trial_files, **contents}, beside)
+        return casework.record_entries(store, case, commands, at, {**trial_files, **contents}, beside)
 
 
 def warn_of_attachments(call: Call, case: CaseFile) -> list[str]:
@@ -249,16 +249,18 @@ def _read_new_facts(call: Call, case: CaseFile) -> Reading:
     return reading._replace(deployment=nodes.name_unnamed_machine(reading.deployment, case.deployment, machine=call["machine"]))
 
 
-def _build_trial(call: Call, store: CaseStore, *, case: CaseFile, reading: Reading, when: str) -> tuple[list[Command], dict[str, bytes]]:
+def _build_trial(
+    call: Call, store: CaseStore, *, case: CaseFile, reading: Reading, when: str
+) -> tuple[list[CaseCommand], dict[str, bytes]]:
     """Return the commands that record an attempt to reproduce the issue in the environment `reading`, and the files to store with them."""
     by, vouched_by = entries.party_of(call.given), call["vouched_by"]
     environment, trial_files = judge_environment(case, store, reading, "", call["role"], call.console.question().cache, bool(vouched_by))
-    tried = Try(
+    tried = RecordTrials(
         environment=environment, outcome=call["outcome"], by=by, when=when, trials=call["count"], reason=call["text"], vouched_by=vouched_by
     )
-    commands: list[Command] = []
+    commands: list[CaseCommand] = []
     if call["every_time"] and case.ledger.goal.rate != EVERY_TIME["rate"]:
-        commands.append(Record(what="goal", by=by, when=when, details=EVERY_TIME))
+        commands.append(RecordEntry(what="goal", by=by, when=when, details=EVERY_TIME))
     return [*commands, tried], trial_files
 
 
@@ -275,7 +277,7 @@ def download_packet(call: Call) -> Response:
     case = load(call)
     to = call["to"] or case.component.party
     with call.cases() as store:
-        handover = packets.packet(store, case, to, call["keep_names"], omit_typed=call["omit_typed_text"])
+        handover = packets.build_packet(store, case, to, call["keep_names"], omit_typed=call["omit_typed_text"])
     maker = f" ({handover.case.component.maker})" if handover.case.component.party == to and handover.case.component.maker else ""
     what = f"packet for the {to.replace('-', ' ')}{maker}{', with names' if call['keep_names'] else ''}"
     return _logged_download(call, build_zip(handover.members), what=what, name=f"{handover.case.id}-packet.zip")
@@ -305,7 +307,7 @@ def list_downloads(call: Call) -> Sequence[Row]:
 
 def download_attachment(call: Call) -> Response:
     """Download an attachment by its digest."""
-    name = next((name for name, digest in files_of(load(call)).items() if digest == call.part("digest")), None)
+    name = next((name for name, digest in list_attachments(load(call)).items() if digest == call.part("digest")), None)
     if name is None:
         raise not_found("file")
     with call.cases() as store:

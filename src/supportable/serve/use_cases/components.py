@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from supportable.case.duties.new_facts import listing, suspect_ids
+from supportable.case.duties.new_facts import evidence_for_components, suspect_ids
 from supportable.case.log.case_file import CaseFile
 from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
@@ -40,7 +40,7 @@ def read_suspects(given: Mapping[str, Any]) -> tuple[Component | str, ...]:
 
 def evidence_for_adding(case: CaseFile, component: Component) -> Reading:
     """Return the evidence that adds a component to a case; reject a component made by the case's own vendor."""
-    reading = listing(case.deployment, [component])
+    reading = evidence_for_components(case.deployment, [component])
     # Called only for its check, which raises.
     suspect_ids(with_reading(case.deployment, reading), case.opening["issuer"], [component])
     return reading

@@ -1,7 +1,7 @@
 """The kinds of entry in the log of a support case, with their inputs. The forms and the API share them.
 
 `ENTRY_FORMS` declares each kind, and `command_of` turns the inputs of a request into the command that the log stores. For example, the
-kind "reopen" has one input, the reason, and becomes a `Reopen`. A *party* is one of those involved, such as the customer or the
+kind "reopen" has one input, the reason, and becomes a `ReopenCase`. A *party* is one of those involved, such as the customer or the
 support provider.
 """
 
@@ -11,8 +11,18 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from supportable.case.duties.grounds import GROUNDS, NO_GROUND
-from supportable.case.duties.rules import ENDS
-from supportable.case.log.command_types import Arrive, Ask, Close, Command, Correct, Perform, Record, Reopen, Reply
+from supportable.case.duties.rules import CASE_ENDS
+from supportable.case.log.command_types import (
+    CaseCommand,
+    CloseCase,
+    FulfilRequest,
+    MakeRequest,
+    PerformAct,
+    RecordEntry,
+    RecordReply,
+    ReopenCase,
+    RetractEntry,
+)
 from supportable.case.log.next_step import OWN_PRODUCT
 from supportable.case.log.record_details import PRIORITIES
 from supportable.policy.engine.clauses import PARTIES, VENDORS
@@ -125,7 +135,7 @@ ENTRY_FORMS = {
     "priority": EntryForm("Set the priority", (PRIORITY,)),
     "ticket": EntryForm("Set the ticket number", (Input("ticket", "Ticket number", required=True),)),
     "correct": EntryForm("Retract an entry", (Input("event", "Entry", "number", required=True), _WHY)),
-    "close": EntryForm("Close the case", (_one_of("end", "Outcome", label_choices(ENDS)), _DETAILS)),
+    "close": EntryForm("Close the case", (_one_of("end", "Outcome", label_choices(CASE_ENDS)), _DETAILS)),
     "reopen": EntryForm("Reopen the case", (_WHY,)),
     "forget": EntryForm(
         "Remove names and free text",
@@ -154,23 +164,23 @@ def party_of(given: Mapping[str, Any]) -> str:
     return PROVIDER
 
 
-def command_of(given: Mapping[str, Any], when: str) -> Command:
+def command_of(given: Mapping[str, Any], when: str) -> CaseCommand:
     """Return the command for an entry that depends only on its own inputs."""
     kind, by = given["kind"], party_of(given)
     inputs = {field.name: given[field.name] for field in INPUTS_BY_KIND[kind]}
     match kind:
         case "act":
-            return Perform(when=when, **inputs)
+            return PerformAct(when=when, **inputs)
         case "ask":
-            return Ask(by=by, when=when, **inputs)
+            return MakeRequest(by=by, when=when, **inputs)
         case "arrived":
-            return Arrive(by=by, when=when, **inputs)
+            return FulfilRequest(by=by, when=when, **inputs)
         case "reply":
-            return Reply(when=when, **inputs)
+            return RecordReply(when=when, **inputs)
         case "close":
-            return Close(by=by, when=when, **inputs)
+            return CloseCase(by=by, when=when, **inputs)
         case "correct":
-            return Correct(event=inputs["event"], why=inputs["text"], by=by, when=when)
+            return RetractEntry(event=inputs["event"], why=inputs["text"], by=by, when=when)
         case "reopen":
-            return Reopen(why=inputs["text"], by=by, when=when)
-    return Record(what=kind, by=by, when=when, details=inputs)
+            return ReopenCase(why=inputs["text"], by=by, when=when)
+    return RecordEntry(what=kind, by=by, when=when, details=inputs)

@@ -8,8 +8,8 @@ from __future__ import annotations
 from starlette.responses import Response
 
 from supportable.case.letters.letter import write_letter
-from supportable.case.letters.letter_due import KINDS, Choice, choose_letter
-from supportable.case.letters.letter_forms import FORMS
+from supportable.case.letters.letter_due import LETTER_KINDS, LetterChoice, choose_letter
+from supportable.case.letters.letter_forms import LETTER_FORMATS
 from supportable.case.letters.letter_parts import Letter, person_from
 from supportable.case.log.case_file import CaseFile
 from supportable.serve.refusals import Refusal
@@ -22,14 +22,14 @@ PEOPLE = (
     Input("from", "From", help="The sender, in the same format."),
 )
 INPUTS = (
-    Input("kind", "Letter", choices=label_choices(KINDS), help="Leave it empty for the latest letter that is due."),
+    Input("kind", "Letter", choices=label_choices(LETTER_KINDS), help="Leave it empty for the latest letter that is due."),
     COMPONENT,
     *PEOPLE,
-    Input("format", "Download format", choices={key: form.name for key, form in FORMS.items()}),
+    Input("format", "Download format", choices={key: form.name for key, form in LETTER_FORMATS.items()}),
 )
 
 
-def letter_of(call: Call, case: CaseFile) -> tuple[Choice, Letter | None]:
+def letter_of(call: Call, case: CaseFile) -> tuple[LetterChoice, Letter | None]:
     """Return the letters that are due, and the requested one. After an invalid form, the letter is returned without names."""
     kind, component, sender, recipient = (call.given.get(name, "") for name in ("kind", "component", "from", "to"))
     choice = choose_letter(case, kind, component)
@@ -38,10 +38,12 @@ def letter_of(call: Call, case: CaseFile) -> tuple[Choice, Letter | None]:
     return choice, write_letter(case, choice.due, person_from(sender), person_from(recipient))
 
 
-def as_file(case: CaseFile, choice: Choice, letter: Letter | None, form: str) -> Response:
+def as_file(case: CaseFile, choice: LetterChoice, letter: Letter | None, form: str) -> Response:
     """Return a letter as a download."""
     if letter is None:
         raise Refusal(409, "no such letter is due", " ".join(choice.not_yet))
-    reply = download(FORMS[form].write(letter), f"{case.id}-{letter.due.kind}.{FORMS[form].ending}")
-    reply.headers["content-type"] = FORMS[form].media + ("; charset=utf-8" if FORMS[form].media.startswith("text/") else "")
+    reply = download(LETTER_FORMATS[form].write(letter), f"{case.id}-{letter.due.kind}.{LETTER_FORMATS[form].ending}")
+    reply.headers["content-type"] = LETTER_FORMATS[form].media + (
+        "; charset=utf-8" if LETTER_FORMATS[form].media.startswith("text/") else ""
+    )
     return reply

@@ -20,11 +20,11 @@ from supportable.ask.system_description import read_description
 from supportable.case.advice import advice_forms, table_forms
 from supportable.case.advice.advice import DemandAdvice, advise
 from supportable.case.advice.advice_in_words import meant_in_mail
-from supportable.case.advice.choices import Doubts
+from supportable.case.advice.choices import MailDoubts
 from supportable.case.advice.opening import open_case_from
 from supportable.case.advice.reported import read_report
 from supportable.case.advice.table import DemandTable, make_table
-from supportable.case.casework import Opening
+from supportable.case.casework import CaseOpening
 from supportable.case.duties.new_facts import component_given
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.mail.mail import BYTES_MAX
@@ -154,7 +154,7 @@ def _make_advice(call: Call, reading: Reading) -> DemandAdvice:
         component=_chosen_component(call),
         issuer=issuer_called(call["issuer"]),
         ticket=call["ticket"],
-        doubts=Doubts(product=call["ask_product"], vendor=call["ask_vendor"]),
+        doubts=MailDoubts(product=call["ask_product"], vendor=call["ask_vendor"]),
         only_disabling=call["only_disabling"],
         only_suggested=call["only_suggested"],
     )
@@ -183,7 +183,7 @@ def _open_case(call: Call) -> Response:
     advice = _make_advice(call, reading)
     saved = deployments.load(call, call["deployment"]) if call["deployment"] else deployments.create(call)
     reading = reading._replace(deployment=reading.deployment.with_name(saved.name))
-    opening = Opening(intake.for_case(reading), call["issue"], call.console.question(), when=call["sent"], ticket=call["ticket"])
+    opening = CaseOpening(intake.for_case(reading), call["issue"], call.console.question(), when=call["sent"], ticket=call["ticket"])
     details = EntryDetails(call.who.person)
     opening = opening._replace(owner=call.who.person)
     case = cases.store_new(call, saved.id, lambda store: open_case_from(store, advice, opening, clock.now(), details))

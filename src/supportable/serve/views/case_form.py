@@ -19,7 +19,7 @@ from supportable.case.duties.grounds import GROUNDS, NO_GROUND, describe_grounds
 from supportable.case.log.act_names import act_named, acts_of
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import retracted_events
-from supportable.case.words import event_words, party_name
+from supportable.case.words import describe_event, party_name
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.fields import FIELDS
@@ -68,7 +68,7 @@ def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
         grounds = {ground: describe_grounds([ground], case.component) for ground in GROUNDS}
         fields["grounds"] = fields["grounds"]._replace(choices={**grounds, NO_GROUND: "none of these"}, help="")
     elif kind == "related":
-        fields["related"] = fields["related"]._replace(label=f"Does the issue involve {case.covered}?")
+        fields["related"] = fields["related"]._replace(label=f"Does the issue involve {case.covered_products}?")
     elif kind == "owner" and not call.sent.get("unlisted") and not call.refused:
         # Offer the known people. After "Someone else" or an error, the name is typed.
         fields["owner"] = fields["owner"]._replace(choices={name: name for name in cases.list_assignees(call)})
@@ -157,7 +157,7 @@ def _correctable_entries(case: CaseFile) -> dict[str, str]:
     labels = {}
     for event in case.log[1:]:
         if event.number not in retracted and event.kind != "removed":
-            labels[str(event.number)] = f"{event.number}: {event_words(event)[:80]}"
+            labels[str(event.number)] = f"{event.number}: {describe_event(event)[:80]}"
     return labels
 
 

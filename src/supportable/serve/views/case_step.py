@@ -10,7 +10,7 @@ import shlex
 from typing import NamedTuple
 
 from supportable.case.duties.actions import act_words
-from supportable.case.letters.letter_due import TITLES, letters_due
+from supportable.case.letters.letter_due import LETTER_TITLES, letters_due
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.next_step import StepOption
 from supportable.serve.use_cases.entries import ENTRY_FORMS
@@ -54,7 +54,7 @@ def _make_button(option: StepOption, case: CaseFile) -> Button:
     if "--component" in rest:
         place = rest.index("--component")
         component, rest = rest[place + 1], rest[:place]
-        case = case.about(component)
+        case = case.view_for(component)
     match [verb, *rest]:
         case ["record", "grounds", *grounds]:
             return Button("Record", grounds=" ".join(grounds))
@@ -72,4 +72,4 @@ def _name_letter(kind: str, case: CaseFile) -> str:
     for due in letters_due(case, kind):
         if (due.kind, due.component) == (kind, case.component):
             return due.title
-    return case.component.fill(TITLES[kind])
+    return case.component.fill(LETTER_TITLES[kind])

@@ -20,7 +20,7 @@ from supportable.case.duties.components import describe_component
 from supportable.case.duties.relationships import is_third_party_cluster
 from supportable.case.evidence import case_headline
 from supportable.case.letters.letter_due import letters_due
-from supportable.case.letters.letter_forms import FORMS
+from supportable.case.letters.letter_forms import LETTER_FORMATS
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.date_input import local_time
 from supportable.case.log.events import REMOVED_TEXT
@@ -54,10 +54,10 @@ _WORDS = Input(
     is_redacted=True,
 )
 _TICKET_SYSTEM = Input(
-    "system", "Ticket system", required=True, choices={key: system.name for key, system in ticket_fields.SYSTEMS.items()}
+    "system", "Ticket system", required=True, choices={key: system.name for key, system in ticket_fields.TICKET_SYSTEMS.items()}
 )
 _TICKET_DETAILS = tuple(
-    Input(name, f"For {system.name}: {what}") for system in ticket_fields.SYSTEMS.values() for name, what in system.needs.items()
+    Input(name, f"For {system.name}: {what}") for system in ticket_fields.TICKET_SYSTEMS.values() for name, what in system.needs.items()
 )
 _DEPLOYMENT = cases.OPENING_INPUTS[0]
 _CAUSE = {
@@ -159,7 +159,7 @@ def _component_in_links(case: CaseFile) -> str:
 def _component_summary(view: CaseFile) -> str:
     """Return a one-line summary of what is recorded about a component."""
     state = view.ledger.state
-    parts = [_CAUSE[state.attribution], _REMOVAL.get(state.removal), _REPRODUCTION.get(state.without)]
+    parts = [_CAUSE[state.attribution], _REMOVAL.get(state.removal_stage), _REPRODUCTION.get(state.test_without)]
     if (actions.PROVIDER, view.component.referral) in state.done:
         parts.append(f"referred to {view.component.vendor}")
     return "; ".join(filter(None, parts))
@@ -201,7 +201,7 @@ def _component_views(case: CaseFile) -> list[CaseFile]:
     views = []
     for component in case.components:
         if component != CLUSTER_SERVICE or is_third_party_cluster(case.deployment):
-            views.append(case.about(component))
+            views.append(case.view_for(component))
     return views
 
 
@@ -227,7 +227,7 @@ def _hand_over_page(call: Call) -> Response:
     with call.cases() as store:
         verified = casework.verify_case(store, case.id, "", call.console.question().cache)
         typed_text = preview_typed_text(store, case)
-    replies = [words.event_words(case.log[event.number - 1]) for event in case.component_events if event.kind == "answered"]
+    replies = [words.describe_event(case.log[event.number - 1]) for event in case.component_events if event.kind == "answered"]
     recipient, keep_names, omit_typed_text, *_ = cases.PACKET_INPUTS
     return show(
         call,
@@ -253,13 +253,21 @@ def _letter_page(call: Call) -> Response:
     if letter and shown:
         shown = letter.due.component.id
     return show(
-        call, "case_letter", case=case, shown=shown, overall_of=overall_of, choice=choice, letter=letter, people=letters.PEOPLE, forms=FORMS
+        call,
+        "case_letter",
+        case=case,
+        shown=shown,
+        overall_of=overall_of,
+        choice=choice,
+        letter=letter,
+        people=letters.PEOPLE,
+        forms=LETTER_FORMATS,
     )
 
 
 def _download_ticket(call: Call) -> Response:
     case = cases.load(call)
-    return download(ticket_fields.document(case, call["system"], call.given), f"{case.id}-{call['system']}.json")
+    return download(ticket_fields.render_ticket(case, call["system"], call.given), f"{case.id}-{call['system']}.json")
 
 
 def _report_page(call: Call, *, kind: str) -> Response:

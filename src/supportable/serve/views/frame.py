@@ -21,7 +21,7 @@ from supportable.answer.age import age_warnings, installed_life_cycles_date
 from supportable.answer.groups import SOON_DAYS, Group
 from supportable.case.duties.actions import act_words
 from supportable.case.log.date_input import local_time
-from supportable.case.words import MODAL, provider_name
+from supportable.case.words import MODAL_VERBS, provider_name
 from supportable.pages.html import csp_hash
 from supportable.pages.words import day_in_words
 from supportable.serve import clock
@@ -50,7 +50,7 @@ def _templates() -> Environment:
     jinja = environment()
     jinja.filters |= {"local": local_time, "day_of": day_of, "party": provider_name, "act": act_words}
     jinja.filters["moment"] = _moment_in_words
-    jinja.globals |= {"address": address, "once": token_hex, "stamp": _stamp, "modals": MODAL, "rows_a_page": ROWS_PER_PAGE}
+    jinja.globals |= {"address": address, "once": token_hex, "stamp": _stamp, "modals": MODAL_VERBS, "rows_a_page": ROWS_PER_PAGE}
     jinja.filters |= {"days_left": days_left, "system_path": path_of}
     jinja.globals |= {"system_statuses": STATUSES, "system_tones": STATUS_TONES, "no_owner": NO_OWNER, "soon_days": SOON_DAYS}
     jinja.globals["system_groups"] = tuple(Group)

@@ -64,9 +64,9 @@ def read_values(values: Mapping[str, Any]) -> str:
 def read_mail(name: str, mail: Path | bytes) -> MailFacts:
     """Return what an uploaded or pasted mail says."""
     from supportable.case.mail.mail import read_mail
-    from supportable.case.mail.mail_facts import facts_of
+    from supportable.case.mail.mail_facts import read_mail_facts
 
-    return facts_of(read_mail(mail.read_bytes() if isinstance(mail, Path) else mail, name))
+    return read_mail_facts(read_mail(mail.read_bytes() if isinstance(mail, Path) else mail, name))
 
 
 def plan(
@@ -126,7 +126,7 @@ def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> R
     from supportable.case.rehearsal import rehearsal_setup
 
     with closing(casework.store_at(store)) as case_store:
-        loaded = load_case(case_store, case, cache).about(component)
+        loaded = load_case(case_store, case, cache).view_for(component)
     return {"html": html.Report(0, date_input.local_time).rehearsal(rehearsal_setup.rehearse_case(loaded))}
 
 

@@ -8,7 +8,7 @@ import yaml
 
 from supportable import Advisor, read_files
 from supportable.ask.starter_file.writing import write_starter_file
-from supportable.case.packets.pseudonyms import names_of
+from supportable.case.packets.pseudonyms import assign_pseudonyms
 from supportable.case.packets.redaction import Redaction, redact_deployment
 from supportable.errors import DeploymentFileError
 from supportable.facts.fields import FIELDS
@@ -136,7 +136,7 @@ def test_a_doubt_survives_as_plain_values_and_in_a_written_file(advisor, line):
 def test_a_packet_keeps_a_doubt_without_its_names_and_secrets(advisor):
     text = DAG.replace("nodes: 2", "nodes: [mbx01, mbx02]") + "memory: dynamic on mbx01, password=Sommer12"
     deployment = read_files({"mbx01.yaml": text}).deployment
-    redaction = Redaction(names_of([deployment], [], "microsoft", []), [])
+    redaction = Redaction(assign_pseudonyms([deployment], [], "microsoft", []), [])
     redacted = redact_deployment(deployment, redaction, frozenset(FIELDS)).deployment
     assert not re.search("mbx01|Sommer12", str(snapshot_of(redacted)))
     assert advisor.check(redacted, as_of=DAY).answer.status == "open"
