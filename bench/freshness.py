@@ -25,11 +25,11 @@ from urllib.parse import unquote
 from supportable.authoring.packs import named_folders, without_examples
 from supportable.authoring.sources import review_report, watching
 from supportable.authoring.sources.baselines import baseline_of
-from supportable.authoring.sources.changes import Kind, items_to_review
+from supportable.authoring.sources.changes import ReviewItemKind, items_to_review
 from supportable.authoring.sources.checkouts import Checkout, checkout_of, find_checkouts
 from supportable.authoring.sources.downloads import Downloader
 from supportable.authoring.sources.paragraphs import paragraphs, words_of
-from supportable.authoring.sources.review import Result, Review, State
+from supportable.authoring.sources.review import DocumentReview, Review, ReviewState
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.documents import Document
 from supportable.policy.engine.topics import with_all_topics
@@ -107,33 +107,33 @@ def text_of(clone: Checkout, path: str, commit: str) -> str | None:
     return clone.text(path, commit) if commit else None
 
 
-def fetch(cited: Cited, month: int, before: Result | None, edit: Callable[[str], str] = str) -> Result:
+def fetch(cited: Cited, month: int, before: DocumentReview | None, edit: Callable[[str], str] = str) -> DocumentReview:
     """Serve a document as it was in a month, and compare it with an earlier result."""
     pack, document, source, clone = cited
     for path in (source.path, *source.parts):
         text = text_of(clone, path, commit_of(clone, source.branch, month))
         FILES[f"/{source.repository}/{source.branch or 'HEAD'}/{path}"] = text and edit(text)
-    return watching.Watched(pack, document, Upkeep((source,)), before and before.snapshot, Downloader()).fetch("2000-01-01")
+    return watching.WatchedDocument(pack, document, Upkeep((source,)), before and before.snapshot, Downloader()).fetch("2000-01-01")
 
 
-def replay(documents: list[Cited]) -> tuple[list[tuple[Cited, Result]], list[Result]]:
+def replay(documents: list[Cited]) -> tuple[list[tuple[Cited, DocumentReview]], list[DocumentReview]]:
     """Print a row for each month. Return the last result of each document, and all results with changes."""
-    accepted: dict[int, Result] = {}
+    accepted: dict[int, DocumentReview] = {}
     changed = []
     print("month  compared  edited  changed  items  paragraphs  words  items/100")
     for month in range(13):
         results = {at: fetch(cited, month, accepted.get(at)) for at, cited in enumerate(documents)}
-        compared = {at: result for at, result in results.items() if result.state in (State.CHANGED, State.UNCHANGED)}
+        compared = {at: result for at, result in results.items() if result.state in (ReviewState.CHANGED, ReviewState.UNCHANGED)}
         edited = sum(result.snapshot.etag != accepted[at].snapshot.etag for at, result in compared.items())
         accepted |= {at: result for at, result in results.items() if result.snapshot}
         review = Review("", list(compared.values()), "")
-        changed += review.with_state(State.CHANGED)
+        changed += review.with_state(ReviewState.CHANGED)
         if compared:
             shown = sum(len(item.paragraphs) for item in review.items)
-            counts = f"{len(compared):9} {edited:7} {len(review.with_state(State.CHANGED)):8} {len(review.items):6} {shown:11}"
+            counts = f"{len(compared):9} {edited:7} {len(review.with_state(ReviewState.CHANGED)):8} {len(review.items):6} {shown:11}"
             print(f"{month:5} {counts} {review.words:6} {100 * len(review.items) / len(compared):10.1f}")
     for result in results.values():
-        if result.state is State.NOT_COMPARED:
+        if result.state is ReviewState.NOT_COMPARED:
             print(f"not compared: {result.document.id}: {result.note}")
     return [(documents[at], result) for at, result in results.items() if result.snapshot], changed
 
@@ -145,7 +145,7 @@ def with_other_layout(text: str) -> str:
     return text.replace("](https://", "](https://www.").replace(" | ", "   |  ").replace("\r\n", "\n").replace("\n", "\r\n")
 
 
-def plant(last: list[tuple[Cited, Result]]) -> None:
+def plant(last: list[tuple[Cited, DocumentReview]]) -> None:
     """Print how many planted changes are shown."""
     chance = random.Random(1)
     shown = 0
@@ -159,9 +159,9 @@ def plant(last: list[tuple[Cited, Result]]) -> None:
     for cited, before, quote in chance.sample(quoted, 10):
         pattern = re.compile(words_of(quote.words).replace(" ", r"[\W_]+"), re.I)
         result = fetch(cited, 12, before, lambda text, pattern=pattern: pattern.sub("", text))
-        shown += any(item.kind is Kind.LOST_QUOTATION and item.lines == [quote.words] for item in result.items)
+        shown += any(item.kind is ReviewItemKind.LOST_QUOTATION and item.lines == [quote.words] for item in result.items)
     print(f"removed quotations shown: {shown} of 10")
-    noisy = [cited.document.id for cited, before in last if fetch(cited, 12, before, with_other_layout).state is not State.UNCHANGED]
+    noisy = [cited.document.id for cited, before in last if fetch(cited, 12, before, with_other_layout).state is not ReviewState.UNCHANGED]
     print(f"documents shown after a change of layout: {len(noisy)} of {len(last)}", *noisy)
 
 
@@ -169,7 +169,7 @@ def newest(cited: Cited) -> str:
     return text_of(cited.clone, cited.source.path, commit_of(cited.clone, cited.source.branch, 12)) or ""
 
 
-def real_rules(last: list[tuple[Cited, Result]]) -> None:
+def real_rules(last: list[tuple[Cited, DocumentReview]]) -> None:
     """Print how many of the paragraphs that requirements quote would be shown if they were new, and no rule quoted them yet."""
     shown = []
     for cited, result in last:

@@ -20,10 +20,10 @@ from supportable.authoring.importing.life_cycle_files import read_tree, read_wai
 from supportable.authoring.importing.life_cycle_formats import recognise_format
 from supportable.authoring.importing.life_cycle_history import with_history
 from supportable.authoring.importing.life_cycle_packs import find_day_of_data, pack_files
-from supportable.authoring.importing.life_cycles import LifeCycle, joined, parse_life_cycle
+from supportable.authoring.importing.life_cycles import LifeCycle, merge_openeox, parse_life_cycle
 from supportable.authoring.importing.openeox import document_of, file_name, is_openeox, parse_document, rows_of
 from supportable.authoring.importing.own_life_cycles import is_own_product, read_product
-from supportable.authoring.importing.own_packs import Dating
+from supportable.authoring.importing.own_packs import ImportDates
 from supportable.authoring.importing.own_products import on_one_line
 from supportable.authoring.importing.own_tables import is_table, read_table
 from supportable.authoring.own_dates import OwnInputs, import_own
@@ -49,7 +49,7 @@ def import_dates(paths: Sequence[Path], folder: Path, retrieved: str, published:
         if files := read_waiting_vocabulary(folder):
             add_stored_vocabularies(files)
         if inputs := _read_own_inputs(paths):
-            return import_own(inputs, folder, Dating(retrieved, published, revision))
+            return import_own(inputs, folder, ImportDates(retrieved, published, revision))
         life_cycles = _read_life_cycles(paths, retrieved, has_date=published is not None)
         return _import_life_cycles(life_cycles, folder, retrieved, published, revision)
 
@@ -119,7 +119,7 @@ def _read_life_cycle(path: Path, problems: Problems) -> LifeCycle | None:
 
 
 def _import_life_cycles(life_cycles: Sequence[LifeCycle], folder: Path, retrieved: str, published: str | None, revision: str | None) -> str:
-    life_cycles = joined(life_cycles)
+    life_cycles = merge_openeox(life_cycles)
     _check_joined_documents(life_cycles)
     _check_one_pack_can_hold(life_cycles)
     name = folder.resolve().name
@@ -141,7 +141,9 @@ def _with_git_dates(life_cycle: LifeCycle, path: Path, retrieved: str) -> LifeCy
     if dated_life_cycle == life_cycle:
         return life_cycle
     commit = checkout.newest()
-    return dated_life_cycle._replace(revision=f"commit {commit[:12]} of {checkout.day(commit)}", cut_off=checkout.is_shallow())
+    return dated_life_cycle._replace(
+        revision=f"commit {commit[:12]} of {checkout.day(commit)}", is_from_shallow_clone=checkout.is_shallow()
+    )
 
 
 def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:
@@ -156,7 +158,7 @@ def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:
     lines = []
     for product, rows in rows_by_product.items():
         files |= {file_name(product, row): document_of(row, updated) for row in rows}
-        extended_count = sum(row.added_until is not None for row in rows)
+        extended_count = sum(row.extended_until is not None for row in rows)
         lines.append(f"{product}: {len(rows)} releases")
         if extended_count:
             lines.append(
@@ -239,13 +241,13 @@ def _import_report(life_cycles: Sequence[LifeCycle], folder: Path, examples: int
         ends = sorted(row.until for row in life_cycle.rows if row.until is not None)
         span = f", end-of-support dates from {ends[0]} to {ends[-1]}" if ends else ""
         lines.append(f"{life_cycle.product.name}: {len(life_cycle.rows)} releases{span}")
-        commit_days = [day for row in life_cycle.rows for day in (row.known, row.added_known)]
+        commit_days = [day for row in life_cycle.rows for day in (row.known, row.extended_known)]
         known_days = sorted(day for day in commit_days if day is not None)
         if known_days:
             lines.append(f"  each date counts as known from the oldest commit that contains it: {known_days[0]} to {known_days[-1]}")
         if life_cycle.undated:
             lines.append(f"  ended without a date: {', '.join(row.cycle for row in life_cycle.undated)}")
-        if life_cycle.cut_off:
+        if life_cycle.is_from_shallow_clone:
             lines.append("  the clone is shallow, so these dates may be too late; run `git fetch --unshallow`")
         lines += [f"  skipped: {skipped.place}: `{skipped.cycle}`: {skipped.reason}" for skipped in life_cycle.left_out]
     lines.append(f"wrote the pack `{folder}` ({examples} examples); use it with `--pack {folder}`")

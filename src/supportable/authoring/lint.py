@@ -16,13 +16,13 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.make import answer_of
 from supportable.authoring.checks import flaws_report
-from supportable.authoring.checks.clause_flaws import clause_flaws, disagreements
+from supportable.authoring.checks.clause_flaws import clause_flaws, find_conflicts
 from supportable.authoring.checks.date_flaws import copied_date_flaws, unread_release_flaws
 from supportable.authoring.checks.dead_ends import dead_ends
 from supportable.authoring.checks.default_flaws import default_flaws
-from supportable.authoring.checks.document_flaws import Answering, run_cases, tested_flaws
+from supportable.authoring.checks.document_flaws import DeploymentChecker, run_cases, tested_flaws
 from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw, flaw_in
-from supportable.authoring.checks.flaws_report import Checked, Compared
+from supportable.authoring.checks.flaws_report import IssuerLint, PackLint
 from supportable.authoring.checks.outdated import newest_day, outdated_flaws
 from supportable.authoring.checks.phrase_flaws import phrase_flaws
 from supportable.authoring.checks.procedure_flaws import procedure_flaws
@@ -40,10 +40,10 @@ from supportable.authoring.checks.topic_flaws import (
 )
 from supportable.authoring.checks.trap_flaws import trap_flaws
 from supportable.authoring.checks.wording import wording_flaws
-from supportable.authoring.coverage.evidence_reach import showable, unshown_topics
+from supportable.authoring.coverage.evidence_reach import find_detectable_facts, list_undetectable_topics
 from supportable.authoring.maintenance import typical_systems
 from supportable.authoring.packs import named_folders, run_examples, without_examples
-from supportable.authoring.scaffold import to_do
+from supportable.authoring.scaffold import list_tasks
 from supportable.authoring.work_lists import load_document_cases, load_work_lists
 from supportable.checking import check_reading
 from supportable.errors import Place
@@ -67,7 +67,7 @@ from supportable.policy.tables.release_dates import dated_releases
 from supportable.policy.tables.required_questions import required_questions
 
 
-class Lint(NamedTuple):
+class LintReport(NamedTuple):
     """The result of linting: the report, whether there are no errors, and the deployment files that demonstrate flaws."""
 
     report: str
@@ -104,7 +104,7 @@ def policy_lint(
     width: int = 80,
     support_on: str = "",
     cache: Path | None = None,
-) -> Lint:
+) -> LintReport:
     """Load packs and check every example, table row and clause.
 
     `names` are the packs to lint (all if empty), and `packs` are further folders to load beside the built-in ones.
@@ -129,9 +129,9 @@ def policy_lint(
         [dead_ends(issuer_packs, as_of, load_model(None, as_of), make_planner=make_planner) for issuer_packs in issuers] if ends else []
     )
 
-    results = flaws_report.FoundFlaws(pack_results, vendor_results, dead_end_results, as_of, _check_typical_systems(linted, cache))
+    results = flaws_report.LintResults(pack_results, vendor_results, dead_end_results, as_of, _check_typical_systems(linted, cache))
     report = flaws_report.render_json(results) if form == "json" else flaws_report.render(results, notes, width)
-    return Lint(report, flaws_report.clean(results), flaws_report.witnesses(results))
+    return LintReport(report, flaws_report.is_clean(results), flaws_report.witness_files(results))
 
 
 def _load_with_upkeep(folders: Sequence[Path], load: Callable[[Path], Pack]) -> list[_LoadedPack]:
@@ -141,7 +141,7 @@ def _load_with_upkeep(folders: Sequence[Path], load: Callable[[Path], Pack]) -> 
     return list(map(_LoadedPack, folders, packs, upkeeps))
 
 
-def _check_each_pack(linted: Sequence[_LoadedPack], packs: Sequence[Path | str]) -> list[Checked]:
+def _check_each_pack(linted: Sequence[_LoadedPack], packs: Sequence[Path | str]) -> list[PackLint]:
     """Run each pack's examples and cases, and find the flaws of its own clauses and tables."""
     users_folders = [loaded.folder for loaded in linted if not loaded.is_built_in]
     check_deployment = _make_checker([*packs, *users_folders])
@@ -153,8 +153,11 @@ def _check_each_pack(linted: Sequence[_LoadedPack], packs: Sequence[Path | str])
                 pack_results += _check_each_pack([loaded._replace(pack=load_pack(loaded.folder))], ())
         else:
             pack_results.append(_add_flaws_from_answers(_check_pack(loaded), loaded, check_deployment))
-    evidence = showable()
-    return [result._replace(unshown=unshown_topics(loaded.pack, evidence)) for result, loaded in zip(pack_results, linted, strict=True)]
+    evidence = find_detectable_facts()
+    return [
+        result._replace(undetectable_topics=list_undetectable_topics(loaded.pack, evidence))
+        for result, loaded in zip(pack_results, linted, strict=True)
+    ]
 
 
 def _check_typical_systems(linted: Sequence[_LoadedPack], cache: Path | None) -> tuple[Flaw, ...]:
@@ -166,7 +169,7 @@ def _check_typical_systems(linted: Sequence[_LoadedPack], cache: Path | None) ->
         return tuple(system_flaws(typical_systems((), cache), severity))
 
 
-def _add_flaws(pack_results: Sequence[Checked], flaws_by_pack: Sequence[Sequence[Flaw]]) -> list[Checked]:
+def _add_flaws(pack_results: Sequence[PackLint], flaws_by_pack: Sequence[Sequence[Flaw]]) -> list[PackLint]:
     """Append one list of flaws to each pack's result."""
     return [result._replace(flaws=(*result.flaws, *flaws)) for result, flaws in zip(pack_results, flaws_by_pack, strict=True)]
 
@@ -211,11 +214,11 @@ def _list_topics(pack_name: str) -> list[str]:
     return [topic.name for topic in vocabulary.topics] if vocabulary else []
 
 
-def _check_pack(loaded: _LoadedPack) -> Checked:
+def _check_pack(loaded: _LoadedPack) -> PackLint:
     """Run a pack's examples, and the checks that need no whole answer."""
     folder, pack, _ = loaded
     run = run_examples(pack)
-    tasks = tuple(to_do(pack, load_work_lists(folder)))
+    tasks = tuple(list_tasks(pack, load_work_lists(folder)))
     flaws = [flaw for matrix in pack.matrices for flaw in table_flaws(matrix)]
     for flaw in clause_flaws(with_tested_topics(pack)).flaws:
         # While tasks remain, the clause for a tier may be among the sentences that are not encoded yet.
@@ -231,7 +234,7 @@ def _check_pack(loaded: _LoadedPack) -> Checked:
     flaws += wording_flaws(pack, loaded.severity)
     flaws += unevaluated_conditions(pack, loaded.severity)
     flaws += _date_flaws(pack, folder, loaded.severity)
-    return Checked(
+    return PackLint(
         pack=pack.id,
         clauses=len(pack.clauses) + len(pack.topic_rules),
         examples=run.examples,
@@ -252,7 +255,7 @@ def _date_flaws(pack: Pack, folder: Path, severity: str) -> list[Flaw]:
     return [*copied_date_flaws(texts, dated_releases(), severity), *unread_release_flaws(releases, readers, severity)]
 
 
-def _make_checker(packs: Sequence[Path | str]) -> Answering:
+def _make_checker(packs: Sequence[Path | str]) -> DeploymentChecker:
     """Return a function that answers as `check` does, with the built-in packs and `packs`."""
     extra, cache = tuple(dict.fromkeys(map(Path, packs))), Cache(None)
 
@@ -268,7 +271,7 @@ def _make_checker(packs: Sequence[Path | str]) -> Answering:
     return answer
 
 
-def _add_flaws_from_answers(result: Checked, loaded: _LoadedPack, check_deployment: Answering) -> Checked:
+def _add_flaws_from_answers(result: PackLint, loaded: _LoadedPack, check_deployment: DeploymentChecker) -> PackLint:
     """Add the flaws that show in whole answers: cases that disagree, and rules whose scope may not be that of their document."""
     folder, pack, upkeep = loaded
     flaws_of_scope = scope_flaws(pack, upkeep.reviewed, check_deployment, day=newest_day([pack]), severity=loaded.severity)
@@ -305,17 +308,17 @@ def _find_outdated_parts(linted: Sequence[_LoadedPack], packs: Sequence[Path | s
     return [flaws.get(loaded.pack.id, []) for loaded in linted]
 
 
-def _compare_documents(packs: Sequence[Pack], as_of: str) -> Compared:
+def _compare_documents(packs: Sequence[Pack], as_of: str) -> IssuerLint:
     """Run the checks of `--deep` on the packs of one issuer."""
     in_force = [select(pack, as_of=as_of, known=as_of) for pack in packs]
-    conflicts = disagreements(in_force)
+    conflicts = find_conflicts(in_force)
     reachability = reachability_of(in_force, as_of)
-    return Compared(
+    return IssuerLint(
         issuer=packs[0].issuer,
         flaws=(*conflicts.flaws, *reachability.flaws),
-        stuck=len(reachability.stuck),
+        blocked_count=len(reachability.blocked_facts),
         values=reachability.looked_at,
         searches=conflicts.searches,
-        unfinished=conflicts.unfinished,
+        unfinished_searches=conflicts.unfinished,
         unfinished_values=reachability.unfinished,
     )

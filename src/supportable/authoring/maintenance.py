@@ -13,7 +13,7 @@ from pathlib import Path
 
 from supportable.authoring.checks.outdated import newest_day
 from supportable.authoring.checks.reading_flaws import read_revision
-from supportable.authoring.coverage.systems import Outcome, outcomes
+from supportable.authoring.coverage.systems import SystemOutcome, answer_systems
 from supportable.authoring.packs import named_folders, without_examples
 from supportable.authoring.sources.checkouts import Checkout, checkout_of, find_checkouts
 from supportable.authoring.sources.freshness import (
@@ -38,10 +38,10 @@ from supportable.policy.parsing.upkeep import DocumentSource, source_of
 from supportable.policy.question import PolicyQuery
 
 
-def typical_systems(packs: Sequence[Path | str], cache: Path | None = None) -> list[Outcome]:
+def typical_systems(packs: Sequence[Path | str], cache: Path | None = None) -> list[SystemOutcome]:
     """Evaluate the typical systems with the built-in packs and `packs`, on the newest date on which a document was retrieved."""
     today, pack_cache = newest_day(load_all_packs(packs, (), cache)), Cache(cache)
-    return outcomes(
+    return answer_systems(
         load_systems(), lambda day: compiled_packs(PolicyQuery(packs=tuple(packs), as_of=day, known=today), cache=pack_cache), today
     )
 
@@ -125,6 +125,6 @@ def freshness(names: Sequence[str], packs: Sequence[Path | str], sources: Path |
     from supportable.authoring.sources import freshness_report
 
     results = compare_documents(names, packs, sources)
-    states = {CHANGED if document.misquoted else document.state for document in results.followed}
+    states = {CHANGED if document.misquoted else document.state for document in results.compared}
     worst = next((state for state in (GONE, CHANGED, NOT_COMPARED) if state in states), UNCHANGED)
     return (freshness_report.render_json(results) if form == "json" else freshness_report.render(results, width)), worst

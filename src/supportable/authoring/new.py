@@ -67,7 +67,7 @@ def diff_packs(before: str, after: str, as_of: str, form: str, width: int) -> Di
     report = (
         diff_report.render_json(names, changes, effects) if form == "json" else diff_report.render(names, packs, changes, effects, width)
     )
-    return Diff(report, diff_report.witnesses(effects), effects.whole)
+    return Diff(report, diff_report.witnesses(effects), effects.is_exhaustive)
 
 
 def _read_document(source: Path) -> str:

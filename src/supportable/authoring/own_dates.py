@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from supportable.authoring.importing.life_cycle_files import refuse_to_replace, save_pack
 from supportable.authoring.importing.life_cycles import SkippedCycle
-from supportable.authoring.importing.own_packs import Dating, own_pack_files
+from supportable.authoring.importing.own_packs import ImportDates, own_pack_files
 from supportable.authoring.importing.own_products import (
     DateList,
     OwnProduct,
@@ -47,7 +47,7 @@ class OwnInputs(NamedTuple):
     """The names of the files about built-in products."""
 
 
-def import_own(inputs: OwnInputs, folder: Path, dating: Dating) -> str:
+def import_own(inputs: OwnInputs, folder: Path, dating: ImportDates) -> str:
     """Write the pack and return the report, or raise `LifeCycleError` with the problems of all lists."""
     name = folder.resolve().name
     if name in (shipped.name for shipped in (BASE, *pack_folders())):

@@ -28,7 +28,7 @@ def policy_list(packs: Sequence[Path | str], width: int) -> str:
     """Return the packs and their documents."""
     from supportable.authoring.showing import packs_report
 
-    return packs_report.listing(load_all_packs(packs, ()), width)
+    return packs_report.render_listing(load_all_packs(packs, ()), width)
 
 
 def policy_show(names: Sequence[str], packs: Sequence[Path | str], width: int, form: str = "text") -> str:
@@ -38,7 +38,7 @@ def policy_show(names: Sequence[str], packs: Sequence[Path | str], width: int, f
     selected_packs = load_each(named_folders(names, packs), without_examples)
     if form != "text":
         return pack_values.render_json(selected_packs) if form == "json" else pack_values.render_html(selected_packs)
-    return "\n".join(packs_report.show(pack, width) for pack in selected_packs)
+    return "\n".join(packs_report.render_pack(pack, width) for pack in selected_packs)
 
 
 def without_examples(folder: Path) -> Pack:
@@ -122,7 +122,7 @@ def policy_coverage(document: str | None, source: Path, packs: Sequence[Path | s
             rows = coverage(pack, document_id, text)
             if not rows:
                 raise UsageError(f"`{source}` contains no sentences", hint="specify a file with the text of the document")
-            return packs_report.coverage(document_id, rows, width), all(row.is_covered for row in rows)
+            return packs_report.render_coverage(document_id, rows, width), all(row.is_covered for row in rows)
     check_documents([document_id], all_packs)
     raise AssertionError("a document that no pack holds is refused above")
 
@@ -196,7 +196,7 @@ def explain(words: Sequence[str], question: PolicyQuery, width: int) -> str:
         if typed_text in ids:
             with_examples = with_all_topics(load_pack(folder))
             clause = next(clause for clause in with_examples.clauses if clause.id == typed_text)
-            return packs_report.explain(clause, with_examples, width, dates)
+            return packs_report.explain_clause(clause, with_examples, width, dates)
         all_ids += ids
     suggestion = nearest(typed_text, all_ids)
     raise UsageError(

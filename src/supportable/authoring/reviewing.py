@@ -17,12 +17,12 @@ from typing import NamedTuple
 
 from supportable.authoring.packs import named_folders, without_examples
 from supportable.authoring.sources.citations import citations_of
-from supportable.authoring.sources.downloads import SIZE_MAX, Downloader, Reply
-from supportable.authoring.sources.locks import LOCK_FILE, Entry, lock_text, parse_lock
+from supportable.authoring.sources.downloads import SIZE_MAX, Download, Downloader
+from supportable.authoring.sources.locks import LOCK_FILE, LockEntry, lock_text, parse_lock
 from supportable.authoring.sources.pack_heads import with_current_dates, with_next_revision
 from supportable.authoring.sources.page_text import require_library
-from supportable.authoring.sources.review import Review, State
-from supportable.authoring.sources.watching import Watched
+from supportable.authoring.sources.review import Review, ReviewState
+from supportable.authoring.sources.watching import WatchedDocument
 from supportable.errors import UsageError, nearest, reason_of
 from supportable.files.decoding import decode
 from supportable.files.save import save_text
@@ -42,7 +42,7 @@ class Selection(NamedTuple):
 
 
 class _SavedPage(NamedTuple):
-    file: Reply
+    file: Download
     day: str
 
 
@@ -55,7 +55,7 @@ class _LockedPack:
         self.upkeep = load_upkeep(folder, self.pack)
         self._pack_yaml, self._lock_file = folder / "pack.yaml", folder / LOCK_FILE
         self._saved_entries = parse_lock(_read(self._lock_file), str(self._lock_file)) if self._lock_file.exists() else {}
-        self.entries = {document.id: self._saved_entries.get(document.id, Entry()) for document in self.pack.documents}
+        self.entries = {document.id: self._saved_entries.get(document.id, LockEntry()) for document in self.pack.documents}
 
     def save(self, today: str) -> int:
         """Write the lock file, then advance in `pack.yaml` the date on which each document was last current. Return how many advanced.
@@ -106,12 +106,12 @@ class Reviewer:
         for number, (folder, document) in enumerate(documents, 1):
             progress(f"document {number} of {len(documents)}: {document.id}")
             accepted = folder.entries[document.id].accepted
-            watched = Watched(folder.pack, document, folder.upkeep, accepted, downloader)
+            watched = WatchedDocument(folder.pack, document, folder.upkeep, accepted, downloader)
             result = watched.read_saved(*pages[document.id]) if document.id in pages else watched.fetch(self._today)
-            if result.state is State.UNCHANGED:
-                folder.entries[document.id] = Entry(accepted=result.snapshot)
+            if result.state is ReviewState.UNCHANGED:
+                folder.entries[document.id] = LockEntry(accepted=result.snapshot)
             else:
-                folder.entries[document.id] = Entry(accepted=accepted, pending=result.snapshot)
+                folder.entries[document.id] = LockEntry(accepted=accepted, pending=result.snapshot)
             results.append(result)
         return Review(self._today, results, self._accept_command())
 
@@ -138,7 +138,7 @@ class Reviewer:
             if rules:
                 refusals.append(f"Not accepted: {document.id} lacks the words quoted by {', '.join(rules)}.")
             else:
-                folder.entries[document.id] = Entry(accepted=pending)
+                folder.entries[document.id] = LockEntry(accepted=pending)
                 accepted_count += 1
         advanced_count = self.save()
         if not accepted_count and not refusals:
@@ -171,7 +171,7 @@ class Reviewer:
                 raise UsageError(f"`{file}` is larger than {SIZE_MAX >> 20} MiB", hint="save the page as HTML only, or as text")
             else:
                 media_type = "text/html" if file.suffix.casefold() in (".html", ".htm") else ""
-                reply = Reply(file.name, _read(file), media_type)
+                reply = Download(file.name, _read(file), media_type)
                 day = min(date.fromtimestamp(saved_at).isoformat(), self._today)
                 pages[ids[file.stem.casefold()]] = _SavedPage(reply, day)
         if not pages:

@@ -35,7 +35,7 @@ class DocumentInfo(NamedTuple):
     published: str = ""
 
 
-class Listed(NamedTuple):
+class WorkListEntry(NamedTuple):
     """One sentence of a work list: its hash, the words shown of it, and the line of the list."""
 
     hash: str
@@ -149,17 +149,17 @@ clauses: []
 """
 
 
-def parse_work_list(text: str) -> list[Listed]:
+def parse_work_list(text: str) -> list[WorkListEntry]:
     """Return the sentences of a work list, skipping lines that do not start with a hash."""
     entries = []
     for number, line in enumerate(text.splitlines(), 1):
         digest, _, words = line.strip().partition(" ")
         if _HASH.fullmatch(digest):
-            entries.append(Listed(digest, words.strip(), number))
+            entries.append(WorkListEntry(digest, words.strip(), number))
     return entries
 
 
-def to_do(pack: Pack, work_lists: Mapping[str, Sequence[Listed]]) -> list[str]:
+def list_tasks(pack: Pack, work_lists: Mapping[str, Sequence[WorkListEntry]]) -> list[str]:
     """Return a pack's remaining tasks: TO DO markers and uncovered sentences."""
     tasks = []
     texts = [("issuer", pack.issuer), ("subject", pack.subject)]
@@ -186,7 +186,7 @@ def to_do(pack: Pack, work_lists: Mapping[str, Sequence[Listed]]) -> list[str]:
     return tasks
 
 
-def _list_uncovered(pack: Pack, document: str, work_list: Sequence[Listed]) -> list[Listed]:
+def _list_uncovered(pack: Pack, document: str, work_list: Sequence[WorkListEntry]) -> list[WorkListEntry]:
     """Return the sentences of a work list that neither a clause, nor a row, nor `no_rule` names."""
     citations = [clause.citation for clause in pack.clauses if clause.citation.document == document]
     covered = {sentence for citation in citations for sentence in citation.sentences}

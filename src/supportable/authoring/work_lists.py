@@ -13,9 +13,9 @@ from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
-from supportable.authoring.coverage.scope import Scope, parse_scopes
-from supportable.authoring.coverage.systems import System, parse_systems
-from supportable.authoring.scaffold import Listed, parse_work_list
+from supportable.authoring.coverage.scope import ProductScope, parse_scopes
+from supportable.authoring.coverage.systems import TypicalSystem, parse_systems
+from supportable.authoring.scaffold import WorkListEntry, parse_work_list
 from supportable.authoring.testing.document_cases import DocumentCase, parse_document_cases
 from supportable.errors import PackError, SupportableError, reason_of
 from supportable.files.decoding import decode
@@ -31,7 +31,7 @@ SYSTEMS = SHIPPED / "systems.yaml"
 _Entry = TypeVar("_Entry")
 
 
-def load_work_lists(folder: Path) -> dict[str, list[Listed]]:
+def load_work_lists(folder: Path) -> dict[str, list[WorkListEntry]]:
     """Return a pack's work lists by document."""
     return {path.stem: parse_work_list(_read(path)) for path in sorted(folder.glob("sentences/*.txt"))}
 
@@ -48,12 +48,12 @@ def load_case_file(path: Path, pack: Pack) -> tuple[DocumentCase, ...]:
     return _load(path, parse, name="/".join(path.parts[-3:]))
 
 
-def load_systems(path: Path = SYSTEMS) -> tuple[System, ...]:
+def load_systems(path: Path = SYSTEMS) -> tuple[TypicalSystem, ...]:
     """Return the systems of a file, or raise `PackError` with all problems."""
     return _load(path, parse_systems)
 
 
-def load_scopes() -> tuple[Scope, ...]:
+def load_scopes() -> tuple[ProductScope, ...]:
     """Return the scope of the built-in packs, by product."""
     return _load(SHIPPED / "scope.yaml", parse_scopes)
 

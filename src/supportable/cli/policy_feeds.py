@@ -21,7 +21,7 @@ from supportable.policy.folders.updates import updated_packs, updates_folder, up
 DAYS_MAX = 3650
 
 if TYPE_CHECKING:
-    from supportable.authoring.dates.commands import Outcome
+    from supportable.authoring.dates.commands import UpdateOutcome
 
 
 def _update_arguments(parser: argparse.ArgumentParser) -> None:
@@ -36,8 +36,8 @@ def _update_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--into", metavar="DIR", help="with --dates: write them into this pack or folder of packs instead")
 
 
-def _update_dates(options: argparse.Namespace) -> Outcome:
-    from supportable.authoring.dates.commands import Outcome, install_dates, undo_dates, write_dates
+def _update_dates(options: argparse.Namespace) -> UpdateOutcome:
+    from supportable.authoring.dates.commands import UpdateOutcome, install_dates, undo_dates, write_dates
     from supportable.authoring.dates.source import DEFAULT_SOURCE, read_source
 
     undoes_with_place = options.undo and (options.file or options.into)
@@ -50,7 +50,7 @@ def _update_dates(options: argparse.Namespace) -> Outcome:
     if file is None:
         raise UsageError("there is no place for updates", hint="set SUPPORTABLE_PACKS to a folder, or SUPPORTABLE_DATES to a file")
     if options.undo:
-        return Outcome(undo_dates(file))
+        return UpdateOutcome(undo_dates(file))
     return install_dates(read_source(source), file, updated_packs(updates_folder(os.environ)), today=today(), confirmed=options.yes)
 
 

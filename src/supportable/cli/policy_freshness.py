@@ -46,7 +46,7 @@ def _run(options: argparse.Namespace) -> int:
 def _review(options: argparse.Namespace) -> int:
     from supportable.authoring.reviewing import Reviewer, Selection
     from supportable.authoring.sources import review_report
-    from supportable.authoring.sources.review import State
+    from supportable.authoring.sources.review import ReviewState
 
     if options.output:
         check_output_paths([Path(options.output)], replace=True)
@@ -74,9 +74,9 @@ def _review(options: argparse.Namespace) -> int:
     advanced = reviewer.save()
     if advanced and not is_json:
         print_report(f"\nAdvanced the date of {counted(advanced, 'unchanged document')}.\n")
-    if review.with_state(State.CHANGED, State.NO_BASELINE):
+    if review.with_state(ReviewState.CHANGED, ReviewState.NO_BASELINE):
         return NOT_MET
-    return UNDECIDED if review.with_state(State.NOT_COMPARED) or not review.with_state(State.UNCHANGED) else MET
+    return UNDECIDED if review.with_state(ReviewState.NOT_COMPARED) or not review.with_state(ReviewState.UNCHANGED) else MET
 
 
 def _compare_clones(options: argparse.Namespace) -> int:

@@ -10,12 +10,12 @@ from hypothesis import strategies as st
 
 from shipped import shipped_packs
 from strategies import DOCUMENT, TIERS
-from supportable.authoring.checks.clause_flaws import clause_flaws, disagreements
+from supportable.authoring.checks.clause_flaws import clause_flaws, find_conflicts
 from supportable.authoring.checks.reachability import reachability_of
 from supportable.authoring.checks.table_flaws import table_flaws
 from supportable.authoring.comparing.diff import pack_changes
 from supportable.authoring.comparing.diff_effects import pack_effects
-from supportable.authoring.testing.witnesses import clause_of, deployment_from, find
+from supportable.authoring.testing.witnesses import clause_of, deployment_from, find_witness
 from supportable.errors import Place
 from supportable.facts.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some, holds
 from supportable.facts.dates import ValidityPeriod
@@ -86,10 +86,10 @@ def pack(*clauses: Clause, matrices=()) -> Pack:
 @given(CONDITIONS, CONDITIONS)
 def test_a_witness_is_found_if_and_only_if_one_exists(first, other):
     """The search finds a deployment for two conditions exactly when exhaustive enumeration does, and the result meets both."""
-    found = find([first, other], ())
+    found = find_witness([first, other], ())
     exists = any(truth(first, deployment) is TRUE and truth(other, deployment) is TRUE for deployment in EVERY)
 
-    assert found.whole and (found.witness is not None) == exists
+    assert found.is_exhaustive and (found.witness is not None) == exists
     if found.witness is not None:
         made = deployment_from(found.witness)
         assert truth(first, made) is TRUE and truth(other, made) is TRUE
@@ -99,10 +99,10 @@ def test_a_search_that_reaches_its_limit_is_inconclusive():
     """With too low a limit, the search neither finds a witness nor claims that none exists."""
     apart = [Is(PACK, (1,)), Is(MODE, ("active-active",)), Is(BACK, (True,))]
 
-    found = find(apart, (), limit=2)
+    found = find_witness(apart, (), limit=2)
 
-    assert found.witness is None and not found.whole and not found.impossible
-    assert find(apart, ()).witness is not None
+    assert found.witness is None and not found.is_exhaustive and not found.impossible
+    assert find_witness(apart, ()).witness is not None
 
 
 @pytest.mark.sampled(one_in=5)
@@ -125,7 +125,7 @@ def test_dead_and_constant_clauses_match_exhaustive_enumeration(applies, require
 def test_documents_contradict_if_each_can_hold_but_never_both(applies, first, other):
     """Two requirements with the same scope contradict exactly when each can be met but not both; the witness meets one of them."""
     made = pack(clause("d1.a", applies, first, "worst"), clause("d2.b", applies, other, "worst", "D2"))
-    found = [flaw for flaw in disagreements([made]).flaws if flaw.kind == "documents contradict"]
+    found = [flaw for flaw in find_conflicts([made]).flaws if flaw.kind == "documents contradict"]
     pairs = {(truth(first, deployment), truth(other, deployment)) for deployment in EVERY if truth(applies, deployment) is TRUE}
     each_can = any(a is TRUE for a, _ in pairs) and any(b is TRUE for _, b in pairs)
     read = [set(fields_read(clause_of(part), ())) for part in (first, other)]
@@ -143,8 +143,8 @@ def test_a_contradiction_is_reported_unless_precedence_resolves_it():
     forbids = clause("d2.forbids", Present(MODE), Order(PACK, "below", 2), "middle", "D2")
     settled = forbids._replace(yields_to=(YieldsTo("d1.wants", "later-document", ""),))
 
-    assert [flaw.kind for flaw in disagreements([select(pack(wants, forbids))]).flaws] == ["documents contradict"]
-    assert disagreements([select(pack(wants, settled))]).flaws == ()
+    assert [flaw.kind for flaw in find_conflicts([select(pack(wants, forbids))]).flaws] == ["documents contradict"]
+    assert find_conflicts([select(pack(wants, settled))]).flaws == ()
 
 
 def test_the_same_requirement_with_two_levels_is_a_disagreement():
@@ -153,9 +153,9 @@ def test_the_same_requirement_with_two_levels_is_a_disagreement():
     same = clause("d2.b", Present(MODE), Is(BACK, (True,)), "middle", "D2")
     wider = same._replace(applies=Always(TRUE))
 
-    assert [(flaw.kind, flaw.severity) for flaw in disagreements([pack(first, same)]).flaws] == [("documents disagree", "error")]
-    assert [(flaw.kind, flaw.severity) for flaw in disagreements([pack(first, wider)]).flaws] == [("documents disagree", "note")]
-    assert disagreements([pack(first, same._replace(caps="worst"))]).flaws == ()
+    assert [(flaw.kind, flaw.severity) for flaw in find_conflicts([pack(first, same)]).flaws] == [("documents disagree", "error")]
+    assert [(flaw.kind, flaw.severity) for flaw in find_conflicts([pack(first, wider)]).flaws] == [("documents disagree", "note")]
+    assert find_conflicts([pack(first, same._replace(caps="worst"))]).flaws == ()
 
 
 def test_a_precedence_that_never_applies_is_reported():
@@ -258,7 +258,7 @@ def test_a_gap_in_a_range_is_reported_with_a_value_in_it(low, high, hole):
 def test_a_value_is_blocked_if_no_deployment_with_it_meets_all_requirements(first, other, scope):
     """A cluster service is blocked if and only if requirements can apply to it and no deployment with it meets all of them."""
     clauses = [clause("d1.a", scope, first, "worst"), clause("d1.b", first, other, "worst")]
-    stuck = {dict(facts).get((SERVICE, None)) for facts in reachability_of([pack(*clauses)], DAY).stuck}
+    stuck = {dict(facts).get((SERVICE, None)) for facts in reachability_of([pack(*clauses)], DAY).blocked_facts}
 
     for service in ("mscs", "pacemaker"):
         every = [[(truth(c.applies, made), truth(c.requires, made)) for c in clauses] for made in all_deployments({SERVICE: (service,)})]
@@ -291,7 +291,7 @@ def test_diff_reports_a_changed_verdict_if_and_only_if_one_exists(applies, first
     before, after = pack(unchanged, clause("d1.a", applies, first, before_caps)), pack(unchanged, clause("d1.a", first, other, after_caps))
     found = pack_effects(before, after, DAY)
 
-    assert found.whole
+    assert found.is_exhaustive
     assert found.changes_a_verdict == any(level_of(before, deployment) != level_of(after, deployment) for deployment in EVERY)
     for effect in found.effects:
         if effect.witness is not None:

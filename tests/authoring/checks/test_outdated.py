@@ -8,7 +8,7 @@ from authoring.checks.test_release_gaps import life_cycle
 from judgements import clause, document, pack
 from shipped import shipped_packs
 from supportable.authoring.checks.outdated import outdated_flaws
-from supportable.authoring.checks.reading_flaws import tables_without_releases
+from supportable.authoring.checks.reading_flaws import missing_release_column_flaws
 from supportable.facts.conditions import Every, InMatrix, Is, Matrix, Row
 from supportable.facts.dates import ValidityPeriod
 from supportable.facts.truth import FALSE, UNKNOWN
@@ -124,5 +124,5 @@ def test_a_table_of_systems_without_a_release_column_is_an_error(name):
     ]
     severity = {pack.id: "error" for pack in packs}
 
-    assert list(tables_without_releases(shipped_packs(), severity)) == []
-    assert any(f"`{name}`" in flaw.message for _, flaw in tables_without_releases(packs, severity))
+    assert list(missing_release_column_flaws(shipped_packs(), severity)) == []
+    assert any(f"`{name}`" in flaw.message for _, flaw in missing_release_column_flaws(packs, severity))

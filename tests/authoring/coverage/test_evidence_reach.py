@@ -8,7 +8,7 @@ import pytest
 
 import supportable.evidence.readers
 from evidence_samples import SAMPLES
-from supportable.authoring.coverage.evidence_reach import Showable, showable
+from supportable.authoring.coverage.evidence_reach import DetectableFacts, find_detectable_facts
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence
 from supportable.evidence.readers.yielded import YIELDED_FIELDS
@@ -53,12 +53,12 @@ def test_no_sample_shows_a_field_that_counts_as_out_of_reach():
     samples = [sample for module, own in SAMPLES.items() if not module.startswith(WRITTEN_BY_PEOPLE) for sample in own]
     found = {getattr(entry, "field", None) for sample in samples for entry in read_file(as_evidence(*sample))[1]}
     by_signs = {field for sign in table("signs") for field, _ in sign.shows}
-    assert found & FIELDS.keys() <= showable().open_fields | by_signs
+    assert found & FIELDS.keys() <= find_detectable_facts().open_fields | by_signs
 
 
 def test_a_condition_is_within_reach_only_through_what_evidence_shows():
     """A field that nothing shows stays unknown, and a topic that nothing shows stays unused."""
-    shown = Showable(frozenset({"cluster.sbd"}), frozenset({("uses.drbd", True)}))
+    shown = DetectableFacts(frozenset({"cluster.sbd"}), frozenset({("uses.drbd", True)}))
     read, unread = Is("cluster.sbd", (True,)), Is("nodes.virtual", (True,))
     assert shown.can_be(TRUE, Any((read, unread)))
     assert shown.can_be(FALSE, All((read, unread)))

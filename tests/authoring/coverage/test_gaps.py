@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from shipped import shipped_packs
-from supportable.authoring.coverage.example_systems import NEEDED, witness_of
+from supportable.authoring.coverage.example_systems import REQUIRED_FIELDS, witness_of
 from supportable.authoring.coverage.gaps import find_gaps, silent_makers
 from supportable.authoring.coverage.gaps_report import deployment_file, render, render_json
 from supportable.authoring.packs import not_found_of_makers
@@ -92,7 +92,7 @@ def test_a_witness_is_minimal():
     found = find_gaps(packs(documents=("KB810987",)))
     chosen = next(gap for gap in found.gaps if gap.gap.clauses and gap.gap.clauses[0].id == "kb810987.ask-the-hardware-vendor-first")
 
-    assert [field for field, _ in chosen.witness] == [*NEEDED, "nodes.os.release", "hardware.catalog_listing"]
+    assert [field for field, _ in chosen.witness] == [*REQUIRED_FIELDS, "nodes.os.release", "hardware.catalog_listing"]
     for fact in chosen.witness[2:]:
         fewer = judge(witness_of(tuple(other for other in chosen.witness if other != fact)), shipped_packs(), as_of=DAY, known=DAY)
         finding = next(f for verdict in fewer for f in verdict.findings if f.clause == chosen.gap.clauses[0])
@@ -142,7 +142,7 @@ def test_reaching_the_search_limit_is_reported():
     found = find_gaps(compiled, limit=7)
 
     assert not found.whole and found.combinations == 7
-    assert f"the first 7 of {found.of} combinations" in render(found, [selected.pack for selected in compiled], DAY, 400)
+    assert f"the first 7 of {found.total_combinations} combinations" in render(found, [selected.pack for selected in compiled], DAY, 400)
     assert json.loads(render_json(found, DAY))["looked_at"]["whole"] is False
 
 
@@ -230,7 +230,7 @@ def test_all_packs_are_searched_exhaustively_and_every_witness_is_realistic(swee
     witnesses = [(gap.provider, dict(gap.witness)) for gap in found.gaps if gap.provider]
     systems = {"red-hat": "rhel", "suse": "sles"}
 
-    assert found.combinations == found.of and witnesses
+    assert found.combinations == found.total_combinations and witnesses
     if sweep.is_whole:
         assert {"cluster-service", "storage-software", "kernel-module", "hypervisor"} <= {gap.component.id for gap in found.gaps}
         assert {"exchange-server", "sql-server", "oracle-database"} <= {facts["workload.product"] for _, facts in witnesses}

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from prerequisites import INPUTS
-from supportable.authoring.dates.commands import merged
+from supportable.authoring.dates.commands import merge_source
 from supportable.authoring.dates.source import read_source
 from supportable.policy.folders.entry_files import ReleaseFile, end_of
 from supportable.policy.folders.installed_dates import read_replacements
@@ -47,7 +47,7 @@ def ends_in(text):
 @pytest.mark.parametrize("installed", [None, SHIFTED], ids=["first update", "after shifted dates"])
 def test_an_update_gives_the_right_dates_without_a_question(tmp_path, layout, installed):
     data = read_source(write_source(tmp_path, layout, "api"))
-    update = merged(data, [SHIPPED / "debian-lifecycle"], read_replacements(installed), today=DAY, confirmed=False)
+    update = merge_source(data, [SHIPPED / "debian-lifecycle"], read_replacements(installed), today=DAY, confirmed=False)
     (replacement,) = update.replacements
 
     assert RIGHT.items() <= ends_in(replacement.texts[replacement.file]).items()

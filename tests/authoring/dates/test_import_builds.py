@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from supportable.authoring.dates.commands import merged
+from supportable.authoring.dates.commands import merge_source
 from supportable.authoring.dates.source import read_source
 from supportable.errors import SupportableError
 from supportable.policy.folders.pack_files import SHIPPED
@@ -28,7 +28,7 @@ EXCHANGE = "\ufeffProduct Name,Build Number,Date,KB\r\nExchange SE CU9 (2030H1),
 def update(tmp_path):
     def run(text, installed=()):
         (tmp_path / "source").write_bytes(text.encode())
-        return merged(read_source(str(tmp_path / "source")), PACKS, installed, today="2030-01-03", confirmed=False)
+        return merge_source(read_source(str(tmp_path / "source")), PACKS, installed, today="2030-01-03", confirmed=False)
 
     return run
 

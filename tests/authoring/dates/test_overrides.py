@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from supportable import Advisor
-from supportable.authoring.dates.commands import merged, unused_dates
-from supportable.authoring.dates.merging import Kind
+from supportable.authoring.dates.commands import merge_source, unused_dates
+from supportable.authoring.dates.merging import DifferenceKind
 from supportable.authoring.dates.source import read_source
 from supportable.policy.folders.date_overrides import read_overrides
 from supportable.policy.folders.entry_files import ReleaseFile, end_of
@@ -45,10 +45,10 @@ def test_ubuntu_22_04_lasts_until_june(day, group):
 @pytest.mark.parametrize("file", [None, INSTALLED], ids=["first update", "after 0c9d3b25"])
 def test_an_update_keeps_and_lists_the_corrections(source, file):
     installed = apply_corrections(read_replacements(file))
-    update = merged(read_source(source), [SHIPPED / "canonical-ubuntu-lifecycle"], installed, today=DAY, confirmed=False)
+    update = merge_source(read_source(source), [SHIPPED / "canonical-ubuntu-lifecycle"], installed, today=DAY, confirmed=False)
     (replacement,) = update.replacements
     entries = {entry["row"]: entry for entry in ReleaseFile(replacement.texts[replacement.file]).entries}
-    kept = {difference.override for difference in update.differences if difference.kind is Kind.OVERRIDDEN}
+    kept = {difference.override for difference in update.differences if difference.kind is DifferenceKind.OVERRIDDEN}
 
     assert {(row, end): end_of(entries[row], end) for row, end in CORRECTED} == CORRECTED
     assert kept == {override for override in read_overrides() if override.product == "ubuntu"}

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from supportable.authoring.dates.commands import merged, unused_dates
-from supportable.authoring.dates.merging import Kind
+from supportable.authoring.dates.commands import merge_source, unused_dates
+from supportable.authoring.dates.merging import DifferenceKind
 from supportable.authoring.dates.source import read_source
 from supportable.authoring.importing.life_cycle_files import read_tree
 from supportable.authoring.importing.life_cycle_tables import release_entries
@@ -44,12 +44,12 @@ def read_marks(text):
 
 def test_an_update_sets_keeps_and_removes_the_mark(reply):
     """5.7 is older than the source's flag, and 9.4 is not in this reply."""
-    update = merged(read_source(str(reply)), [SHIPPED / "oracle-lifecycle"], (), today=DAY, confirmed=False)
+    update = merge_source(read_source(str(reply)), [SHIPPED / "oracle-lifecycle"], (), today=DAY, confirmed=False)
     [replacement] = update.replacements
     marks = read_marks(replacement.texts[replacement.file])
 
     assert [name for name in ("9.4", *(name for name, *_ in RELEASES)) if marks[name]] == ["9.4", "36.10", "36.7", "9.5"]
-    assert [difference.release for difference in update.differences if difference.kind is Kind.NOW_LONG_TERM] == ["9.6"]
+    assert [difference.release for difference in update.differences if difference.kind is DifferenceKind.NOW_LONG_TERM] == ["9.6"]
 
 
 def test_an_import_sets_the_same_marks(reply):

@@ -14,8 +14,8 @@ import pytest
 
 from prerequisites import program
 from shipped import shipped_packs
-from supportable.authoring.dates.commands import merged
-from supportable.authoring.dates.merging import Kind
+from supportable.authoring.dates.commands import merge_source
+from supportable.authoring.dates.merging import DifferenceKind
 from supportable.authoring.dates.source import read_source
 from supportable.errors import SupportableError
 from supportable.facts.dates import next_date
@@ -320,17 +320,17 @@ def test_a_doubtful_product_is_held_back_and_the_others_are_installed(run, saved
 @pytest.mark.parametrize(
     ("changed", "kind"),
     [
-        (release("14", None, "2021-09-30"), Kind.END_REMOVED),
-        (release("12", "2099-01-01", "2019-10-03"), Kind.REVIVED),
-        (release("12", "2024-11-22", "2019-10-03"), Kind.MOVED),
-        (release("39", None), Kind.NEW),
+        (release("14", None, "2021-09-30"), DifferenceKind.END_REMOVED),
+        (release("12", "2099-01-01", "2019-10-03"), DifferenceKind.REVIVED),
+        (release("12", "2024-11-22", "2019-10-03"), DifferenceKind.MOVED),
+        (release("39", None), DifferenceKind.NEW),
     ],
 )
 def test_a_change_is_made_once(saved, changed, kind):
     """A second run with the same reply, saved as PowerShell does, finds nothing to change or confirm."""
     data = read_source(saved(reply({"postgresql": [changed]}).decode().encode("utf-16")))
-    first = merged(data, pack_folders(), (), today=TODAY, confirmed=True)
-    second = merged(data, pack_folders(), first.replacements, today=TODAY, confirmed=False)
+    first = merge_source(data, pack_folders(), (), today=TODAY, confirmed=True)
+    second = merge_source(data, pack_folders(), first.replacements, today=TODAY, confirmed=False)
 
     assert first.differences[0].kind is kind
     assert second.replacements == first.replacements
@@ -338,9 +338,9 @@ def test_a_change_is_made_once(saved, changed, kind):
 
 def test_a_row_for_a_minor_release_is_no_new_release(saved):
     data = read_source(saved(reply({"rhel": [release("21", "2046-05-31"), release("21.2", "2037-05-31"), release("10.2", "2036-05-31")]})))
-    differences = merged(data, pack_folders(), (), today=TODAY, confirmed=True).differences
+    differences = merge_source(data, pack_folders(), (), today=TODAY, confirmed=True).differences
 
-    assert [difference.release for difference in differences if difference.kind is Kind.NEW] == ["21"]
+    assert [difference.release for difference in differences if difference.kind is DifferenceKind.NEW] == ["21"]
 
 
 @pytest.mark.system("installs dates, which compiles all packs again")

@@ -201,7 +201,7 @@ def test_the_built_in_packs_match_the_importers_output(evidence_folder, name, pa
     loaded = load_pack(SHIPPED / pack)
     days = {(table.id.partition(".")[2], row.id): row.dates.published for table in loaded.matrices for row in table.rows}
     life = parse_life_cycle(read_tree(evidence_folder / "endoflife.date" / "products" / f"{name}.md", Problems()), name, Problems())
-    rows = tuple(row._replace(known=days["releases", row.cycle], added_known=days.get(("additions", row.cycle))) for row in life.rows)
+    rows = tuple(row._replace(known=days["releases", row.cycle], extended_known=days.get(("additions", row.cycle))) for row in life.rows)
 
     retrieved = loaded.documents[0].retrieved
     imported = pack_files(pack, [life._replace(rows=rows)], retrieved, None, "commit a70eca337600 of 2026-08-22")

@@ -95,7 +95,7 @@ def test_no_imported_row_applies_before_its_publication_date():
     for table in tables:
         for row in table.rows:
             if row.imported and row.dates.published is None:
-                # `policy update --dates` adds a release without one; see `Merge._add`.
+                # `policy update --dates` adds a release without one; see `ProductMerge._add`.
                 continue
             assert row.dates.published is not None, (table.id, row.id)
             before = table.on(row.dates.until or TODAY, add_days(row.dates.published, -1))
@@ -131,7 +131,7 @@ def test_a_changed_life_cycle_date_is_a_change_and_a_new_patch_is_not(file, tmp_
     import_dates([file], tmp_path / "pack", TODAY)
     file.write_text(NOW.replace(old, new))
     git(file.parent, "commit", "-qam", "four", day="2026-02-03")
-    (document,) = compare_documents([str(tmp_path / "pack")], (), tmp_path / "clones").followed
+    (document,) = compare_documents([str(tmp_path / "pack")], (), tmp_path / "clones").compared
 
     assert document.state == ("changed" if difference else "unchanged")
     assert [line[: len(start)] for line, start in zip(document.lines, difference, strict=True)] == difference
@@ -142,6 +142,6 @@ def test_dates_that_could_not_be_compared_are_not_called_unchanged(file, tmp_pat
     """A life cycle has no quotations, so it cannot be compared without the cited commit."""
     import_dates([file], tmp_path / "pack", TODAY, revision="commit 0123456789ab")
 
-    assert [document.state for document in compare_documents([str(tmp_path / "pack")], (), tmp_path / "clones").followed] == [
+    assert [document.state for document in compare_documents([str(tmp_path / "pack")], (), tmp_path / "clones").compared] == [
         "not compared"
     ]

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from shipped import shipped_packs
 from supportable.authoring.importing.life_cycle_packs import pack_files
 from supportable.authoring.importing.life_cycle_products import PRODUCTS
-from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle, ReleaseRow, joined
+from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle, ReleaseRow, merge_openeox
 from supportable.authoring.importing.openeox import EARLIER_SCHEMA, SCHEMA, document_of, file_name, parse_document, rows_of
 from supportable.authoring.packs import run_examples
 from supportable.facts.dates import NO_DATE
@@ -48,7 +48,7 @@ def life_cycles(draw):
                 cycle, *product.translate(cycle, cycle), until, later if later is not None and until is not None and later > until else None
             )
         )
-    [life] = joined([LifeCycle(product, tuple(rows), (), "2026-11-23", OPENEOX)])
+    [life] = merge_openeox([LifeCycle(product, tuple(rows), (), "2026-11-23", OPENEOX)])
     return life
 
 
@@ -65,7 +65,7 @@ def test_a_life_cycle_round_trips_through_documents_and_a_pack(life):
     """Rows are unchanged after export and import, and after conversion to a pack, whose examples pass."""
     again = [read(document_of(row, "2026-11-23"), file_name(life.product.name, row).removesuffix(".json")) for row in life.rows]
     assert all(problems == [] for _, problems in again)
-    [back] = joined([cycle for cycle, _ in again])
+    [back] = merge_openeox([cycle for cycle, _ in again])
     assert [row._replace(cycle="") for row in back.rows] == [row._replace(cycle="") for row in life.rows]
 
     pack = parse_files([(f"made/{name}", text.encode()) for name, text in pack_files("made", [back], "2026-11-26").items()], "made")

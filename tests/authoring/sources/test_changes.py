@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from supportable.authoring.sources.baselines import Quotation, baseline_of
 from supportable.authoring.sources.changes import items_to_review
-from supportable.authoring.sources.downloads import Reply, UnavailableError
+from supportable.authoring.sources.downloads import Download, UnavailableError
 from supportable.authoring.sources.pack_heads import next_revision, with_current_dates
 from supportable.authoring.sources.page_text import read_text
 from supportable.authoring.sources.paragraphs import paragraphs
@@ -130,7 +130,7 @@ PIECES = [
 def test_any_bytes_give_a_text_or_a_reason(pieces, is_html):
     """A text never differs from itself."""
     with suppress(UnavailableError):
-        text = read_text([Reply("page", b"".join(pieces), "text/html" * is_html, "nonsense")], ()).paragraphs
+        text = read_text([Download("page", b"".join(pieces), "text/html" * is_html, "nonsense")], ()).paragraphs
         assert items_to_review(baseline_of(text, ()), text, ()) == []
 
 

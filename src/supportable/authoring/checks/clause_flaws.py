@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw, flaw_in
 from supportable.authoring.testing.examples import tables_read
-from supportable.authoring.testing.witnesses import Search, Witness, clause_of, fails, find, not_failed
+from supportable.authoring.testing.witnesses import Witness, WitnessSearch, clause_of, fails, find_witness, not_failed
 from supportable.facts.conditions import Always, Condition, Is, Matrix, Not, conjuncts
 from supportable.facts.dates import NO_DATE
 from supportable.facts.fact import Absence, Value
@@ -30,7 +30,7 @@ DAYS_MAX = 30
 """A clause whose tables have more dates than this is checked only by its examples."""
 
 
-class Flaws(NamedTuple):
+class FlawSearch(NamedTuple):
     """The flaws, the number of searches, and the number that reached their limit."""
 
     flaws: tuple[Flaw, ...]
@@ -38,17 +38,17 @@ class Flaws(NamedTuple):
     unfinished: int
 
 
-class _Finder:
+class _WitnessFinder:
     """Runs searches and counts those that reach their limit."""
 
     def __init__(self) -> None:
         self.searches = 0
         self.unfinished = 0
 
-    def ask(self, conditions: Sequence[Condition], matrices: Iterable[Matrix]) -> Search:
-        search = find(conditions, matrices)
+    def ask(self, conditions: Sequence[Condition], matrices: Iterable[Matrix]) -> WitnessSearch:
+        search = find_witness(conditions, matrices)
         self.searches += 1
-        self.unfinished += not search.whole
+        self.unfinished += not search.is_exhaustive
         return search
 
     def is_never_met(self, conditions: Sequence[Condition], table_versions: Sequence[tuple[Matrix, ...]]) -> bool:
@@ -63,9 +63,9 @@ class _Period(NamedTuple):
     until: str
 
 
-def clause_flaws(pack: Pack) -> Flaws:
+def clause_flaws(pack: Pack) -> FlawSearch:
     """Return the flaws of a pack's single clauses, on all dates, and of its tiers."""
-    finder = _Finder()
+    finder = _WitnessFinder()
     flaws: list[Flaw] = []
     dead_ids: set[str] = set()
     clauses = {clause.id: clause for clause in pack.clauses}
@@ -82,7 +82,7 @@ def clause_flaws(pack: Pack) -> Flaws:
             flaws += _constant_outcome_flaws(clause, clause.requires, example_kinds, table_versions, finder)
         flaws += _precedence_flaws(clause, clauses, pack, finder)
     flaws += _tier_flaws(pack, dead_ids, finder)
-    return Flaws(tuple(flaws), finder.searches, finder.unfinished)
+    return FlawSearch(tuple(flaws), finder.searches, finder.unfinished)
 
 
 def _list_table_versions(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]:
@@ -101,7 +101,7 @@ def _list_table_versions(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]
 
 
 def _constant_outcome_flaws(
-    clause: Clause, requires: Condition, example_kinds: set[str], table_versions: Sequence[tuple[Matrix, ...]], finder: _Finder
+    clause: Clause, requires: Condition, example_kinds: set[str], table_versions: Sequence[tuple[Matrix, ...]], finder: _WitnessFinder
 ) -> Iterator[Flaw]:
     """Yield a flaw if a clause can never hold or never fail, unless it explicitly says `never` or `always`."""
     must_be_able_to_hold = "holds" not in example_kinds and requires != Always(FALSE)
@@ -117,7 +117,7 @@ def _constant_outcome_flaws(
         yield flaw_in(clause, ERROR, "never fails", message, "fix `requires`, or make it a statement if it requires nothing")
 
 
-def _precedence_flaws(clause: Clause, clauses: dict[str, Clause], pack: Pack, finder: _Finder) -> Iterator[Flaw]:
+def _precedence_flaws(clause: Clause, clauses: dict[str, Clause], pack: Pack, finder: _WitnessFinder) -> Iterator[Flaw]:
     """Yield a flaw if a clause gives precedence (`yields_to`) to another one, although the two can never meet."""
     for other in clause.yields_to:
         prevailing = clauses[other.clause]
@@ -130,7 +130,7 @@ def _precedence_flaws(clause: Clause, clauses: dict[str, Clause], pack: Pack, fi
             yield flaw_in(clause, ERROR, "yields to nobody", message, "remove `yields_to`, or fix one of the conditions")
 
 
-def _tier_flaws(pack: Pack, dead_ids: set[str], finder: _Finder) -> Iterator[Flaw]:
+def _tier_flaws(pack: Pack, dead_ids: set[str], finder: _WitnessFinder) -> Iterator[Flaw]:
     """Yield a flaw for each tier that no deployment can get. The first tier is the best, and needs no clause."""
     requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
     if not requirements:
@@ -155,7 +155,7 @@ def _tier_flaws(pack: Pack, dead_ids: set[str], finder: _Finder) -> Iterator[Fla
             )
 
 
-def _never_fails_alone(clause: Clause, worse_clauses: Sequence[Clause], pack: Pack, finder: _Finder) -> bool:
+def _never_fails_alone(clause: Clause, worse_clauses: Sequence[Clause], pack: Pack, finder: _WitnessFinder) -> bool:
     """Whether every deployment that fails a clause also fails one of the clauses with a worse tier."""
     dated_ids = {table.id for table in pack.matrices if table.dated}
     rivals = []
@@ -181,12 +181,12 @@ def _publication_day(clause: Clause, pack: Pack) -> str:
     return document.published or document.not_before or ""
 
 
-def disagreements(packs: Sequence[Pack]) -> Flaws:
+def find_conflicts(packs: Sequence[Pack]) -> FlawSearch:
     """Return the conflicts between requirements from different documents of one vendor.
 
     The packs must be reduced to one date with `select`, which drops the clauses that are not in force then.
     """
-    finder = _Finder()
+    finder = _WitnessFinder()
     flaws: list[Flaw] = []
     for (clause, pack), (other, other_pack) in combinations(_list_undated_requirements(packs), 2):
         if clause.citation.document == other.citation.document or _are_disjoint(clause.applies, other.applies):
@@ -196,7 +196,7 @@ def disagreements(packs: Sequence[Pack]) -> Flaws:
         flaw = flaw or _find_different_levels(clause, pack, other, other_pack, matrices, finder)
         if flaw is not None:
             flaws.append(flaw)
-    return Flaws(tuple(flaws), finder.searches, finder.unfinished)
+    return FlawSearch(tuple(flaws), finder.searches, finder.unfinished)
 
 
 def _list_undated_requirements(packs: Sequence[Pack]) -> Iterator[tuple[Clause, Pack]]:
@@ -209,7 +209,7 @@ def _list_undated_requirements(packs: Sequence[Pack]) -> Iterator[tuple[Clause, 
                 yield clause, pack
 
 
-def _find_contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, ...], finder: _Finder) -> Flaw | None:
+def _find_contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, ...], finder: _WitnessFinder) -> Flaw | None:
     """Return a flaw if each of two requirements can hold where both apply, but never both."""
     assert clause.requires is not None and other.requires is not None
     if Always(FALSE) in (clause.requires, other.requires):
@@ -227,7 +227,7 @@ def _find_contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, .
 
 
 def _find_different_levels(
-    clause: Clause, pack: Pack, other: Clause, other_pack: Pack, matrices: tuple[Matrix, ...], finder: _Finder
+    clause: Clause, pack: Pack, other: Clause, other_pack: Pack, matrices: tuple[Matrix, ...], finder: _WitnessFinder
 ) -> Flaw | None:
     """Return a flaw if two clauses have the same requirement but cap at different levels."""
     if clause.requires != other.requires or clause.caps is None or other.caps is None:

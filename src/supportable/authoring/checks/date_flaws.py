@@ -34,7 +34,7 @@ _YEAR = re.compile(r"\b20\d\d\b")
 _EXAMPLE_KEYS = ("as_of", "day")  # The day on which an example or a case is checked.
 
 
-class Copy(NamedTuple):
+class CopiedDate(NamedTuple):
     """A date as it is `written` in a line of a file, and the reference to write instead."""
 
     line: int
@@ -65,7 +65,7 @@ def copied_date_flaws(files: Sequence[tuple[str, str]], releases: Sequence[Dated
         yield Flaw(severity, "second copy of a date", f"{copy.written} repeats the end date of a release", hint, Place(file, copy.line))
 
 
-def copies_in(files: Sequence[tuple[str, str]], releases: Sequence[DatedRelease]) -> Iterator[tuple[str, Copy]]:
+def copies_in(files: Sequence[tuple[str, str]], releases: Sequence[DatedRelease]) -> Iterator[tuple[str, CopiedDate]]:
     """Yield each date that is an end of a release, or the day after it, and stands beside the name of that release.
 
     In a message such as `fix`, only the end itself counts, and a full date needs no name beside it.
@@ -90,7 +90,7 @@ def copies_in(files: Sequence[tuple[str, str]], releases: Sequence[DatedRelease]
             if is_message:
                 copies += _copies_in_message(line, ends, cited_documents)
             for date_text, reference in copies:
-                yield file, Copy(number, date_text, reference)
+                yield file, CopiedDate(number, date_text, reference)
 
 
 def _lines_in_context(text: str) -> Iterator[tuple[int, str, str, bool]]:

@@ -15,7 +15,7 @@ from functools import cache, partial
 from typing import NamedTuple
 
 from supportable.authoring.checks.flaws import NOTE, Flaw
-from supportable.authoring.checks.reachability import Start, in_words, list_requirements, starts, witness_of
+from supportable.authoring.checks.reachability import StartingFacts, describe_start, list_requirements, list_starts, witness_of
 from supportable.authoring.testing.witnesses import Witness, WitnessQuery, deployment_from, not_failed
 from supportable.facts.conditions import Any
 from supportable.facts.dates import NO_DATE, add_days
@@ -30,7 +30,7 @@ from supportable.policy.engine.compile import compile_pack
 from supportable.policy.engine.evaluate import evaluate
 from supportable.verdict.pack_runs import evaluate_clause
 
-YEARS = 5
+YEARS_AHEAD = 5
 """How far ahead to look. Beyond that, every product ends without a published successor."""
 
 TRIES_MAX = 4_000
@@ -49,7 +49,7 @@ class DeadEnds(NamedTuple):
 class _Expiring(NamedTuple):
     """A deployment that is supported today and no longer on `end`, with the values of the main fields that it was built from."""
 
-    start: Start
+    start: StartingFacts
     witness: Witness
     deployment: Deployment
     end: str
@@ -78,7 +78,7 @@ def dead_ends(packs: Sequence[Pack], day: str, model: CostModel, make_planner: C
         if solution.proven:
             proven_dead_ends.append(_DeadEnd(expiring, _find_blocking_clauses(planner, solution.cost)))
         else:
-            unfinished.append(in_words(expiring.start))
+            unfinished.append(describe_start(expiring.start))
     flaws = tuple(_dead_end_flaw(packs[0].issuer, same_cause, day) for same_cause in _group_by_cause(proven_dead_ends))
     return DeadEnds(packs[0].issuer, flaws, len(all_expiring), tuple(unfinished))
 
@@ -87,7 +87,7 @@ def _find_expiring_deployments(packs: Sequence[Pack], day: str) -> Iterator[_Exp
     """Yield a supported deployment for each value of the main fields, if it loses support within `YEARS_AHEAD`."""
     todays_packs = [select(pack, as_of=day, known=day) for pack in packs]
     support_query = _build_query_for_support(todays_packs)
-    last_day = f"{int(day[:4]) + YEARS}{day[4:]}"
+    last_day = f"{int(day[:4]) + YEARS_AHEAD}{day[4:]}"
     all_change_days = {change_day for pack in packs for change_day in calendar_of(pack).as_of} - {NO_DATE}
     change_days = sorted(change_day for change_day in all_change_days if day < change_day <= last_day)
 
@@ -95,8 +95,8 @@ def _find_expiring_deployments(packs: Sequence[Pack], day: str) -> Iterator[_Exp
     def requirements_on(later_day: str) -> list[tuple[Clause, Pack]]:
         return list_requirements([select(pack, as_of=later_day, known=day) for pack in packs])
 
-    for start in starts(list_requirements(todays_packs)):
-        witness = support_query.ask(start, TRIES_MAX).witness
+    for start in list_starts(list_requirements(todays_packs)):
+        witness = support_query.search(start, TRIES_MAX).witness
         if witness is None:
             continue
         deployment = deployment_from(witness)
@@ -147,7 +147,7 @@ def _fails(clause: Clause, pack: Pack, deployment: Deployment) -> bool:
 
 def _dead_end_flaw(issuer: str, same_cause: Sequence[_DeadEnd], day: str) -> Flaw:
     first, blocking = same_cause[0]
-    values = "; ".join(in_words(dead_end.expiring.start) for dead_end in same_cause)
+    values = "; ".join(describe_start(dead_end.expiring.start) for dead_end in same_cause)
     message = (
         f"{issuer}: a deployment with {values} is supported from {day} until {add_days(first.end, -1)}, and no change in the cost "
         "model keeps it supported"

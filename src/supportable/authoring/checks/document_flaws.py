@@ -19,7 +19,7 @@ from supportable.errors import Place
 from supportable.facts.deployment import Deployment
 from supportable.policy.engine.clauses import Pack, matrices_read
 
-Answering = Callable[[Deployment, str], Answer]
+DeploymentChecker = Callable[[Deployment, str], Answer]
 """Gives the answer of `check` for a deployment on a date."""
 
 _REFUSALS = (LIMITED, NOT_SUPPORTED)
@@ -33,7 +33,7 @@ class CaseRun(NamedTuple):
     tested: frozenset[str]
 
 
-def run_cases(cases: Sequence[DocumentCase], pack: Pack, check_deployment: Answering) -> CaseRun:
+def run_cases(cases: Sequence[DocumentCase], pack: Pack, check_deployment: DeploymentChecker) -> CaseRun:
     """Compare each case with the answer that a user would get."""
     flaws: list[Flaw] = []
     tested_ids: set[str] = set()

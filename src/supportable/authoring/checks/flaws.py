@@ -13,7 +13,7 @@ from supportable.policy.engine.clauses import Clause, TopicRule
 
 ERROR, NOTE = "error", "note"
 
-KINDS = {
+FLAW_KINDS = {
     "table rows contradict": "a row has no effect, because another row rules out everything that it lists",
     "table rows overlap": "two rows conflict on some combinations, and neither is an exception to the other",
     "table row repeats": "a row is redundant with other rows",

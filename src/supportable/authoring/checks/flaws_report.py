@@ -12,8 +12,8 @@ from collections.abc import Iterator, Sequence
 from itertools import count
 from typing import Any, NamedTuple
 
-from supportable.authoring.checks.dead_ends import YEARS, DeadEnds
-from supportable.authoring.checks.flaws import ERROR, KINDS, NOTE, Flaw
+from supportable.authoring.checks.dead_ends import YEARS_AHEAD, DeadEnds
+from supportable.authoring.checks.flaws import ERROR, FLAW_KINDS, NOTE, Flaw
 from supportable.authoring.coverage.deployment_files import witness_file, witness_in_short
 from supportable.errors import ErrorDetail
 from supportable.pages.words import counted, wrap_lines
@@ -26,7 +26,7 @@ _UNDETECTABLE_TOPIC_HINT = (
 )
 
 
-class Checked(NamedTuple):
+class PackLint(NamedTuple):
     """The results for one pack, with its numbers of clauses, examples and cases.
 
     `undetectable_topics` are the topics, such as BitLocker, that the pack forbids but no evidence can reveal.
@@ -39,10 +39,10 @@ class Checked(NamedTuple):
     flaws: tuple[Flaw, ...]
     to_do: tuple[str, ...]
     cases: int = 0
-    unshown: tuple[str, ...] = ()
+    undetectable_topics: tuple[str, ...] = ()
 
 
-class Compared(NamedTuple):
+class IssuerLint(NamedTuple):
     """The results of `--deep` for one issuer.
 
     Of the `values` tried (products, releases and cluster services), `blocked_count` cannot reach the best grade of support. Of the
@@ -51,43 +51,43 @@ class Compared(NamedTuple):
 
     issuer: str
     flaws: tuple[Flaw, ...]
-    stuck: int
+    blocked_count: int
     values: int
     searches: int
-    unfinished: int
+    unfinished_searches: int
     unfinished_values: tuple[str, ...]
 
 
-class FoundFlaws(NamedTuple):
+class LintResults(NamedTuple):
     """All results: per pack, for the typical systems and, if requested, per issuer."""
 
-    checked: Sequence[Checked]
-    compared: Sequence[Compared]
-    ending: Sequence[DeadEnds]
+    checked: Sequence[PackLint]
+    compared: Sequence[IssuerLint]
+    dead_ends: Sequence[DeadEnds]
     as_of: str
     systems: tuple[Flaw, ...] = ()
 
     @property
     def flaws(self) -> tuple[Flaw, ...]:
-        results: list[Checked | Compared | DeadEnds] = [*self.checked, *self.compared, *self.ending]
+        results: list[PackLint | IssuerLint | DeadEnds] = [*self.checked, *self.compared, *self.dead_ends]
         flaws = [flaw for result in results for flaw in result.flaws]
         return (*flaws, *self.systems)
 
 
-def clean(results: FoundFlaws) -> bool:
+def is_clean(results: LintResults) -> bool:
     """Return whether there are no errors."""
     has_error = any(flaw.severity == ERROR for flaw in results.flaws)
     has_failing_example = any(result.problems for result in results.checked)
     return not has_error and not has_failing_example
 
 
-def witnesses(results: FoundFlaws) -> dict[str, str]:
+def witness_files(results: LintResults) -> dict[str, str]:
     """Return the deployment files that demonstrate flaws, by deployment name."""
     flaws = [flaw for flaw in results.flaws if flaw.facts]
     return {f"flaw-{number}": witness_file(flaw.facts, f"flaw-{number}") for number, flaw in enumerate(flaws, 1)}
 
 
-def render(results: FoundFlaws, show_notes: bool, width: int) -> str:
+def render(results: LintResults, show_notes: bool, width: int) -> str:
     """Return the results as text. Notes are always counted, but listed only if `show_notes` is set."""
     lines: list[str] = []
     note_count = 0
@@ -101,12 +101,12 @@ def render(results: FoundFlaws, show_notes: bool, width: int) -> str:
         lines += _flaw_lines(vendor_results.flaws, show_notes, width)
         lines += _deep_summary(vendor_results, results.as_of, width)
         note_count += _count_notes(vendor_results.flaws)
-    for dead_ends in results.ending:
+    for dead_ends in results.dead_ends:
         lines += _flaw_lines(dead_ends.flaws, show_notes, width)
         lines += wrap_lines(_dead_ends_summary(dead_ends, results.as_of), width, 0, 2)
         note_count += len(dead_ends.flaws)
     if not show_notes:
-        topics = sorted({topic for result in results.checked for topic in result.unshown})
+        topics = sorted({topic for result in results.checked for topic in result.undetectable_topics})
         if topics:
             names = f": {', '.join(topics)}" if len(topics) <= _TOPICS_NAMED_MAX else " (`--notes` lists them)"
             lines += wrap_lines(f"{_describe_undetectable_topics(topics)}{names}", width, 0, 2)
@@ -115,15 +115,20 @@ def render(results: FoundFlaws, show_notes: bool, width: int) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _pack_lines(result: Checked, show_notes: bool, width: int) -> Iterator[str]:
+def _pack_lines(result: PackLint, show_notes: bool, width: int) -> Iterator[str]:
     """Yield what is wrong with one pack or left to do, and then its summary."""
     for problem in result.problems:
         yield from str(problem).splitlines()
     yield from _flaw_lines(result.flaws, show_notes, width)
     for task in result.to_do:
         yield from wrap_lines(f"{result.pack}: to do: {task}", width, 0, 2)
-    if show_notes and result.unshown:
-        yield from wrap_lines(f"{result.pack}: {_describe_undetectable_topics(result.unshown)}: {', '.join(result.unshown)}", width, 0, 2)
+    if show_notes and result.undetectable_topics:
+        yield from wrap_lines(
+            f"{result.pack}: {_describe_undetectable_topics(result.undetectable_topics)}: {', '.join(result.undetectable_topics)}",
+            width,
+            0,
+            2,
+        )
         yield from wrap_lines(f"hint: {_UNDETECTABLE_TOPIC_HINT}", width, 0, 2)
 
     note_count = _count_notes(result.flaws)
@@ -145,7 +150,7 @@ def _describe_undetectable_topics(topics: Sequence[str]) -> str:
 
 
 def _dead_ends_summary(dead_ends: DeadEnds, as_of: str) -> str:
-    values = f"{counted(dead_ends.looked_at, 'value')} whose support ends within {YEARS} years"
+    values = f"{counted(dead_ends.looked_at, 'value')} whose support ends within {YEARS_AHEAD} years"
     limit_note = f"; search limit reached: {'; '.join(dead_ends.unfinished)}" if dead_ends.unfinished else ""
     return f"{dead_ends.issuer}, on {as_of}: of {values}, {counted(len(dead_ends.flaws), 'dead end')}{limit_note}"
 
@@ -168,34 +173,34 @@ def _flaw_lines(flaws: Sequence[Flaw], show_notes: bool, width: int) -> Iterator
             yield from wrap_lines(f"example: {witness_in_short(flaw.facts)}", width, 0, 2)
 
 
-def _deep_summary(vendor_results: Compared, as_of: str, width: int) -> Iterator[str]:
+def _deep_summary(vendor_results: IssuerLint, as_of: str, width: int) -> Iterator[str]:
     errors = sum(flaw.severity == ERROR for flaw in vendor_results.flaws)
     unreachable_count = sum(flaw.kind == "no way out" for flaw in vendor_results.flaws)
     disagreements = len(vendor_results.flaws) - errors - unreachable_count
     text = (
         f"{vendor_results.issuer}, all documents together, on {as_of}: {counted(errors, 'problem')}, "
         f"{counted(disagreements, 'note')} on documents that disagree; "
-        f"{vendor_results.stuck} of {vendor_results.values} values cannot reach the best tier"
+        f"{vendor_results.blocked_count} of {vendor_results.values} values cannot reach the best tier"
     )
-    if vendor_results.unfinished or vendor_results.unfinished_values:
-        text += f"; search limit reached: {counted(vendor_results.unfinished, 'search')}"
+    if vendor_results.unfinished_searches or vendor_results.unfinished_values:
+        text += f"; search limit reached: {counted(vendor_results.unfinished_searches, 'search')}"
         text += "".join(f", {value}" for value in vendor_results.unfinished_values)
     yield from wrap_lines(text, width, 0, 2)
 
 
-def render_json(results: FoundFlaws) -> str:
+def render_json(results: LintResults) -> str:
     """Return the results as JSON."""
     # One counter runs through all sections, so that each witness has the name that `witness_files` gives it.
     witness_numbers = count(1)
     packs = [_pack_as_data(result, witness_numbers) for result in results.checked]
     deep = [_deep_as_data(vendor_results, results.as_of, witness_numbers) for vendor_results in results.compared]
-    dead_end_results = [_dead_ends_as_data(dead_ends, results.as_of, witness_numbers) for dead_ends in results.ending]
+    dead_end_results = [_dead_ends_as_data(dead_ends, results.as_of, witness_numbers) for dead_ends in results.dead_ends]
     systems = [_flaw_as_data(flaw, witness_numbers) for flaw in results.systems]
     document = {"schema": SCHEMA, "packs": packs, "deep": deep, "ends": dead_end_results, "typical_systems": {"flaws": systems}}
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
-def _pack_as_data(result: Checked, witness_numbers: Iterator[int]) -> dict[str, Any]:
+def _pack_as_data(result: PackLint, witness_numbers: Iterator[int]) -> dict[str, Any]:
     problems = [
         {"message": problem.message, "place": str(problem.place) if problem.place else None, "hint": problem.hint}
         for problem in result.problems
@@ -208,19 +213,19 @@ def _pack_as_data(result: Checked, witness_numbers: Iterator[int]) -> dict[str, 
         "problems": problems,
         "flaws": [_flaw_as_data(flaw, witness_numbers) for flaw in result.flaws],
         "to_do": list(result.to_do),
-        "topics_not_in_evidence": list(result.unshown),
+        "topics_not_in_evidence": list(result.undetectable_topics),
     }
 
 
-def _deep_as_data(vendor_results: Compared, as_of: str, witness_numbers: Iterator[int]) -> dict[str, Any]:
+def _deep_as_data(vendor_results: IssuerLint, as_of: str, witness_numbers: Iterator[int]) -> dict[str, Any]:
     return {
         "issuer": vendor_results.issuer,
         "as_of": as_of,
         "flaws": [_flaw_as_data(flaw, witness_numbers) for flaw in vendor_results.flaws],
-        "values_without_a_way_out": vendor_results.stuck,
+        "values_without_a_way_out": vendor_results.blocked_count,
         "values": vendor_results.values,
         "searches": vendor_results.searches,
-        "unfinished": vendor_results.unfinished,
+        "unfinished": vendor_results.unfinished_searches,
         "unfinished_values": list(vendor_results.unfinished_values),
     }
 
@@ -240,7 +245,7 @@ def _flaw_as_data(flaw: Flaw, witness_numbers: Iterator[int]) -> dict[str, Any]:
     return {
         "severity": flaw.severity,
         "kind": flaw.kind,
-        "means": KINDS[flaw.kind],
+        "means": FLAW_KINDS[flaw.kind],
         "message": flaw.message,
         "hint": flaw.hint,
         "place": str(flaw.place) if flaw.place else None,

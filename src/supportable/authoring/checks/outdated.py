@@ -9,7 +9,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw
-from supportable.authoring.checks.reading_flaws import old_packs, old_revisions, tables_without_releases, wide_tables
+from supportable.authoring.checks.reading_flaws import (
+    missing_release_column_flaws,
+    outdated_pack_flaws,
+    outdated_revision_flaws,
+    wide_table_flaws,
+)
 from supportable.authoring.checks.release_gaps import release_gaps, table_gaps
 from supportable.authoring.checks.wording import unknown_evaluators
 from supportable.facts.dates import NO_DATE
@@ -38,8 +43,8 @@ def outdated_flaws(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], built_in
     for flaw in (*release_gaps(in_force, looked_for), *table_gaps(in_force, looked_for, severity)):
         flaws[pack_of_clause[flaw.clauses[0]]].append(flaw)
 
-    table_flaws = (*wide_tables(in_force, severity), *tables_without_releases(in_force, severity))
-    revision_flaws = (*old_packs(packs, severity), *old_revisions(in_force, upkeep, severity))
+    table_flaws = (*wide_table_flaws(in_force, severity), *missing_release_column_flaws(in_force, severity))
+    revision_flaws = (*outdated_pack_flaws(packs, severity), *outdated_revision_flaws(in_force, upkeep, severity))
     for pack_id, flaw in (*revision_flaws, *table_flaws, *unknown_evaluators(packs)):
         flaws[pack_id].append(flaw)
     return flaws

@@ -26,7 +26,7 @@ WAYS_MAX = 4_000
 OTHER_MAIN_FIELDS = ("cluster.service", "nodes.os.release")
 """The main fields other than product and release."""
 
-Start = Mapping[FactRef, Value | Absence]
+StartingFacts = Mapping[FactRef, Value | Absence]
 """The facts that a search starts from, by field and item, such as `{("cluster.service", None): "pacemaker"}`."""
 
 
@@ -37,7 +37,7 @@ class Reachability(NamedTuple):
     """
 
     flaws: tuple[Flaw, ...]
-    stuck: tuple[Witness, ...]
+    blocked_facts: tuple[Witness, ...]
     looked_at: int
     unfinished: tuple[str, ...]
 
@@ -51,21 +51,21 @@ def reachability_of(packs: Sequence[Pack], day: str) -> Reachability:
     applicability = WitnessQuery([one_applies], matrices)
     best_tier = WitnessQuery([one_applies, *map(not_failed, clauses)], matrices)
     # The starts that cannot reach the best tier, with the clauses that block them. Each group becomes one flaw.
-    groups: dict[tuple[object, ...], tuple[list[Start], list[Clause]]] = {}
+    groups: dict[tuple[object, ...], tuple[list[StartingFacts], list[Clause]]] = {}
     unfinished: list[str] = []
     looked_at = 0
-    for start in starts(requirements):
-        if applicability.ask(start, WAYS_MAX, smallest=False).witness is None:
+    for start in list_starts(requirements):
+        if applicability.search(start, WAYS_MAX, smallest=False).witness is None:
             continue  # The vendor is silent on this value.
         looked_at += 1
-        search = best_tier.ask(start, WAYS_MAX, smallest=False)
+        search = best_tier.search(start, WAYS_MAX, smallest=False)
         if search.witness is not None:
             continue  # Some deployment with this value gets the best tier.
-        if not search.whole:  # The search reached its limit, and proves nothing.
-            unfinished.append(in_words(start))
+        if not search.is_exhaustive:  # The search reached its limit, and proves nothing.
+            unfinished.append(describe_start(start))
             continue
         # The search numbers the conditions that ruled out some attempt. Condition 0 is `one_applies`; the clauses follow.
-        suspects = [clauses[number - 1] for number in search.against if number]
+        suspects = [clauses[number - 1] for number in search.blocking_indexes if number]
         blockers = _reduce_blockers(suspects, one_applies, matrices, start)
         # Values of the same fields with the same blockers make one flaw, but releases only within their product.
         product = start.get((WORKLOAD_PRODUCT, None)) if (WORKLOAD_RELEASE, None) in start else None
@@ -74,7 +74,7 @@ def reachability_of(packs: Sequence[Pack], day: str) -> Reachability:
         similar_starts.append(start)
     flaws = (_flaw(packs[0].issuer, alike_starts, blockers, day) for alike_starts, blockers in groups.values())
     stuck = tuple(witness_of(start) for alike_starts, _ in groups.values() for start in alike_starts)
-    return Reachability(flaws=tuple(flaws), stuck=stuck, looked_at=looked_at, unfinished=tuple(unfinished))
+    return Reachability(flaws=tuple(flaws), blocked_facts=stuck, looked_at=looked_at, unfinished=tuple(unfinished))
 
 
 def list_requirements(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
@@ -85,10 +85,10 @@ def list_requirements(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
     return requirements
 
 
-def _flaw(issuer: str, alike_starts: Sequence[Start], blockers: Sequence[Clause], day: str) -> Flaw:
+def _flaw(issuer: str, alike_starts: Sequence[StartingFacts], blockers: Sequence[Clause], day: str) -> Flaw:
     # Similar starts differ only in their last value, such as the release of a product.
     others = [_value_text(list(start.values())[-1]) for start in alike_starts[1:]]
-    values = ", ".join([in_words(alike_starts[0]), *others])
+    values = ", ".join([describe_start(alike_starts[0]), *others])
     message = f"{issuer}: no deployment with {values} reaches the best tier on {day}"
     return Flaw(
         severity=NOTE,
@@ -101,17 +101,17 @@ def _flaw(issuer: str, alike_starts: Sequence[Start], blockers: Sequence[Clause]
     )
 
 
-def _reduce_blockers(suspects: Sequence[Clause], one_applies: Condition, matrices: Sequence[Matrix], start: Start) -> list[Clause]:
+def _reduce_blockers(suspects: Sequence[Clause], one_applies: Condition, matrices: Sequence[Matrix], start: StartingFacts) -> list[Clause]:
     """Drop each suspect without which the best tier is still out of reach, and return the rest."""
     blockers = list(suspects)
     for clause in suspects:
         fewer = [other for other in blockers if other is not clause]
-        if WitnessQuery([one_applies, *map(not_failed, fewer)], matrices).ask(start, WAYS_MAX, smallest=False).impossible:
+        if WitnessQuery([one_applies, *map(not_failed, fewer)], matrices).search(start, WAYS_MAX, smallest=False).impossible:
             blockers = fewer
     return blockers
 
 
-def starts(requirements: Sequence[tuple[Clause, Pack]]) -> Iterator[Start]:
+def list_starts(requirements: Sequence[tuple[Clause, Pack]]) -> Iterator[StartingFacts]:
     """Yield the facts to start from: products with their releases, then each value of the other main fields."""
     for product, releases in _releases_by_product(requirements).items():
         if not releases:
@@ -166,14 +166,14 @@ def _products_named(condition: Condition) -> tuple[Value, ...]:
             return ()
 
 
-def witness_of(start: Start) -> Witness:
+def witness_of(start: StartingFacts) -> Witness:
     """Return the starting facts as those of a sample deployment, with two nodes if a fact is about nodes."""
     listings = dict.fromkeys(FIELDS[field].listing for field, _ in start)
     sizes: Witness = tuple(((listing, None), 2) for listing in listings if listing is not None)
     return (*sizes, *start.items())
 
 
-def in_words(start: Start) -> str:
+def describe_start(start: StartingFacts) -> str:
     """Describe the starting facts, each once."""
     distinct_facts = dict.fromkeys((field, value) for (field, _), value in start.items())
     return ", ".join(f"`{field}` {_value_text(value)}" for field, value in distinct_facts)

@@ -35,7 +35,7 @@ from supportable.policy.tables.required_questions import RequiredQuestion, requi
 _DAY = re.compile(r"\b\d{4}-\d{2}-\d{2}\b")
 
 
-def old_revisions(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
+def outdated_revision_flaws(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield a flaw for each document of which another pack has read a newer revision."""
     readings_by_document: dict[str, list[tuple[str, Pack, Document]]] = {}
     for pack in packs:
@@ -74,7 +74,7 @@ def read_revision(document: Document) -> str:
     return max(_DAY.findall(f"{revision} {document.published or ''}"), default="")
 
 
-def old_packs(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
+def outdated_pack_flaws(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield, with its pack, a flaw for each pack with a document retrieved after the pack's revision date."""
     for pack in packs:
         last_retrieved = max((document.retrieved for document in pack.documents), default="")
@@ -84,7 +84,7 @@ def old_packs(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tu
             yield pack.id, Flaw(severity=severity[pack.id], kind="pack older than its documents", message=message, hint=hint)
 
 
-def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
+def wide_table_flaws(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield a flaw for each clause or table row that allows every release of a product though it names none.
 
     Only clauses that settle a required question about a release count. Every answer must cover such a question; `product-on-system`
@@ -120,7 +120,7 @@ def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[
             yield pack.id, _too_wide_flaw(severity[pack.id], message, clause)
 
 
-def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
+def missing_release_column_flaws(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield, with its pack, a flaw for each operating system table that ignores a product's releases, if no other clause covers them."""
     for question in required_questions():
         if question.id == "product-on-system":

@@ -29,7 +29,7 @@ from supportable.policy.engine.documents import MissingDocument
 from supportable.policy.engine.evaluate import evaluate
 from supportable.verdict.pack_runs import outcome_of
 
-RELEASES = ("workload.release", "nodes.os.release")
+RELEASE_FIELDS = ("workload.release", "nodes.os.release")
 _OS_FIELDS = frozenset(name for name in FIELDS if name.startswith("nodes.os."))
 _VERSION_FIELDS = _OS_FIELDS | {"workload.release", "workload.service_pack", "workload.cumulative_update"}
 """Fields that only refine an operating system or release, and are not a separate subject."""
@@ -40,7 +40,7 @@ _MESSAGES = {
 }
 
 
-class Subject(NamedTuple):
+class RuleSubject(NamedTuple):
     """The requirements of one issuer (vendor) that test the same fields for a product, such as all rules on fencing."""
 
     issuer: str
@@ -51,7 +51,7 @@ class Subject(NamedTuple):
 
 def release_gaps(packs: Sequence[Pack], looked_for: Sequence[MissingDocument] = ()) -> Iterator[Flaw]:
     """Yield a note for each subject and the releases in support to which none of its clauses applies."""
-    for field in RELEASES:
+    for field in RELEASE_FIELDS:
         supported = _find_supported_releases(field, packs)
         for subject in _group_by_subject(packs):
             # A clause whose `applies` does not read the release covers all releases, so its subject has no gap.
@@ -66,7 +66,7 @@ def release_gaps(packs: Sequence[Pack], looked_for: Sequence[MissingDocument] = 
 
 def table_gaps(packs: Sequence[Pack], looked_for: Sequence[MissingDocument], severity: Mapping[str, str]) -> Iterator[Flaw]:
     """Yield a flaw for each subject whose tables name releases of a product and leave out one in support; `severity` is by pack."""
-    for field in RELEASES:
+    for field in RELEASE_FIELDS:
         supported = _find_supported_releases(field, packs)
         # A table of systems and a table of systems by product release have the same subject.
         for subject in _group_by_subject(packs, ignored_fields=_VERSION_FIELDS):
@@ -88,7 +88,7 @@ def _flaw(severity: str, kind: str, clause: Clause, field: str, releases: Sequen
     return flaw_in(clause, severity, kind, message, hint)
 
 
-def _group_by_subject(packs: Sequence[Pack], ignored_fields: frozenset[str] = frozenset()) -> list[Subject]:
+def _group_by_subject(packs: Sequence[Pack], ignored_fields: frozenset[str] = frozenset()) -> list[RuleSubject]:
     """Group requirements by issuer, product and required fields. Life cycles, which say when releases end, are left out."""
     groups: dict[tuple[str, frozenset[object], frozenset[str]], list[tuple[Clause, Pack]]] = {}
     for pack in packs:
@@ -104,7 +104,7 @@ def _group_by_subject(packs: Sequence[Pack], ignored_fields: frozenset[str] = fr
                 fields |= {"number of nodes"}
             key = (pack.issuer, frozenset(products), fields)
             groups.setdefault(key, []).append((clause, pack))
-    return [Subject(*key, tuple(clauses)) for key, clauses in groups.items()]
+    return [RuleSubject(*key, tuple(clauses)) for key, clauses in groups.items()]
 
 
 def required_tables(clause: Clause, pack: Pack, field: str) -> list[Matrix]:
@@ -139,7 +139,7 @@ def _find_omitted(field: str, supported: Mapping[str, Deployment], covered: set[
     return missing
 
 
-def _recorded_searches(subject: Subject, looked_for: Sequence[MissingDocument]) -> list[MissingDocument]:
+def _recorded_searches(subject: RuleSubject, looked_for: Sequence[MissingDocument]) -> list[MissingDocument]:
     clause_ids = {clause.id for clause, _ in subject.clauses}
     return [entry for entry in looked_for if not clause_ids.isdisjoint(entry.clauses)]
 
@@ -186,7 +186,7 @@ def _row_names_release(row: Row, deployment: Deployment) -> bool:
     return False
 
 
-def _may_apply(subject: Subject, deployment: Deployment) -> bool:
+def _may_apply(subject: RuleSubject, deployment: Deployment) -> bool:
     return any(applicability(clause, pack, deployment) is not FALSE for clause, pack in subject.clauses)
 
 

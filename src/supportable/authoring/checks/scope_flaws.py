@@ -13,7 +13,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.status import SUPPORTED
-from supportable.authoring.checks.document_flaws import Answering
+from supportable.authoring.checks.document_flaws import DeploymentChecker
 from supportable.authoring.checks.flaws import Flaw, flaw_in
 from supportable.authoring.testing.examples import ReadyExample, example_deployment, tables_read
 from supportable.errors import DeploymentFileError
@@ -27,7 +27,9 @@ from supportable.policy.parsing.upkeep import ReviewedValues
 _RELEASE_FIELDS = ("nodes.os.release", "workload.release")
 
 
-def scope_flaws(pack: Pack, reviewed: Sequence[ReviewedValues], check_deployment: Answering, *, day: str, severity: str) -> Iterator[Flaw]:
+def scope_flaws(
+    pack: Pack, reviewed: Sequence[ReviewedValues], check_deployment: DeploymentChecker, *, day: str, severity: str
+) -> Iterator[Flaw]:
     """Yield the flaws of all requirements that lower support. An example without its own date is checked on `day`."""
     for clause in pack.clauses:
         if clause.caps is None or clause.life_cycle or pack.tier(clause.caps).level is Level.FULL:
@@ -73,7 +75,7 @@ class _FailingExamples:
         self._examples = [example for example in clause.examples if example.kind == "fails"]
         self._required_fields = fields_in(clause.requires, self._tables)
 
-    def find_supported_neighbours(self, check_deployment: Answering, day: str) -> list[str]:
+    def find_supported_neighbours(self, check_deployment: DeploymentChecker, day: str) -> list[str]:
         """Return the neighbouring releases on which the rule does not apply, and an example is then supported."""
         fields = fields_read(self._clause, self._tables)
         if set(fields) <= set(IDENTIFYING_FIELDS):

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 
 from supportable.answer.status import NOT_COVERED, OPEN
 from supportable.authoring.checks.flaws import Flaw
-from supportable.authoring.coverage.systems import Outcome
+from supportable.authoring.coverage.systems import SystemOutcome
 
 _FIXES = {
     OPEN: "give the field that is asked for a default, or make it a topic",
@@ -18,7 +18,7 @@ _FIXES = {
 }
 
 
-def system_flaws(outcomes: Iterable[Outcome], severity: str) -> Iterator[Flaw]:
+def system_flaws(outcomes: Iterable[SystemOutcome], severity: str) -> Iterator[Flaw]:
     """Yield a flaw for each answer with another status than the expected one."""
     for outcome in outcomes:
         status, expected = outcome.answer.status, outcome.expected

@@ -16,11 +16,11 @@ from supportable.policy.engine.documents import Document
 
 ADDED, REMOVED, CHANGED = "added", "removed", "changed"
 
-MEANING = ("kind", "applies", "requires", "caps", "yields_to", "dates")
+VERDICT_PARTS = ("kind", "applies", "requires", "caps", "yields_to", "dates")
 """The parts of a clause that can change a verdict."""
 
 
-class Part(NamedTuple):
+class ChangedPart(NamedTuple):
     """A part that differs: its key in the pack file, and its old and new values."""
 
     name: str
@@ -28,36 +28,36 @@ class Part(NamedTuple):
     after: object
 
 
-class Change(NamedTuple):
+class PackChange(NamedTuple):
     """One thing that was added, removed or changed: `what` is pack, tier, document, clause, table or row."""
 
     what: str
     id: str
     how: str
-    parts: tuple[Part, ...] = ()
+    parts: tuple[ChangedPart, ...] = ()
 
     @property
-    def means(self) -> bool:
+    def affects_verdicts(self) -> bool:
         """Whether a part changed that can change a verdict."""
-        return self.how != CHANGED or any(part.name in MEANING for part in self.parts)
+        return self.how != CHANGED or any(part.name in VERDICT_PARTS for part in self.parts)
 
 
 _Entries = Mapping[str, Mapping[str, object]]
 """Things of one kind by their id, each with its parts by name."""
 
 
-def pack_changes(before: Pack, after: Pack) -> list[Change]:
+def pack_changes(before: Pack, after: Pack) -> list[PackChange]:
     """Return all changes, in a fixed order."""
-    changes: list[Change] = []
+    changes: list[PackChange] = []
     head_parts = _list_changed_parts(_parts_of_head(before), _parts_of_head(after))
     if head_parts:
-        changes.append(Change(what="pack", id=after.id, how=CHANGED, parts=head_parts))
+        changes.append(PackChange(what="pack", id=after.id, how=CHANGED, parts=head_parts))
 
     old_tiers, new_tiers = ({tier.id: _parts_of_tier(tier) for tier in pack.tiers} for pack in (before, after))
     changes += _compare("tier", old_tiers, new_tiers)
     old_order, new_order = [tier.id for tier in before.tiers], [tier.id for tier in after.tiers]
     if sorted(old_order) == sorted(new_order) and old_order != new_order:
-        changes.append(Change(what="pack", id=after.id, how=CHANGED, parts=(Part("order of tiers", old_order, new_order),)))
+        changes.append(PackChange(what="pack", id=after.id, how=CHANGED, parts=(ChangedPart("order of tiers", old_order, new_order),)))
 
     old_documents, new_documents = ({document.id: _parts_of_document(document) for document in pack.documents} for pack in (before, after))
     changes += _compare("document", old_documents, new_documents)
@@ -69,17 +69,17 @@ def pack_changes(before: Pack, after: Pack) -> list[Change]:
     return changes
 
 
-def _list_changed_parts(old: Mapping[str, object], new: Mapping[str, object]) -> tuple[Part, ...]:
-    return tuple(Part(key, old.get(key), value) for key, value in new.items() if old.get(key) != value)
+def _list_changed_parts(old: Mapping[str, object], new: Mapping[str, object]) -> tuple[ChangedPart, ...]:
+    return tuple(ChangedPart(key, old.get(key), value) for key, value in new.items() if old.get(key) != value)
 
 
-def _compare(what: str, before: _Entries, after: _Entries) -> Iterator[Change]:
+def _compare(what: str, before: _Entries, after: _Entries) -> Iterator[PackChange]:
     for name, new in after.items():
         if name not in before:
-            yield Change(what, name, ADDED)
+            yield PackChange(what, name, ADDED)
         elif parts := _list_changed_parts(before[name], new):
-            yield Change(what=what, id=name, how=CHANGED, parts=parts)
-    yield from (Change(what, name, REMOVED) for name in before if name not in after)
+            yield PackChange(what=what, id=name, how=CHANGED, parts=parts)
+    yield from (PackChange(what, name, REMOVED) for name in before if name not in after)
 
 
 def _parts_of_head(pack: Pack) -> dict[str, object]:
@@ -167,28 +167,28 @@ def _parts_of_table(table: Matrix) -> dict[str, object]:
     return {"columns": table.columns, "unlisted": table.unlisted}
 
 
-def _compare_tables(before: Pack, after: Pack) -> Iterator[Change]:
+def _compare_tables(before: Pack, after: Pack) -> Iterator[PackChange]:
     old, new = ({matrix.id: matrix for matrix in pack.matrices} for pack in (before, after))
     for name, table in new.items():
         if name not in old:
-            yield Change("table", name, ADDED)
+            yield PackChange("table", name, ADDED)
             continue
         differing = _list_changed_parts(_parts_of_table(old[name]), _parts_of_table(table))
         if differing:
-            yield Change(what="table", id=name, how=CHANGED, parts=differing)
+            yield PackChange(what="table", id=name, how=CHANGED, parts=differing)
         yield from _compare_rows(old[name], table)
-    yield from (Change("table", name, REMOVED) for name in old if name not in new)
+    yield from (PackChange("table", name, REMOVED) for name in old if name not in new)
 
 
-def _compare_rows(before: Matrix, after: Matrix) -> Iterator[Change]:
+def _compare_rows(before: Matrix, after: Matrix) -> Iterator[PackChange]:
     old = {row.id: _parts_of_row(row, before) for row in before.rows}
     new = {row.id: _parts_of_row(row, after) for row in after.rows}
     for change in _compare("row", old, new):
         # A row has no descriptive text, so one that was added or removed is shown by its cells.
         if change.how == ADDED:
-            parts = tuple(Part(key, None, value) for key, value in _filled_cells(new[change.id]))
+            parts = tuple(ChangedPart(key, None, value) for key, value in _filled_cells(new[change.id]))
         elif change.how == REMOVED:
-            parts = tuple(Part(key, value, None) for key, value in _filled_cells(old[change.id]))
+            parts = tuple(ChangedPart(key, value, None) for key, value in _filled_cells(old[change.id]))
         else:
             parts = change.parts
         yield change._replace(id=f"{after.id}#{change.id}", parts=parts)

@@ -35,7 +35,7 @@ class Effect(NamedTuple):
     day: str
     before: Verdict | None
     after: Verdict | None
-    whole: bool
+    is_exhaustive: bool
 
 
 class Effects(NamedTuple):
@@ -43,7 +43,7 @@ class Effects(NamedTuple):
 
     effects: tuple[Effect, ...]
     days: tuple[str, ...]
-    of_days: int
+    total_days: int
     searches: int
 
     @property
@@ -51,11 +51,11 @@ class Effects(NamedTuple):
         return any(effect.witness is not None for effect in self.effects)
 
     @property
-    def whole(self) -> bool:
+    def is_exhaustive(self) -> bool:
         """Whether the search was exhaustive, so that a negative result is certain."""
-        if len(self.days) != self.of_days:
+        if len(self.days) != self.total_days:
             return False
-        return all(effect.whole for effect in self.effects if effect.witness is None)
+        return all(effect.is_exhaustive for effect in self.effects if effect.witness is None)
 
 
 def pack_effects(before: Pack, after: Pack, day: str, limit: int = TRIES_MAX) -> Effects:
@@ -75,12 +75,12 @@ def pack_effects(before: Pack, after: Pack, day: str, limit: int = TRIES_MAX) ->
                 continue
             effect, new_searches = _find_effect(clause_id, date, sides, limit)
             searches += new_searches
-            if earlier_effect is not None and not earlier_effect.whole:
-                effect = effect._replace(whole=False)
+            if earlier_effect is not None and not earlier_effect.is_exhaustive:
+                effect = effect._replace(is_exhaustive=False)
             effects[clause_id] = effect
     clause_ids = dict.fromkeys(clause.id for clause in (*after.clauses, *before.clauses))
     in_order = tuple(effects[clause_id] for clause_id in clause_ids if clause_id in effects)
-    return Effects(effects=in_order, days=days, of_days=len(all_days), searches=searches)
+    return Effects(effects=in_order, days=days, total_days=len(all_days), searches=searches)
 
 
 def _list_other_days(before: Pack, after: Pack, day: str) -> list[str]:
@@ -144,14 +144,14 @@ def _find_effect(clause_id: str, day: str, sides: _BothPacks, limit: int) -> tup
     tables = tuple({**sides[0].tables, **sides[1].tables}.values())
     for conditions, is_part_of_proof in _list_queries(clause_id, sides):
         searches += 1
-        search = WitnessQuery(tuple(dict.fromkeys(conditions)), tables).ask(limit=limit)
-        if is_part_of_proof and not search.whole:
+        search = WitnessQuery(tuple(dict.fromkeys(conditions)), tables).search(limit=limit)
+        if is_part_of_proof and not search.is_exhaustive:
             is_exhaustive = False
         if search.witness is not None:
             deployment = deployment_from(search.witness)
             before, after = (judge(deployment, [compile_pack(side.pack)])[0] for side in sides)
-            return Effect(clause=clause_id, witness=search.witness, day=day, before=before, after=after, whole=True), searches
-    return Effect(clause=clause_id, witness=None, day=day, before=None, after=None, whole=is_exhaustive), searches
+            return Effect(clause=clause_id, witness=search.witness, day=day, before=before, after=after, is_exhaustive=True), searches
+    return Effect(clause=clause_id, witness=None, day=day, before=None, after=None, is_exhaustive=is_exhaustive), searches
 
 
 def _list_queries(clause_id: str, sides: _BothPacks) -> Iterator[tuple[list[Condition], bool]]:

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from textwrap import wrap
 from typing import Any
 
-from supportable.authoring.comparing.diff import Change, Part
+from supportable.authoring.comparing.diff import ChangedPart, PackChange
 from supportable.authoring.comparing.diff_effects import Effect, Effects
 from supportable.authoring.coverage.deployment_files import witness_file, witness_in_short
 from supportable.facts.conditions import Condition
@@ -41,7 +41,7 @@ def witnesses(effects: Effects) -> dict[str, str]:
     return {name: witness_file(witness, name) for name, witness in named_witnesses}
 
 
-def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[Change], effects: Effects, width: int) -> str:
+def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[PackChange], effects: Effects, width: int) -> str:
     """Return the comparison as text."""
     counts = Counter((change.what, change.how) for change in changes)
     totals = ", ".join(f"{counted(number, what)} {how}" for (what, how), number in counts.items()) or "no differences"
@@ -54,7 +54,7 @@ def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[C
         for change in section:
             description = descriptions.get(change.id, "") if what == "clause" else ""
             lines += wrap_lines(f"{change.how} {change.id}{description}", width, 2, 4)
-            if change.what == "clause" and not change.means:
+            if change.what == "clause" and not change.affects_verdicts:
                 lines += wrap_lines("wording only", width, 4, 6)
             lines += [line for part in change.parts for line in _part_lines(part, width)]
     lines += ["", "Effect on verdicts, using only these two packs"]
@@ -73,13 +73,13 @@ def conclusion(effects: Effects) -> str:
     days = f"on {requested_day}"
     if other_days:
         days += f" and on the {len(other_days)} dates on which either pack changes"
-    if len(effects.days) < effects.of_days:
-        days += f" (of {effects.of_days - 1}; the others were not compared)"
+    if len(effects.days) < effects.total_days:
+        days += f" (of {effects.total_days - 1}; the others were not compared)"
     if witness_count:
         return f"{witness_count} of {counted(len(effects.effects), 'changed requirement')} can change a verdict {days}"
     if not effects.effects:
         return f"no verdict changes {days}: all requirements are equivalent"
-    if effects.whole:
+    if effects.is_exhaustive:
         return (
             f"no verdict changes {days}: {counted(effects.searches, 'search')} completed, covering every class of value that "
             "the clauses distinguish and listings with up to two different items"
@@ -89,17 +89,19 @@ def conclusion(effects: Effects) -> str:
 
 def _effect_lines(effect: Effect, width: int) -> Iterator[str]:
     if effect.witness is None or effect.before is None or effect.after is None:
-        outcome = "changes no verdict by itself" if effect.whole else "not fully checked (search limit reached)"
+        outcome = "changes no verdict by itself" if effect.is_exhaustive else "not fully checked (search limit reached)"
         yield from wrap_lines(f"{effect.clause}: {outcome}", width, 2, 4)
         return
-    yield from wrap_lines(f"{effect.clause}: {level(effect.before)} becomes {level(effect.after)}, on {effect.day}", width, 2, 4)
-    before, after = because(effect.before, effect), because(effect.after, effect)
+    yield from wrap_lines(
+        f"{effect.clause}: {describe_level(effect.before)} becomes {describe_level(effect.after)}, on {effect.day}", width, 2, 4
+    )
+    before, after = describe_outcome(effect.before, effect), describe_outcome(effect.after, effect)
     reason = "it caps at a different tier" if before == after else f"it {before} before, and {after} after"
     yield from wrap_lines(f"because {reason}", width, 4, 6)
     yield from wrap_lines(f"example: {witness_in_short(effect.witness)}", width, 4, 6)
 
 
-def level(verdict: Verdict) -> str:
+def describe_level(verdict: Verdict) -> str:
     """Return a verdict's level with the issuer's label, or that there is no verdict."""
     if not verdict.applies:
         return "no verdict"
@@ -107,13 +109,13 @@ def level(verdict: Verdict) -> str:
     return f"{level_name} ({verdict.label})"
 
 
-def because(verdict: Verdict, effect: Effect) -> str:
+def describe_outcome(verdict: Verdict, effect: Effect) -> str:
     """Describe the outcome of an effect's clause in a verdict."""
     outcomes = (_OUTCOMES[finding.outcome] for finding in verdict.findings if finding.clause.id == effect.clause)
     return next(outcomes, "is absent or not in force")
 
 
-def _part_lines(part: Part, width: int) -> Iterator[str]:
+def _part_lines(part: ChangedPart, width: int) -> Iterator[str]:
     # A cell's text starts with its column, which is already shown.
     before, after = ([line.removeprefix(f"{part.name} ") for line in in_words(side)] for side in (part.before, part.after))
     fits_in_one_line = len(before) == len(after) == 1 and len(part.name) + len(before[0]) + len(after[0]) < width - 12
@@ -155,7 +157,7 @@ def _item_text(value: object) -> str:
     return f"{value.clause} ({value.rule.replace('-', ' ')}: {value.why})" if isinstance(value, YieldsTo) else str(value)
 
 
-def render_json(names: tuple[str, str], changes: Sequence[Change], effects: Effects) -> str:
+def render_json(names: tuple[str, str], changes: Sequence[PackChange], effects: Effects) -> str:
     """Return the comparison as JSON."""
     document = {
         "schema": SCHEMA,
@@ -163,7 +165,7 @@ def render_json(names: tuple[str, str], changes: Sequence[Change], effects: Effe
         "after": names[1],
         "changes": [_change_as_data(change) for change in changes],
         "judged_otherwise": effects.changes_a_verdict,
-        "whole": effects.whole,
+        "whole": effects.is_exhaustive,
         "conclusion": conclusion(effects),
         "days": list(effects.days),
         "effects": [_effect_as_data(effects, effect) for effect in effects.effects],
@@ -171,25 +173,25 @@ def render_json(names: tuple[str, str], changes: Sequence[Change], effects: Effe
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
-def _change_as_data(change: Change) -> Mapping[str, Any]:
+def _change_as_data(change: PackChange) -> Mapping[str, Any]:
     return {
         "what": change.what,
         "id": change.id,
         "how": change.how,
-        "changes_meaning": change.means,
+        "changes_meaning": change.affects_verdicts,
         "parts": [{"part": part.name, "before": in_words(part.before), "after": in_words(part.after)} for part in change.parts],
     }
 
 
 def _effect_as_data(effects: Effects, effect: Effect) -> Mapping[str, Any]:
     if effect.witness is None or effect.before is None or effect.after is None:
-        return {"clause": effect.clause, "witness": None, "whole": effect.whole}
+        return {"clause": effect.clause, "witness": None, "whole": effect.is_exhaustive}
     name = witness_name(effects, effect)
     sides = {
         side: {
             "level": verdict.level.word if verdict.level is not None else None,
             "label": verdict.label,
-            "clause": because(verdict, effect),
+            "clause": describe_outcome(verdict, effect),
         }
         for side, verdict in (("before", effect.before), ("after", effect.after))
     }

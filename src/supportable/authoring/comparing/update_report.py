@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.authoring.comparing.diff import CHANGED, Part, pack_changes
+from supportable.authoring.comparing.diff import CHANGED, ChangedPart, pack_changes
 from supportable.facts.dates import ValidityPeriod
 from supportable.pages.words import counted, printable
 from supportable.policy.engine.clauses import Pack
@@ -28,7 +28,7 @@ def change_lines(before: Pack | None, after: Pack) -> Iterator[str]:
     yield f"{after.id}: revision {before.revision}, now {after.revision}"
     before = with_all_topics(before)
     changes = [change for change in pack_changes(before, after) if change.what in _NOUNS]
-    changes_to_list = [change for change in changes if change.what != "clause" or change.means]
+    changes_to_list = [change for change in changes if change.what != "clause" or change.affects_verdicts]
     clause_texts = {clause.id: clause.says for pack in (before, after) for clause in pack.clauses}
     for change in changes_to_list[:CHANGES_MAX]:
         parts = f" ({'; '.join(map(_describe_part, change.parts))})" if change.how == CHANGED else ""
@@ -41,10 +41,10 @@ def change_lines(before: Pack | None, after: Pack) -> Iterator[str]:
         yield "  no rule changed"
 
 
-def _describe_part(part: Part) -> str:
+def _describe_part(part: ChangedPart) -> str:
     """Describe a changed part. Only dates and grades are shown with their values.
 
-    >>> _describe_part(Part("dates", ValidityPeriod(), ValidityPeriod(until="2026-06-30")))
+    >>> _describe_part(ChangedPart("dates", ValidityPeriod(), ValidityPeriod(until="2026-06-30")))
     'until none, now 2026-06-30'
     """
     if isinstance(part.before, ValidityPeriod) and isinstance(part.after, ValidityPeriod):

@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.authoring.coverage.evidence_reach import Showable, reach_of, showable
-from supportable.authoring.coverage.scope import Scope, tested_rules
+from supportable.authoring.coverage.evidence_reach import DetectableFacts, find_detectable_facts, reach_of
+from supportable.authoring.coverage.scope import ProductScope, tested_rules
 from supportable.pages.words import wrap_lines
 from supportable.policy.engine.clauses import Pack
 
@@ -25,12 +25,12 @@ class _Row(NamedTuple):
     tested: int
 
 
-def render(packs: Sequence[Pack], scopes: Sequence[Scope], width: int) -> str:
+def render(packs: Sequence[Pack], scopes: Sequence[ProductScope], width: int) -> str:
     """Return the totals, then a row for each product. `scopes` say which packs belong to a product; any other pack has its own row."""
     packs_by_product = {scope.product: scope.own(packs) for scope in scopes}
     grouped_ids = {pack.id for product_packs in packs_by_product.values() for pack in product_packs}
     packs_by_product |= {pack.id: [pack] for pack in packs if pack.id not in grouped_ids}
-    evidence = showable()
+    evidence = find_detectable_facts()
     rows = [_row(product, product_packs, evidence) for product, product_packs in packs_by_product.items()]
     total = _row("", packs, evidence)
     summary = (
@@ -43,7 +43,7 @@ def render(packs: Sequence[Pack], scopes: Sequence[Scope], width: int) -> str:
     return "\n".join([*wrap_lines(summary, width), "", *table, "", *wrap_lines(footnote, width)]) + "\n"
 
 
-def _row(product: str, packs: Sequence[Pack], evidence: Showable) -> _Row:
+def _row(product: str, packs: Sequence[Pack], evidence: DetectableFacts) -> _Row:
     reaches = [reach_of(pack, evidence) for pack in packs]
     rules, reached = sum(reach.rules for reach in reaches), sum(reach.reached for reach in reaches)
     return _Row(product, rules, reached, tested_rules(packs))

@@ -45,7 +45,7 @@ from supportable.policy.engine.topics import unused_value, with_all_topics
 _Fact = tuple[str, Value | Absence]
 
 
-class Showable(NamedTuple):
+class DetectableFacts(NamedTuple):
     """What evidence can show: the fields in `open_fields` with any value, and the single `facts`."""
 
     open_fields: frozenset[str]
@@ -106,7 +106,7 @@ class Reach(NamedTuple):
     reached: int
 
 
-def showable() -> Showable:
+def find_detectable_facts() -> DetectableFacts:
     """Return all that evidence can show, directly or by inference.
 
     It has three sources: the fields that readers of files yield; signs, which are names in evidence that show a topic or a product; and
@@ -119,13 +119,13 @@ def showable() -> Showable:
     facts = {fact for sign in signs for fact in sign.shows}
     traceable = [product for product in products() if any(map(product.names_in, NameKind))]
     facts |= {fact for product in traceable for fact in of_product(product).implies.items()}
-    evidence = Showable(frozenset(open_fields), frozenset(facts))
+    evidence = DetectableFacts(frozenset(open_fields), frozenset(facts))
     while (extended := _with_consequences(evidence)) != evidence:
         evidence = extended
     return evidence
 
 
-def _with_consequences(evidence: Showable) -> Showable:
+def _with_consequences(evidence: DetectableFacts) -> DetectableFacts:
     """Add what follows in one step, by the rules that derive facts from others and by the definitions of topics."""
     open_fields, facts = set(evidence.open_fields), set(evidence.facts)
     for rule in derived.derivation_rules():
@@ -140,10 +140,10 @@ def _with_consequences(evidence: Showable) -> Showable:
     for topic, definition in topic_definitions().items():
         if evidence.has_topic(topic):
             facts |= {(setting.field, setting.value) for setting in definition.values_if_used if not isinstance(setting.value, TopicValue)}
-    return Showable(frozenset(open_fields), frozenset(facts))
+    return DetectableFacts(frozenset(open_fields), frozenset(facts))
 
 
-def reach_of(pack: Pack, evidence: Showable) -> Reach:
+def reach_of(pack: Pack, evidence: DetectableFacts) -> Reach:
     """Count the requirements of a pack, topic rules included, and those that evidence can make fail."""
     forbidding = forbidding_rules(pack)
     return Reach(len(forbidding), sum(_can_fail(clause, pack, evidence) for clause in forbidding))
@@ -159,13 +159,13 @@ def _lowers_support(tier: str | None, pack: Pack) -> bool:
     return bool(tier) and pack.tier(tier or "").level is not Level.FULL
 
 
-def _can_fail(clause: Clause, pack: Pack, evidence: Showable) -> bool:
+def _can_fail(clause: Clause, pack: Pack, evidence: DetectableFacts) -> bool:
     if clause.requires is None:
         return False
     return evidence.can_be(TRUE, clause.applies, pack.matrices) and evidence.can_be(FALSE, clause.requires, pack.matrices)
 
 
-def unshown_topics(pack: Pack, evidence: Showable) -> tuple[str, ...]:
+def list_undetectable_topics(pack: Pack, evidence: DetectableFacts) -> tuple[str, ...]:
     """Return the names of the topics that a pack forbids or limits, and that no evidence shows."""
     forbidding = [rule for rule in pack.topic_rules if _lowers_support(rule.caps, pack)]
     forbidden = {topic for rule in forbidding for topic in rule.required_topics}

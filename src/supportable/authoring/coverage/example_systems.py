@@ -21,7 +21,7 @@ from supportable.policy.tables.products import impossible_combinations
 from supportable.verdict.deciding import make_value_lookup
 from supportable.verdict.judge import judge
 
-NEEDED = ("workload.product", "cluster.service")
+REQUIRED_FIELDS = ("workload.product", "cluster.service")
 """The fields that every clustered deployment has."""
 
 Facts = tuple[tuple[str, Value | Absence], ...]
@@ -51,21 +51,21 @@ def values_to_try(clauses: Iterable[tuple[Clause, Pack]]) -> dict[str, tuple[Val
     One value stands for all that the clauses treat the same. The `REQUIRED_FIELDS` come first, then those that most clauses read.
     """
     scopes = [(clause._replace(requires=None), pack.matrices) for clause, pack in clauses]
-    clause_counts: dict[str, int] = dict.fromkeys(NEEDED, 0)
+    clause_counts: dict[str, int] = dict.fromkeys(REQUIRED_FIELDS, 0)
     for clause, matrices in scopes:
         for field_name in fields_read(clause, matrices):
             if field_name not in LISTINGS:
                 clause_counts[field_name] = clause_counts.get(field_name, 0) + 1
     values_of = make_value_lookup(scopes, Deployment("witness"))
     values: dict[str, tuple[Value | Absence, ...]] = {}
-    for field_name in NEEDED:
+    for field_name in REQUIRED_FIELDS:
         values[field_name] = tuple(value for value in values_of((field_name, None)) if value is not ABSENT)
-    for field_name in sorted(clause_counts.keys() - set(NEEDED), key=lambda field_name: (-clause_counts[field_name], field_name)):
+    for field_name in sorted(clause_counts.keys() - set(REQUIRED_FIELDS), key=lambda field_name: (-clause_counts[field_name], field_name)):
         values[field_name] = tuple(values_of((field_name, None)))
     return values
 
 
-OF_A_SYSTEM = ("workload.product", "cluster.service", "nodes.os.release", "workload.release", "workload.topology")
+SYSTEM_KIND_FIELDS = ("workload.product", "cluster.service", "nodes.os.release", "workload.release", "workload.topology")
 """The fields that say what kind of system it is."""
 
 

@@ -16,8 +16,15 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, islice, product
 from typing import NamedTuple
 
-from supportable.authoring.coverage.example_systems import NEEDED, Facts, any_document_applies, is_possible, values_to_try, witness_of
-from supportable.authoring.coverage.party_duties import DutyTruths, GapKey, PartyDuties, truths_of
+from supportable.authoring.coverage.example_systems import (
+    REQUIRED_FIELDS,
+    Facts,
+    any_document_applies,
+    is_possible,
+    values_to_try,
+    witness_of,
+)
+from supportable.authoring.coverage.party_duties import DutyExplorer, DutyTruths, GapKey, truths_of
 from supportable.case.rehearsal.gaps import Gap
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.conditions import Is
@@ -28,7 +35,7 @@ from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled
 from supportable.verdict.pack_runs import outcome_of
 
 COMBINATIONS_MAX = 20_000
-SILENT_MAX = 4_000
+FACT_SETS_MAX = 4_000
 """The most sets of facts tried when searching for deployments that no document covers."""
 
 KINDS = ("circle", "silent vendor", "no primary liaison", "no one troubleshoots", "nobody speaks")
@@ -49,11 +56,11 @@ class SupportGap(NamedTuple):
     gap: Gap
     witness: Facts
     groups: int
-    others: tuple[Facts, ...] = ()
+    other_witnesses: tuple[Facts, ...] = ()
     component: Component = CLUSTER_SERVICE
 
 
-class FoundGaps(NamedTuple):
+class GapSearch(NamedTuple):
     """The gaps, and how far the two searches got within their limits.
 
     The first tried `combinations` of the `total_combinations` of values of `fields`, which fell into `groups` with the same duties.
@@ -63,20 +70,20 @@ class FoundGaps(NamedTuple):
     gaps: tuple[SupportGap, ...]
     fields: tuple[str, ...]
     combinations: int
-    of: int
+    total_combinations: int
     groups: int
-    silent_sets: int
-    silent_of: int
+    fact_sets: int
+    total_fact_sets: int
 
     @property
     def whole(self) -> bool:
         """Whether all combinations were checked."""
-        return self.combinations == self.of and self.silent_sets == self.silent_of
+        return self.combinations == self.total_combinations and self.fact_sets == self.total_fact_sets
 
 
-def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> FoundGaps:
+def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> GapSearch:
     """Return the support gaps of these packs, checking at most `limit` combinations of facts."""
-    searches = [PartyDuties(packs, component) for component in _components_in_duties(packs)]
+    searches = [DutyExplorer(packs, component) for component in _components_in_duties(packs)]
     case_gaps, tried_count, groups = _find_case_gaps(searches, limit)
     fields: list[str] = []
     total = 0
@@ -85,18 +92,18 @@ def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> Found
             fields += search.values[issuer].keys()
             total += search.count_combinations(issuer)
     uncovered, fact_set_total = _uncovered_systems(packs)
-    return FoundGaps(
+    return GapSearch(
         gaps=(*case_gaps, *uncovered),
         fields=tuple(dict.fromkeys(fields)),
         combinations=tried_count,
-        of=total,
+        total_combinations=total,
         groups=groups,
-        silent_sets=min(fact_set_total, SILENT_MAX),
-        silent_of=fact_set_total,
+        fact_sets=min(fact_set_total, FACT_SETS_MAX),
+        total_fact_sets=fact_set_total,
     )
 
 
-def _find_case_gaps(searches: Sequence[PartyDuties], limit: int) -> tuple[list[SupportGap], int, int]:
+def _find_case_gaps(searches: Sequence[DutyExplorer], limit: int) -> tuple[list[SupportGap], int, int]:
     """Play through the cases. Return the gaps, the number of systems tried, and the number of groups with the same duties."""
     gaps: dict[tuple[str, GapKey], SupportGap] = {}
     groups: set[tuple[str, str, tuple[DutyTruths, ...]]] = set()
@@ -121,7 +128,7 @@ def _find_case_gaps(searches: Sequence[PartyDuties], limit: int) -> tuple[list[S
     return in_order, tried_count, len(groups)
 
 
-def _every_combination(searches: Sequence[PartyDuties]) -> Iterator[tuple[PartyDuties, str, Facts]]:
+def _every_combination(searches: Sequence[DutyExplorer]) -> Iterator[tuple[DutyExplorer, str, Facts]]:
     for search in searches:
         for issuer in search.issuers:
             for facts in search.combinations(issuer):
@@ -176,13 +183,13 @@ def _uncovered_systems(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int
     requirements = _clauses_of_kind("requirement", (compiled.pack for compiled in packs))
     values = values_to_try(requirements)
     starts = []
-    for pair in product(*(values[name] for name in NEEDED)):
-        start = tuple(zip(NEEDED, pair, strict=True))
+    for pair in product(*(values[name] for name in REQUIRED_FIELDS)):
+        start = tuple(zip(REQUIRED_FIELDS, pair, strict=True))
         if is_possible(dict(start)):
             starts.append(start)
     further_fact_sets = list(_further_facts(values))
     uncovered: list[Facts] = []
-    for extra_facts, start in islice(product(further_fact_sets, starts), SILENT_MAX):
+    for extra_facts, start in islice(product(further_fact_sets, starts), FACT_SETS_MAX):
         facts = (*start, *extra_facts)
         has_smaller_witness = any(set(witness) <= set(facts) for witness in uncovered)
         if not has_smaller_witness and not any_document_applies(facts, packs):
@@ -191,13 +198,15 @@ def _uncovered_systems(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int
     if not uncovered:
         return [], total
     gap = Gap(kind="nobody speaks", why="no document of any issuer applies to this deployment", course=(), clauses=())
-    support_gap = SupportGap(provider="", issue="", gap=gap, witness=uncovered[0], groups=len(uncovered), others=tuple(uncovered[1:]))
+    support_gap = SupportGap(
+        provider="", issue="", gap=gap, witness=uncovered[0], groups=len(uncovered), other_witnesses=tuple(uncovered[1:])
+    )
     return [support_gap], total
 
 
 def _further_facts(values: Mapping[str, tuple[Value | Absence, ...]]) -> Iterator[Facts]:
     """Yield sets of up to two facts other than workload and cluster service, smallest first."""
-    other_fields = [name for name in values if name not in NEEDED]
+    other_fields = [name for name in values if name not in REQUIRED_FIELDS]
     others = [(name, value) for name in other_fields for value in values[name]]
     for size in range(3):
         for extra_facts in combinations(others, size):

@@ -12,8 +12,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from supportable.authoring.coverage.deployment_files import deployment_file, in_short
-from supportable.authoring.coverage.example_systems import NEEDED, Facts, witness_of
-from supportable.authoring.coverage.gaps import RELATED, FoundGaps, SupportGap
+from supportable.authoring.coverage.example_systems import REQUIRED_FIELDS, Facts, witness_of
+from supportable.authoring.coverage.gaps import RELATED, GapSearch, SupportGap
 from supportable.case.output.json import clause_to_json, course_to_json
 from supportable.case.output.text_parts import quotation_lines
 from supportable.case.output.text_rehearsal import course_lines
@@ -45,7 +45,7 @@ def witness_file(gap: SupportGap, number: int) -> str:
 
 
 def render(
-    search: FoundGaps, packs: Iterable[Pack], as_of: str, width: int, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()
+    search: GapSearch, packs: Iterable[Pack], as_of: str, width: int, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()
 ) -> str:
     """Return the gaps as text.
 
@@ -76,18 +76,18 @@ def _silent_vendor_lines(makers: Sequence[str], packs: Sequence[Pack], width: in
                 yield from wrap_lines(f"- {issuer_name(pack.issuer)} says: {clause.says} ({clause.id})", width, 2, 4)
 
 
-def _search_coverage(search: FoundGaps) -> str:
-    combinations_tried = "all" if search.combinations == search.of else f"the first {search.combinations} of"
-    sets_tried = "all" if search.silent_sets == search.silent_of else f"the first {search.silent_sets} of"
+def _search_coverage(search: GapSearch) -> str:
+    combinations_tried = "all" if search.combinations == search.total_combinations else f"the first {search.combinations} of"
+    sets_tried = "all" if search.fact_sets == search.total_fact_sets else f"the first {search.fact_sets} of"
     return (
-        f"{combinations_tried} {search.of} combinations of {', '.join(search.fields)}, "
-        f"which fall into {counted(search.groups, 'group')} by the duties that apply; {sets_tried} {search.silent_of} sets of two to four "
+        f"{combinations_tried} {search.total_combinations} combinations of {', '.join(search.fields)}, "
+        f"which fall into {counted(search.groups, 'group')} by the duties that apply; {sets_tried} {search.total_fact_sets} sets of two to four "
         "facts that no document might cover; each value represents all values that the clauses treat the same"
     )
 
 
 def _gap_lines(number: int, support_gap: SupportGap, pack_of_clause: Mapping[str, Pack], width: int) -> Iterator[str]:
-    system = " with ".join(name_of_value(field, str(value)) for field, value in support_gap.witness if field in NEEDED)
+    system = " with ".join(name_of_value(field, str(value)) for field, value in support_gap.witness if field in REQUIRED_FIELDS)
     component_note = "" if support_gap.component == CLUSTER_SERVICE else f", in a case about {support_gap.component.name}"
     title = _TITLES.get(support_gap.gap.kind, support_gap.gap.kind)
     yield from wrap_lines(f"{number}. {title}: {system}{component_note}", width, 0, 3)
@@ -103,11 +103,11 @@ def _gap_lines(number: int, support_gap: SupportGap, pack_of_clause: Mapping[str
         yield from quotation_lines(clause, pack_of_clause, width, 3)
     yield from wrap_lines("example deployment:", width, 3, 3)
     yield from (f"     {line}" for line in witness_file(support_gap, number).splitlines())
-    for other in support_gap.others:
+    for other in support_gap.other_witnesses:
         yield from wrap_lines(f"also: {in_short(other)}", width, 3, 5)
 
 
-def render_json(search: FoundGaps, as_of: str, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()) -> str:
+def render_json(search: GapSearch, as_of: str, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()) -> str:
     """Return the gaps as JSON. The arguments are those of `render`."""
     document = {
         "schema": SCHEMA,
@@ -117,10 +117,10 @@ def render_json(search: FoundGaps, as_of: str, *, not_found: Sequence[str] = (),
         "looked_at": {
             "fields": list(search.fields),
             "combinations": search.combinations,
-            "of": search.of,
+            "of": search.total_combinations,
             "groups": search.groups,
-            "silent_sets": search.silent_sets,
-            "silent_of": search.silent_of,
+            "silent_sets": search.fact_sets,
+            "silent_of": search.total_fact_sets,
             "whole": search.whole,
         },
         "gaps": [_gap_json(number, gap) for number, gap in enumerate(search.gaps, 1)],
@@ -140,7 +140,7 @@ def _gap_json(number: int, support_gap: SupportGap) -> dict[str, Any]:
         "course": course_to_json(gap.course),
         "clauses": [clause_to_json(clause) for clause in gap.clauses],
         "witness": {"facts": _facts_json(support_gap.witness), "deployment_file": witness_file(support_gap, number)},
-        "others": [_facts_json(other) for other in support_gap.others],
+        "others": [_facts_json(other) for other in support_gap.other_witnesses],
     }
 
 

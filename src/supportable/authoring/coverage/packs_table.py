@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from supportable.authoring.coverage.scope import COLUMNS, Scope
-from supportable.authoring.coverage.systems import Outcome
+from supportable.authoring.coverage.scope import COLUMNS, ProductScope
+from supportable.authoring.coverage.systems import SystemOutcome
 from supportable.authoring.coverage.systems_report import summary, table
 from supportable.pages.words import counted
 from supportable.policy.engine.clauses import KINDS, Clause, Pack
@@ -43,7 +43,7 @@ the rest is assumed.
 _DOCUMENT_COLUMNS = ("Document", "Revision", "Published", "Clauses", "Sentences", "Read", "Missing")
 
 
-def render(packs: Sequence[Pack], scopes: Sequence[Scope], systems: Sequence[Outcome], day: str) -> str:
+def render(packs: Sequence[Pack], scopes: Sequence[ProductScope], systems: Sequence[SystemOutcome], day: str) -> str:
     """Return the page as Markdown. `day` is the date for systems without their own."""
     known_ids = {document.id for pack in packs for document in pack.documents}
     documents = sum(len(pack.documents) for pack in packs)

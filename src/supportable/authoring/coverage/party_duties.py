@@ -15,8 +15,8 @@ from math import prod
 from typing import NamedTuple
 
 from supportable.authoring.coverage.example_systems import (
-    NEEDED,
-    OF_A_SYSTEM,
+    REQUIRED_FIELDS,
+    SYSTEM_KIND_FIELDS,
     Facts,
     any_document_applies,
     is_possible,
@@ -51,7 +51,7 @@ class GapKey(NamedTuple):
     clauses: tuple[str, ...]
 
 
-class PartyDuties:
+class DutyExplorer:
     """The duties of all parties in cases about one kind of component. `values` are those to try, by issuer and field."""
 
     def __init__(self, packs: Sequence[Compiled], component: Component) -> None:
@@ -87,7 +87,7 @@ class PartyDuties:
         """Return the facts to choose from, for each field that does not say what kind of system it is."""
         choices = []
         for name, values in self.values[issuer].items():
-            if name not in OF_A_SYSTEM:
+            if name not in SYSTEM_KIND_FIELDS:
                 choices.append(tuple((name, value) for value in values))
         return choices
 
@@ -132,7 +132,7 @@ class PartyDuties:
         # Drop the last facts first: the fewest clauses read them.
         for field, value in reversed(facts):
             fewer_facts = tuple(fact for fact in witness if fact != (field, value))
-            if field in NEEDED or not self.may_apply(issuer, fewer_facts):
+            if field in REQUIRED_FIELDS or not self.may_apply(issuer, fewer_facts):
                 continue
             duties = self.duties(issuer, fewer_facts)
             # A `Duty` includes whether it applies. So this keeps the facts that the cited clauses need: the hypervisor, for VMware's.
@@ -198,9 +198,9 @@ def _possible_systems(values: Mapping[str, tuple[Value | Absence, ...]]) -> list
     """Combine the values that say what kind of system it is, field by field, without absurd ones such as Exchange on Pacemaker."""
     systems: list[Facts] = [()]
     for name in values:
-        if name not in OF_A_SYSTEM:
+        if name not in SYSTEM_KIND_FIELDS:
             continue
-        if name in NEEDED:
+        if name in REQUIRED_FIELDS:
             # The value that stands for all products which no clause names may be compatible with nothing, so add `other`.
             choices = dict.fromkeys((*values[name], "other"))
         else:

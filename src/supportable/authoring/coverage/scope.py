@@ -23,7 +23,7 @@ from supportable.policy.parsing.parse_values import tables_of, text_of, texts_of
 COLUMNS = ("Product", "Covered", "Rules", "Tested", "Read in full", "Not covered")
 
 
-class Scope(NamedTuple):
+class ProductScope(NamedTuple):
     """A product, the patterns of its packs' names, and a sentence each on what they cover and lack."""
 
     product: str
@@ -52,7 +52,7 @@ def tested_rules(packs: Sequence[Pack]) -> int:
     return sum(clause.id in pack.tested for pack in packs for clause in forbidding_rules(pack))
 
 
-def parse_scopes(tree: YamlNode, problems: Problems) -> tuple[Scope, ...]:
+def parse_scopes(tree: YamlNode, problems: Problems) -> tuple[ProductScope, ...]:
     """Return the entries under `products`."""
     if not isinstance(tree, YamlMapping):
         problems.add("the scope must be a mapping", tree.place, "start with `products:`")
@@ -60,7 +60,7 @@ def parse_scopes(tree: YamlNode, problems: Problems) -> tuple[Scope, ...]:
     return tuple(_parse_scope(entry, problems) for entry in tables_of(tree, "products", problems))
 
 
-def _parse_scope(entry: YamlMapping, problems: Problems) -> Scope:
+def _parse_scope(entry: YamlMapping, problems: Problems) -> ProductScope:
     check_keys(entry, ("product", "packs", "covers", "lacks"), problems)
     product, covers, lacks = (text_of(entry, key, problems) for key in ("product", "covers", "lacks"))
-    return Scope(product, tuple(texts_of(entry, "packs", problems)), covers, lacks)
+    return ProductScope(product, tuple(texts_of(entry, "packs", problems)), covers, lacks)

@@ -27,7 +27,7 @@ class Sentence(NamedTuple):
     hash: str
 
 
-class Covered(NamedTuple):
+class SentenceCoverage(NamedTuple):
     """A sentence, what encodes it (clauses and matrix rows), and the reason if it carries no rule."""
 
     sentence: Sentence
@@ -67,7 +67,7 @@ def sentences(text: str) -> list[Sentence]:
     return all_sentences
 
 
-def coverage(pack: Pack, document: str, text: str) -> list[Covered]:
+def coverage(pack: Pack, document: str, text: str) -> list[SentenceCoverage]:
     """Return every sentence of `text`, with what `pack` says of it. `document` is the id under which the pack cites this text."""
     encoded: dict[str, list[str]] = {}
     for clause in pack.clauses:
@@ -78,4 +78,4 @@ def coverage(pack: Pack, document: str, text: str) -> list[Covered]:
         if row_document == document:
             encoded.setdefault(digest, []).append(row)
     no_rules = {rule.sentence: rule.reason for rule in pack.no_rules if rule.document == document}
-    return [Covered(sentence, tuple(encoded.get(sentence.hash, ())), no_rules.get(sentence.hash)) for sentence in sentences(text)]
+    return [SentenceCoverage(sentence, tuple(encoded.get(sentence.hash, ())), no_rules.get(sentence.hash)) for sentence in sentences(text)]

@@ -32,29 +32,29 @@ from supportable.policy.engine.compile import Compiled
 DECIDED = (SUPPORTED, LIMITED, NOT_SUPPORTED)
 
 
-class Expected(NamedTuple):
+class ExpectedStatus(NamedTuple):
     """The status that a system should have, and the line that says so."""
 
     status: Status
     place: Place
 
 
-class System(NamedTuple):
+class TypicalSystem(NamedTuple):
     """A typical cluster: its name, its date (empty: today), its facts, and its expected status."""
 
     name: str
     day: str
     deployment: Deployment
-    expected: Expected
+    expected: ExpectedStatus
 
 
-class Outcome(NamedTuple):
+class SystemOutcome(NamedTuple):
     """The answer for the system with this name, the date for which it was checked, and the expected status."""
 
     system: str
     day: str
     answer: Answer
-    expected: Expected
+    expected: ExpectedStatus
 
     @property
     def decided(self) -> bool:
@@ -76,13 +76,13 @@ class Outcome(NamedTuple):
         return f"More information needed: {self.answer.questions[0].text}"
 
 
-def parse_systems(tree: YamlNode, problems: Problems) -> tuple[System, ...]:
+def parse_systems(tree: YamlNode, problems: Problems) -> tuple[TypicalSystem, ...]:
     """Parse the systems of a file, adding any errors to `problems`."""
     systems_node = tree.get("systems") if isinstance(tree, YamlMapping) else None
     if not isinstance(systems_node, YamlList):
         problems.add("there is no list of systems", tree.place, "write `systems:` and one `- system: NAME` per system, with `facts:`")
         return ()
-    systems: dict[str, System] = {}
+    systems: dict[str, TypicalSystem] = {}
     for entry in systems_node.items:
         if not isinstance(entry, YamlMapping):
             problems.add("a system must be a mapping", entry.place, "write `- system: NAME` and `facts: {...}`")
@@ -102,26 +102,26 @@ def parse_systems(tree: YamlNode, problems: Problems) -> tuple[System, ...]:
             continue
         if name is not None and expected is not None:
             own_day = "" if day is None else day.text
-            systems[name.text] = System(name.text, own_day, deployment, expected)
+            systems[name.text] = TypicalSystem(name.text, own_day, deployment, expected)
     return tuple(systems.values())
 
 
-def _parse_expected(entry: YamlMapping, problems: Problems) -> Expected | None:
+def _parse_expected(entry: YamlMapping, problems: Problems) -> ExpectedStatus | None:
     status_node = required_scalar(entry, "status", problems)
     if status_node is None:
         return None
     if status_node.text not in list(Status):
         problems.add(f"`{status_node.text}` is not a status", status_node.place, f"write one of {', '.join(Status)}")
         return None
-    return Expected(Status(status_node.text), status_node.place)
+    return ExpectedStatus(Status(status_node.text), status_node.place)
 
 
-def outcomes(systems: Iterable[System], packs_on: Callable[[str], list[Compiled]], today: str) -> list[Outcome]:
+def answer_systems(systems: Iterable[TypicalSystem], packs_on: Callable[[str], list[Compiled]], today: str) -> list[SystemOutcome]:
     """Answer each system for its date, with what is known `today`. `packs_on` returns the rules that are in force on a date."""
     compiled = cache(packs_on)
     answers = []
     for system in systems:
         day = system.day or today
         answer = answer_of(make_judgement(system.deployment, compiled(day), as_of=day, known=today))
-        answers.append(Outcome(system=system.name, day=day, answer=answer, expected=system.expected))
+        answers.append(SystemOutcome(system=system.name, day=day, answer=answer, expected=system.expected))
     return answers

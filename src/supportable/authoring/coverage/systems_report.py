@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.output.json import answer_to_json
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
-from supportable.authoring.coverage.systems import Outcome
+from supportable.authoring.coverage.systems import SystemOutcome
 from supportable.pages.words import counted, wrap_lines
 
 SCHEMA = "supportable/systems/1"
@@ -25,7 +25,7 @@ _STATUS_WORDS = {
 _STATUS_WIDTH = max(map(len, _STATUS_WORDS.values())) + 2
 
 
-def summary(outcomes: Sequence[Outcome]) -> str:
+def summary(outcomes: Sequence[SystemOutcome]) -> str:
     """Count the systems that have a yes, no or limited; those that no document covers; and those that need more information."""
     decided = sum(outcome.decided for outcome in outcomes)
     waiting = sum(outcome.answer.status == OPEN for outcome in outcomes)
@@ -37,7 +37,7 @@ def summary(outcomes: Sequence[Outcome]) -> str:
     return f"{counted(len(outcomes), 'typical system')}: {', '.join(parts)}."
 
 
-def render(outcomes: Sequence[Outcome], width: int) -> str:
+def render(outcomes: Sequence[SystemOutcome], width: int) -> str:
     """Return the systems as text."""
     lines = [*wrap_lines(summary(outcomes), width), ""]
     for outcome in outcomes:
@@ -52,7 +52,7 @@ def render(outcomes: Sequence[Outcome], width: int) -> str:
     return "\n".join(lines) + "\n"
 
 
-def render_json(outcomes: Sequence[Outcome]) -> str:
+def render_json(outcomes: Sequence[SystemOutcome]) -> str:
     """Return the systems as JSON."""
     systems = [
         {
@@ -67,7 +67,7 @@ def render_json(outcomes: Sequence[Outcome]) -> str:
     return json.dumps({"schema": SCHEMA, "systems": systems}, indent=2, ensure_ascii=False) + "\n"
 
 
-def table(outcomes: Sequence[Outcome]) -> Iterator[str]:
+def table(outcomes: Sequence[SystemOutcome]) -> Iterator[str]:
     """Yield a Markdown table with each system's status and, unless it is supported, the reason."""
     yield from ("| System | Answer | Because |", "| --- | --- | --- |")
     for outcome in outcomes:
@@ -76,7 +76,7 @@ def table(outcomes: Sequence[Outcome]) -> Iterator[str]:
         yield f"| {' | '.join(escaped)} |"
 
 
-def _reason(outcome: Outcome) -> str:
+def _reason(outcome: SystemOutcome) -> str:
     answer = outcome.answer
     if outcome.decided:
         problems = answer.findings

@@ -24,9 +24,9 @@ import yaml
 from supportable.authoring.dates import trial
 from supportable.authoring.dates.build_files import BUILDS_KEY, merge_builds
 from supportable.authoring.dates.build_sources import SourceBuild
-from supportable.authoring.dates.merging import Difference, Kind, Merge
+from supportable.authoring.dates.merging import Difference, DifferenceKind, ProductMerge
 from supportable.authoring.dates.programs import list_differences, list_missing
-from supportable.authoring.dates.report import build_lines, described, difference_lines
+from supportable.authoring.dates.report import build_lines, describe_difference, difference_lines
 from supportable.authoring.dates.source import SourceData
 from supportable.authoring.importing.life_cycle_products import DATED_PRODUCTS
 from supportable.authoring.sources.pack_heads import with_next_revision
@@ -54,12 +54,12 @@ from supportable.program_dates.records import ProductCycles
 from supportable.program_dates.renewing import read_life_cycles, renew, write_life_cycles
 from supportable.program_dates.table import shipped_table
 
-_TO_CONFIRM = (Kind.REVIVED, Kind.END_REMOVED)
-_CHANGES = (Kind.NEW, Kind.MOVED, Kind.NOW_SHORT_TERM, Kind.NOW_LONG_TERM, *_TO_CONFIRM)
+_TO_CONFIRM = (DifferenceKind.REVIVED, DifferenceKind.END_REMOVED)
+_CHANGES = (DifferenceKind.NEW, DifferenceKind.MOVED, DifferenceKind.NOW_SHORT_TERM, DifferenceKind.NOW_LONG_TERM, *_TO_CONFIRM)
 _HAS_IMPORTED_DATES = re.compile(rb"^(?:dates_from|builds):", re.M)
 
 
-class Update(NamedTuple):
+class DatesUpdate(NamedTuple):
     """The result of a merge, whose lists are filled file by file."""
 
     replacements: list[DateUpdate]
@@ -78,19 +78,19 @@ class Update(NamedTuple):
     """The life cycles of the common programs that have changed, if only in their date."""
 
 
-class Outcome(NamedTuple):
+class UpdateOutcome(NamedTuple):
     """What changed, and the error that names the products which were held back."""
 
     report: str
     error: SupportableError | None = None
 
 
-def install_dates(data: SourceData, file: Path, updates: Sequence[Path], *, today: str, confirmed: bool) -> Outcome:
+def install_dates(data: SourceData, file: Path, updates: Sequence[Path], *, today: str, confirmed: bool) -> UpdateOutcome:
     """Install dates in `file` for the built-in packs and their `updates`, and return what changed."""
     installed = read_replacements(file)
     renewed = read_renewed_programs(installed)
     programs = {**shipped_table().life_cycles, **renewed}
-    update = merged(data, pack_folders(tuple(updates)), apply_corrections(installed), programs, today=today, confirmed=confirmed)
+    update = merge_source(data, pack_folders(tuple(updates)), apply_corrections(installed), programs, today=today, confirmed=confirmed)
     if renewed := renewed | update.programs:
         update.replacements.append(DateUpdate(PROGRAMS, "", {PROGRAMS: write_life_cycles(renewed)}))
     lines = _report(update, data)
@@ -100,16 +100,16 @@ def install_dates(data: SourceData, file: Path, updates: Sequence[Path], *, toda
     if update.replacements:
         lines.append("These dates are not signed. Answers that rely on them say so in their footer.")
         lines.append("`supportable policy update --dates --undo` restores the dates of the packs.")
-    return Outcome("\n".join(lines) + "\n", _explain_doubts(update, "the other products were updated"))
+    return UpdateOutcome("\n".join(lines) + "\n", _explain_doubts(update, "the other products were updated"))
 
 
-def write_dates(data: SourceData, target: Path, *, today: str, confirmed: bool) -> Outcome:
+def write_dates(data: SourceData, target: Path, *, today: str, confirmed: bool) -> UpdateOutcome:
     """Write dates into a pack or a folder of packs, advance the revisions of those that changed, and return what changed."""
     folders = {folder.name: folder for folder in pack_folders_in([target.resolve()])}
     # Beside the built-in packs of a checkout are the cycles of the programs.
     cycles_file = target.resolve().parent / DATA.relative_to(PACKAGE) / "cycles.yaml"
     programs = read_life_cycles(cycles_file.read_text(encoding="utf-8")) if cycles_file.is_file() else {}
-    update = merged(data, list(folders.values()), (), programs, today=today, confirmed=confirmed)
+    update = merge_source(data, list(folders.values()), (), programs, today=today, confirmed=confirmed)
     _check_loading(update.replacements, list(folders.values()), today)
     changed = set()
     texts: dict[Path, str] = {}
@@ -125,7 +125,7 @@ def write_dates(data: SourceData, target: Path, *, today: str, confirmed: bool) 
         texts[cycles_file] = write_life_cycles(programs | update.programs)
         lines.append(f"Wrote the dates of {counted(len(update.programs), 'program')} to {cycles_file}.")
     _save(texts)
-    return Outcome("\n".join(lines) + "\n", _explain_doubts(update, "the other products were updated"))
+    return UpdateOutcome("\n".join(lines) + "\n", _explain_doubts(update, "the other products were updated"))
 
 
 def undo_dates(file: Path) -> str:
@@ -153,7 +153,7 @@ def unused_dates(file: Path | None, updates: Sequence[Path]) -> str:
     return f"These packs have changed since dates were installed, and use their own: {', '.join(packs)}. {advice}" if packs else ""
 
 
-def merged(
+def merge_source(
     data: SourceData,
     folders: Sequence[Path],
     installed: Sequence[DateUpdate],
@@ -161,13 +161,13 @@ def merged(
     *,
     today: str,
     confirmed: bool,
-) -> Update:
+) -> DatesUpdate:
     """Merge the source into the dates of `programs`, and of these packs or the `installed` ones that replace them. Nothing is saved."""
     day = data.as_of[:10]
     if day > next_date(today):
         raise SupportableError(f"the source is dated {day}, after today ({today})", hint="check this machine's date; nothing was changed")
     overrides = read_overrides()
-    update = Update([], [], [], [], [], [], [], [], {})
+    update = DatesUpdate([], [], [], [], [], [], [], [], {})
     for name, original in _dated_files(folders):
         unchanged = {name: decode(original)}
         # Continue from the dates that were installed before, unless the pack's file has changed since.
@@ -187,7 +187,7 @@ def merged(
 
 
 def _merge_dates(
-    name: str, text: str, data: SourceData, overrides: Sequence[Override], update: Update, *, today: str, confirmed: bool
+    name: str, text: str, data: SourceData, overrides: Sequence[Override], update: DatesUpdate, *, today: str, confirmed: bool
 ) -> dict[str, str]:
     """Return the new texts, by name, of a product's file and of the rules for its new releases; none if the product is skipped.
 
@@ -203,7 +203,7 @@ def _merge_dates(
         return {}
 
     day = data.as_of[:10]
-    differences = Merge(file, product, overrides, published=min(day, today), today=today).run(data.products[product.name])
+    differences = ProductMerge(file, product, overrides, published=min(day, today), today=today).run(data.products[product.name])
     if not _accept_differences(product.title, differences, update, confirmed=confirmed):
         return {}
 
@@ -214,7 +214,7 @@ def _merge_dates(
     return {name: file.text} | dict(_new_rules(pack, product.rules, differences))
 
 
-def _merge_program(name: str, old: ProductCycles, data: SourceData, update: Update, *, today: str, confirmed: bool) -> None:
+def _merge_program(name: str, old: ProductCycles, data: SourceData, update: DatesUpdate, *, today: str, confirmed: bool) -> None:
     """Add to `update` what becomes of the cycles of a common program."""
     product, source_cycles, day = shipped_table().products[name], data.programs.get(name), data.as_of[:10]
     if source_cycles is None:
@@ -231,7 +231,7 @@ def _merge_program(name: str, old: ProductCycles, data: SourceData, update: Upda
         update.programs[name] = new
 
 
-def _accept_differences(title: str, differences: Sequence[Difference], update: Update, *, confirmed: bool) -> bool:
+def _accept_differences(title: str, differences: Sequence[Difference], update: DatesUpdate, *, confirmed: bool) -> bool:
     """Add the differences of a product to `update`, or only its doubts if it is held back. Return whether it is updated."""
     doubts = [difference for difference in differences if difference.kind in _TO_CONFIRM]
     if doubts and not confirmed:
@@ -260,13 +260,13 @@ def _entry_file(name: str, text: str) -> ReleaseFile:
 
 def _new_rules(pack: str, rules: Mapping[str, str], differences: Sequence[Difference]) -> Iterator[tuple[str, str]]:
     """Yield the files for the new releases of a product in which each release has rules of its own."""
-    for new in (difference for difference in differences if difference.kind is Kind.NEW):
+    for new in (difference for difference in differences if difference.kind is DifferenceKind.NEW):
         for name, template in rules.items():
             text = template.replace("<release>", new.release).replace("<next>", next_number([new.release]))
             yield f"{pack}/{name.replace('<release>', new.release)}", text
 
 
-def _check_acceptable(update: Update, day: str) -> None:
+def _check_acceptable(update: DatesUpdate, day: str) -> None:
     if not update.updated and (error := _explain_doubts(update, "nothing was changed")):
         raise error
     if update.newer_here and not update.updated:
@@ -275,11 +275,11 @@ def _check_acceptable(update: Update, day: str) -> None:
         raise UsageError("no pack takes its dates from a product in the source", hint="its vocabulary needs `dates_from`")
 
 
-def _explain_doubts(update: Update, result: str) -> SupportableError | None:
+def _explain_doubts(update: DatesUpdate, result: str) -> SupportableError | None:
     if not update.doubts:
         return None
     products = joined(list(dict.fromkeys(doubt.product.title for doubt in update.doubts)))
-    doubts = "; ".join(map(described, update.doubts))
+    doubts = "; ".join(map(describe_difference, update.doubts))
     message = f"the dates of {products} were held back, because the source revives an ended release or removes an end date: {doubts}"
     return SupportableError(message, hint=f"compare this with the vendor's pages, and add `--yes` to accept it; {result}")
 
@@ -298,7 +298,7 @@ def _check_loading(replacements: Sequence[DateUpdate], packs: Sequence[Path], to
         raise SupportableError(f"the packs do not load with these dates: {reason}", hint=hint)
 
 
-def _report(update: Update, data: SourceData) -> list[str]:
+def _report(update: DatesUpdate, data: SourceData) -> list[str]:
     lines = [*difference_lines(update.differences), *build_lines(update.new_builds)]
     changes = len(update.new_builds) + sum(difference.kind in _CHANGES for difference in update.differences)
     products = counted(len(update.updated or update.with_builds), "product")

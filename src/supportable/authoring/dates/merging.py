@@ -31,7 +31,7 @@ _PLAIN_NUMBER = re.compile(r"[0-9]{1,9}(\.[0-9]{1,9})*")
 _ROW_NAME = re.compile(r"[a-z0-9]+([.-][a-z0-9]+)*")
 
 
-class Kind(Enum):
+class DifferenceKind(Enum):
     """What happened to a release, or to one of its dates."""
 
     NEW = auto()
@@ -53,7 +53,7 @@ class Kind(Enum):
 class Difference(NamedTuple):
     """A difference between our entries and the source. `date` is the name of an end, or `out`."""
 
-    kind: Kind
+    kind: DifferenceKind
     product: Product | records.ProgramProduct
     release: str
     date: str = ""
@@ -62,7 +62,7 @@ class Difference(NamedTuple):
     override: Override | None = None
 
 
-class Merge:
+class ProductMerge:
     """One merge: `run`, called once, changes the file's entries in place. New dates count as known from the day `published`."""
 
     def __init__(self, file: ReleaseFile, product: Product, overrides: Sequence[Override], *, published: str, today: str) -> None:
@@ -85,11 +85,11 @@ class Merge:
             elif identifiers and self._is_new(cycle, *identifiers):
                 entries = [self._add(cycle, *identifiers)]
             elif cycle.out > self._previous_day:
-                self._record(Kind.LEFT_OUT, cycle)
+                self._record(DifferenceKind.LEFT_OUT, cycle)
             matched_entries += entries
         for entry in self._file.entries:
             if entry not in matched_entries and self._is_in_support(entry):
-                self._differences.append(Difference(Kind.MISSING, self._product, entry.get("row") or _release_of(entry)))
+                self._differences.append(Difference(DifferenceKind.MISSING, self._product, entry.get("row") or _release_of(entry)))
         return self._differences
 
     def _is_in_support(self, entry: ReleaseEntry) -> bool:
@@ -144,7 +144,7 @@ class Merge:
                 # Without a date for the time before it was known, a closed table would count the release as out of support.
                 entry.setdefault("ends", {})[end] = until or "none"
         self._file.entries.append(entry)
-        self._record(Kind.NEW, cycle, self._main_end, None, cycle.ends[self._main_end])
+        self._record(DifferenceKind.NEW, cycle, self._main_end, None, cycle.ends[self._main_end])
         return entry
 
     def _source_end(self, cycle: Cycle, end: str) -> str | None:
@@ -155,11 +155,11 @@ class Merge:
     def _update(self, cycle: Cycle, entries: Sequence[ReleaseEntry]) -> None:
         first = entries[0]
         if first.get(OUT, cycle.out) != cycle.out and not self._check_override(cycle, OUT, first[OUT], cycle.out):
-            self._record(Kind.MOVED, cycle, OUT, first[OUT], cycle.out)
+            self._record(DifferenceKind.MOVED, cycle, OUT, first[OUT], cycle.out)
             first[OUT] = cycle.out
         if self._main_end not in cycle.ends:
             if any(map(self._is_in_support, entries)):
-                self._record(Kind.UNDATED, cycle)
+                self._record(DifferenceKind.UNDATED, cycle)
             return
         if self._product.has_short_term:
             self._update_term(cycle, first)
@@ -174,7 +174,7 @@ class Merge:
             entry[SHORT_TERM] = "true"
         else:
             del entry[SHORT_TERM]
-        self._record(Kind.NOW_SHORT_TERM if cycle.short_term else Kind.NOW_LONG_TERM, cycle)
+        self._record(DifferenceKind.NOW_SHORT_TERM if cycle.short_term else DifferenceKind.NOW_LONG_TERM, cycle)
 
     def _update_end(self, cycle: Cycle, entries: Sequence[ReleaseEntry], end: str) -> None:
         """Give one end of a release the source's date."""
@@ -195,7 +195,7 @@ class Merge:
         if new_day == old_day:
             return
         for entry in last_to_end:
-            if end not in entry.get("ends", {}) and self._product.after:
+            if end not in entry.get("ends", {}) and self._product.tier_after_end:
                 # The table of final dates needs a row for the time before the extension was known.
                 entry.setdefault("ends", {})[end] = support or "none"
             set_end(entry, end, new_day, self._published)
@@ -207,23 +207,25 @@ class Merge:
         """Return whether an override keeps our date. If the source's date differs from it, record that."""
         overridden = (cycle.name, date) in self._overrides
         if overridden and our_day != source_day:
-            self._record(Kind.OVERRIDDEN, cycle, date, our_day, source_day)
+            self._record(DifferenceKind.OVERRIDDEN, cycle, date, our_day, source_day)
         return overridden
 
-    def _record(self, kind: Kind, cycle: Cycle, date: str = "", our_day: str | None = None, source_day: str | None = None) -> None:
+    def _record(
+        self, kind: DifferenceKind, cycle: Cycle, date: str = "", our_day: str | None = None, source_day: str | None = None
+    ) -> None:
         release = self._product.release_name(cycle.name, cycle.label)
         self._differences.append(
             Difference(kind, self._product, release, date, our_day, source_day, self._overrides.get((cycle.name, date)))
         )
 
 
-def classify_change(old_last_day: str | None, new_last_day: str | None, today: str) -> Kind:
+def classify_change(old_last_day: str | None, new_last_day: str | None, today: str) -> DifferenceKind:
     """Return what it means that an end has changed. `None` is an end that is not announced."""
     if new_last_day is None:
-        return Kind.END_REMOVED
+        return DifferenceKind.END_REMOVED
     if old_last_day is not None and old_last_day < today <= new_last_day:
-        return Kind.REVIVED
-    return Kind.MOVED
+        return DifferenceKind.REVIVED
+    return DifferenceKind.MOVED
 
 
 def _find_last_to_end(entries: Sequence[ReleaseEntry], end: str) -> tuple[str | None, list[ReleaseEntry]]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.authoring.dates.merging import EXTENDED, Difference, Kind, classify_change
+from supportable.authoring.dates.merging import EXTENDED, Difference, DifferenceKind, classify_change
 from supportable.program_dates.records import Cycle, ProductCycles, ProgramProduct
 
 _SUPPORT = "support"
@@ -20,7 +20,7 @@ def list_differences(product: ProgramProduct, old: ProductCycles, new: ProductCy
         if cycle.name in old_cycles:
             yield from _compare_ends(product, old_cycles[cycle.name], cycle, today)
         else:
-            yield Difference(Kind.NEW, product, cycle.name, _SUPPORT, theirs=cycle.end)
+            yield Difference(DifferenceKind.NEW, product, cycle.name, _SUPPORT, theirs=cycle.end)
 
 
 def _compare_ends(product: ProgramProduct, ours: Cycle, theirs: Cycle, today: str) -> Iterator[Difference]:
@@ -29,7 +29,7 @@ def _compare_ends(product: ProgramProduct, ours: Cycle, theirs: Cycle, today: st
         yield Difference(kind, product, ours.name, _SUPPORT, ours.end, theirs.end)
     # Paid support changes no status of a program, so nobody has to confirm it.
     if ours.extended != theirs.extended:
-        yield Difference(Kind.MOVED, product, ours.name, EXTENDED, ours.extended, theirs.extended)
+        yield Difference(DifferenceKind.MOVED, product, ours.name, EXTENDED, ours.extended, theirs.extended)
 
 
 def list_missing(product: ProgramProduct, old: ProductCycles, source_cycles: tuple[Cycle, ...], today: str) -> Iterator[Difference]:
@@ -38,4 +38,4 @@ def list_missing(product: ProgramProduct, old: ProductCycles, source_cycles: tup
     for cycle in old.cycles:
         is_in_support = not cycle.end or cycle.end >= today
         if is_in_support and cycle.name not in names:
-            yield Difference(Kind.MISSING, product, cycle.name)
+            yield Difference(DifferenceKind.MISSING, product, cycle.name)

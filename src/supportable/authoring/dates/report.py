@@ -11,23 +11,23 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.authoring.dates.build_sources import TITLES, SourceBuild
-from supportable.authoring.dates.merging import Difference, Kind
+from supportable.authoring.dates.merging import Difference, DifferenceKind
 from supportable.facts.builds import dotted
 from supportable.pages.words import day_in_words
 from supportable.policy.tables.release_dates import OUT
 from supportable.program_dates.records import ENDED_WITHOUT_DATE
 
 _HEADINGS = {
-    Kind.NEW: "New releases",
-    Kind.MOVED: "Changed dates",
-    Kind.NOW_SHORT_TERM: "Now marked as short-term",
-    Kind.NOW_LONG_TERM: "No longer marked as short-term",
-    Kind.REVIVED: "Ended, and now in support again",
-    Kind.END_REMOVED: "Removed end dates",
-    Kind.OVERRIDDEN: "Overrides that were kept",
-    Kind.LEFT_OUT: "Left out, because they do not continue a known series or have ended without a date",
-    Kind.UNDATED: "Unchanged, because the source says that they have ended, but not when",
-    Kind.MISSING: "Unchanged, because the source does not list them",
+    DifferenceKind.NEW: "New releases",
+    DifferenceKind.MOVED: "Changed dates",
+    DifferenceKind.NOW_SHORT_TERM: "Now marked as short-term",
+    DifferenceKind.NOW_LONG_TERM: "No longer marked as short-term",
+    DifferenceKind.REVIVED: "Ended, and now in support again",
+    DifferenceKind.END_REMOVED: "Removed end dates",
+    DifferenceKind.OVERRIDDEN: "Overrides that were kept",
+    DifferenceKind.LEFT_OUT: "Left out, because they do not continue a known series or have ended without a date",
+    DifferenceKind.UNDATED: "Unchanged, because the source says that they have ended, but not when",
+    DifferenceKind.MISSING: "Unchanged, because the source does not list them",
 }
 _DATES = {OUT: "release date", "extended": "end of extended support", "mainstream": "end of mainstream support"}
 
@@ -36,7 +36,7 @@ def difference_lines(differences: Sequence[Difference]) -> list[str]:
     """Return a section for each kind of difference."""
     lines = []
     for kind, heading in _HEADINGS.items():
-        items = [f"  {described(difference)}" for difference in differences if difference.kind is kind]
+        items = [f"  {describe_difference(difference)}" for difference in differences if difference.kind is kind]
         if items:
             lines += [heading, *items, ""]
     return lines
@@ -51,14 +51,14 @@ def build_lines(added: Sequence[SourceBuild]) -> list[str]:
     return ["New builds", *items, ""] if items else []
 
 
-def described(difference: Difference) -> str:
+def describe_difference(difference: Difference) -> str:
     """Return one difference in words."""
     release = f"{difference.product.title} {difference.release}"
     if not difference.date:
         return release
     date = _DATES.get(difference.date, f"end of {difference.date.replace('-', ' ')}")
     ours, theirs = _describe_day(difference.ours), _describe_day(difference.theirs)
-    if difference.kind is Kind.NEW:
+    if difference.kind is DifferenceKind.NEW:
         return f"{release}, {date}: {theirs}"
     if difference.override is None:
         return f"{release}, {date}: {theirs} (was {ours})"

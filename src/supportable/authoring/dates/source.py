@@ -24,7 +24,7 @@ import yaml
 
 from supportable.authoring.dates.build_sources import FILES_IN_CLONES, SourceBuild, latest_builds, read_build_list
 from supportable.authoring.importing.life_cycle_ends import InvalidEndError, choose_columns, find_key, is_short_term, read_ends
-from supportable.authoring.importing.life_cycle_history import FRONT
+from supportable.authoring.importing.life_cycle_history import FRONT_MATTER
 from supportable.authoring.importing.life_cycle_products import DATED_PRODUCTS, Product
 from supportable.authoring.sources.checkouts import Checkout
 from supportable.errors import SupportableError, reason_of
@@ -188,7 +188,7 @@ def _read_releases(clone: Checkout, commit: str, name: str, title: str) -> list[
     text = clone.text(file, commit)
     if text is None:
         return []
-    front_matter = FRONT.match(text.replace("\r\n", "\n"))
+    front_matter = FRONT_MATTER.match(text.replace("\r\n", "\n"))
     if front_matter is None:
         raise _UnusableError(f"{file} is empty or cut off")
     try:

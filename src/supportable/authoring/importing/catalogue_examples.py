@@ -15,7 +15,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.authoring.coverage.deployment_files import nest_fields
-from supportable.authoring.importing.catalogues import CatalogueMapping, Column, Entry
+from supportable.authoring.importing.catalogues import CatalogueEntry, CatalogueMapping, Column
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.fields import FIELDS, LISTINGS
 
@@ -31,7 +31,7 @@ class _Sample(NamedTuple):
     day: str
 
 
-def list_examples(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str) -> dict[str, list[str]]:
+def list_examples(mapping: CatalogueMapping, entries: Sequence[CatalogueEntry], retrieved: str) -> dict[str, list[str]]:
     """Return the examples by outcome. `retrieved` is the day of the import."""
     samples: dict[str, list[_Sample]] = {"holds": [], "fails": [], "unknown": [], "not-applicable": []}
     for entry in entries[:EXAMPLE_ROWS_MAX]:
@@ -59,7 +59,7 @@ def list_examples(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved
     return examples
 
 
-def _boundary_samples(mapping: CatalogueMapping, entry: Entry, retrieved: str) -> Iterator[_Sample]:
+def _boundary_samples(mapping: CatalogueMapping, entry: CatalogueEntry, retrieved: str) -> Iterator[_Sample]:
     """Yield samples for a row: the row itself, both sides of each date, and each cell just across its boundary."""
     row = _sample_of_row(mapping, entry, retrieved)
     yield row
@@ -76,7 +76,7 @@ def _boundary_samples(mapping: CatalogueMapping, entry: Entry, retrieved: str) -
                 yield row._replace(texts={**row.texts, column.field: other})
 
 
-def _sample_of_row(mapping: CatalogueMapping, entry: Entry, retrieved: str) -> _Sample:
+def _sample_of_row(mapping: CatalogueMapping, entry: CatalogueEntry, retrieved: str) -> _Sample:
     """Return exactly what a row lists: on its last day, or else on a day by which it has begun."""
     in_scope = dict(mapping.only) if mapping.of else {}
     cells = {column.field: text for column, text in zip(mapping.columns, entry.cells, strict=True) if text is not None}
@@ -104,7 +104,7 @@ def _other_value(field_name: str, text: str) -> str:
     return f"{text}.1" if field.kind == "version" else f"{text} other"
 
 
-def _find_outcome(mapping: CatalogueMapping, entries: Sequence[Entry], sample: _Sample) -> str:
+def _find_outcome(mapping: CatalogueMapping, entries: Sequence[CatalogueEntry], sample: _Sample) -> str:
     """Return the outcome of the rule. In a complete list an expired row only stops counting; in another, it rules out what it listed."""
     is_complete = mapping.unlisted == "fails"
     if not is_complete and _has_row(mapping, entries, sample, expired=True):
@@ -112,7 +112,7 @@ def _find_outcome(mapping: CatalogueMapping, entries: Sequence[Entry], sample: _
     return "holds" if _has_row(mapping, entries, sample, expired=False) else mapping.unlisted
 
 
-def _has_row(mapping: CatalogueMapping, entries: Sequence[Entry], sample: _Sample, *, expired: bool) -> bool:
+def _has_row(mapping: CatalogueMapping, entries: Sequence[CatalogueEntry], sample: _Sample, *, expired: bool) -> bool:
     """Whether a sample matches a row that is current on its day or, with `expired`, one that has ended."""
     for entry in entries:
         has_begun = entry.dates.known_on(sample.day) and entry.dates.begun_by(sample.day)

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.authoring.importing.catalogue_examples import list_examples, write_value
-from supportable.authoring.importing.catalogues import CatalogueMapping, Column, Entry, Grade
+from supportable.authoring.importing.catalogues import CatalogueEntry, CatalogueMapping, Column, Grade
 from supportable.authoring.importing.life_cycle_tables import quoted
 
 MADE_BY = "# Made by `supportable policy import-catalogue`; import again instead of editing."
@@ -18,7 +18,7 @@ _WORDS = "[the row of the list]"
 """Takes the place of the quotation that a rule of another pack has."""
 
 
-def pack_files(name: str, mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str) -> dict[str, str]:
+def pack_files(name: str, mapping: CatalogueMapping, entries: Sequence[CatalogueEntry], retrieved: str) -> dict[str, str]:
     """Return the files of the pack `name`. `retrieved` is the day of the import."""
     return {
         "pack.yaml": _write_head(name, mapping, retrieved),
@@ -61,7 +61,7 @@ def _tier_lines(name: str, grade: Grade) -> list[str]:
     return [f"  - id: {name}", f"    label: {quoted(grade.label)}", f"    level: {grade.level}", f"    why: {quoted(grade.why)}"]
 
 
-def _write_table(mapping: CatalogueMapping, entries: Sequence[Entry]) -> str:
+def _write_table(mapping: CatalogueMapping, entries: Sequence[CatalogueEntry]) -> str:
     lines = [
         MADE_BY,
         f"matrix: {mapping.source.id}.rows",
@@ -79,7 +79,7 @@ def _write_table(mapping: CatalogueMapping, entries: Sequence[Entry]) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _write_row(columns: Sequence[Column], entry: Entry) -> str:
+def _write_row(columns: Sequence[Column], entry: CatalogueEntry) -> str:
     parts = [f"id: {quoted(entry.id)}"]
     for column, text in zip(columns, entry.cells, strict=True):
         if text is not None:
@@ -91,7 +91,7 @@ def _write_row(columns: Sequence[Column], entry: Entry) -> str:
     return f"{{{', '.join(parts)}}}"
 
 
-def _write_clause(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str) -> str:
+def _write_clause(mapping: CatalogueMapping, entries: Sequence[CatalogueEntry], retrieved: str) -> str:
     subject = f"Each of the {mapping.of} in scope" if mapping.of else "The deployment"
     says = f"{subject} is on the list: {mapping.source.title}."
     applies = ", ".join(f"{{{field}: {write_value(value)}}}" for field, value in mapping.applies)

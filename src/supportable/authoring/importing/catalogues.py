@@ -55,7 +55,7 @@ class Grade(NamedTuple):
     why: str
 
 
-class Source(NamedTuple):
+class CatalogueSource(NamedTuple):
     """The catalogue as a cited document."""
 
     id: str
@@ -80,7 +80,7 @@ class CatalogueMapping(NamedTuple):
 
     issuer: str
     subject: str
-    source: Source
+    source: CatalogueSource
     listed: Grade
     not_listed: Grade
     of: str
@@ -98,7 +98,7 @@ class CatalogueMapping(NamedTuple):
     """Pairs of a field of `ValidityPeriod` and the column that has it."""
 
 
-class Entry(NamedTuple):
+class CatalogueEntry(NamedTuple):
     """A parsed row: one value per mapped column (`None`: any value), and its dates."""
 
     id: str
@@ -154,15 +154,17 @@ def _required_table(table: YamlMapping, key: str, keys: Sequence[str], problems:
     return node
 
 
-def _parse_source(tree: YamlMapping, problems: Problems) -> Source:
+def _parse_source(tree: YamlMapping, problems: Problems) -> CatalogueSource:
     table = _required_table(tree, "document", ("id", "title", "address", "published", "section"), problems)
     if table is None:
-        return Source(id="", title="", address="", published="", section="")
+        return CatalogueSource(id="", title="", address="", published="", section="")
     published = _optional_text(table, "published")
     if published and not is_date(published):
         problems.add(f"`{published}` is not a date", place_of(table, "published"), "write YYYY-MM-DD")
     name, title, address = (_required_text(table, key, problems) for key in ("id", "title", "address"))
-    return Source(id=name, title=title, address=address, published=published, section=_optional_text(table, "section") or "the list")
+    return CatalogueSource(
+        id=name, title=title, address=address, published=published, section=_optional_text(table, "section") or "the list"
+    )
 
 
 def _parse_grade(tree: YamlMapping, key: str, problems: Problems) -> Grade:
@@ -250,7 +252,7 @@ def _parse_date_columns(tree: YamlMapping, problems: Problems) -> list[tuple[str
     return columns
 
 
-def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: Problems) -> tuple[Entry, ...]:
+def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: Problems) -> tuple[CatalogueEntry, ...]:
     """Parse a catalogue's rows by its mapping, merging duplicates and adding any errors to `problems`."""
     mapped_columns = [column.column for column in mapping.columns] + [column for _, column in mapping.date_columns]
     mapped_columns += [mapping.id_column] if mapping.id_column else []
@@ -266,18 +268,18 @@ def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: P
         )
     if missing:
         return ()
-    distinct_entries: dict[tuple[tuple[str | None, ...], ValidityPeriod], Entry] = {}
+    distinct_entries: dict[tuple[tuple[str | None, ...], ValidityPeriod], CatalogueEntry] = {}
     for row in rows:
         cells = tuple(_parse_cell(column, row, problems) for column in mapping.columns)
         dates = ValidityPeriod(**{name: _parse_day(column, row, problems) for name, column in mapping.date_columns})
         if dates.since is not None and dates.until is not None and dates.until < dates.since:
             problems.add(f"the row ends on {dates.until}, before it begins on {dates.since}", row.place, "fix one of the two dates")
         name = row.texts.get(mapping.id_column, "").strip() or f"line-{row.place.line}"
-        distinct_entries.setdefault((cells, dates), Entry(name, cells, dates))
+        distinct_entries.setdefault((cells, dates), CatalogueEntry(name, cells, dates))
     return _make_ids_unique(distinct_entries.values())
 
 
-def _make_ids_unique(entries: Iterable[Entry]) -> tuple[Entry, ...]:
+def _make_ids_unique(entries: Iterable[CatalogueEntry]) -> tuple[CatalogueEntry, ...]:
     """Number the entries that share an id: `A-1`, `A-1 (2)`."""
     id_counts: dict[str, int] = {}
     renamed_entries = []

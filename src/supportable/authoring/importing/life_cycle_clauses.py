@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.authoring.importing.life_cycle_examples import examples_of, list_undated_examples
-from supportable.authoring.importing.life_cycle_phases import Ending, has_extended_support, has_release_dates, list_endings
+from supportable.authoring.importing.life_cycle_phases import EndRule, has_extended_support, has_release_dates, list_endings
 from supportable.authoring.importing.life_cycle_products import Product
 from supportable.authoring.importing.life_cycle_tables import ADDED_WORDS, END_WORDS, OUT_WORDS, quoted
 from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle
@@ -62,7 +62,7 @@ def _write_release_test(life_cycle: LifeCycle) -> str:
     return f"[{', '.join(dict.fromkeys(listed_releases))}]"
 
 
-def _requirement_lines(life_cycle: LifeCycle, ending: Ending) -> list[str]:
+def _requirement_lines(life_cycle: LifeCycle, ending: EndRule) -> list[str]:
     product = life_cycle.product
     if product.workload:
         says = f"The release of {product.title} is {ending.says}."
@@ -87,7 +87,7 @@ def _requirement_lines(life_cycle: LifeCycle, ending: Ending) -> list[str]:
     return lines + _question_lines(_END_OF_SUPPORT_QUESTIONS, product.title)
 
 
-def _write_failure_template(life_cycle: LifeCycle, ending: Ending) -> str:
+def _write_failure_template(life_cycle: LifeCycle, ending: EndRule) -> str:
     """Return a template such as `Support for {nodes.os.release}[ {nodes.os.service_pack}] ended[ on {end}].`"""
     release_field, service_pack_field = life_cycle.fields
     subject = "Support" if ending.is_end_of_support else "All support"
@@ -98,14 +98,14 @@ def _write_failure_template(life_cycle: LifeCycle, ending: Ending) -> str:
 
 def _fix_lines(product: Product) -> list[str]:
     """Return the remarks that follow the advice to move to another release."""
-    lines = [f"    fix: {quoted(product.way_out)}"] if product.way_out else []
-    if product.way_out_for:
+    lines = [f"    fix: {quoted(product.fix_remark)}"] if product.fix_remark else []
+    if product.fix_remarks_by_condition:
         lines.append("    fix_for:")
-        lines += [f"      - {{when: {when}, fix: {quoted(remark)}}}" for when, remark in product.way_out_for.items()]
+        lines += [f"      - {{when: {when}, fix: {quoted(remark)}}}" for when, remark in product.fix_remarks_by_condition.items()]
     return lines
 
 
-def _example_lines(life_cycle: LifeCycle, ending: Ending, retrieved: str, day_of_data: str) -> list[str]:
+def _example_lines(life_cycle: LifeCycle, ending: EndRule, retrieved: str, day_of_data: str) -> list[str]:
     by_outcome = examples_of(life_cycle._replace(rows=ending.rows), retrieved)
     if ending.is_end_of_support:
         for outcome, example in list_undated_examples(life_cycle, day_of_data):
@@ -119,7 +119,7 @@ def _example_lines(life_cycle: LifeCycle, ending: Ending, retrieved: str, day_of
 
 def _extended_support_lines(life_cycle: LifeCycle) -> list[str]:
     product = life_cycle.product
-    says = f"{product.addition} can be bought for this release during this period, and applies only if it was bought."
+    says = f"{product.extended_support} can be bought for this release during this period, and applies only if it was bought."
     if product.limits:
         says += f" {product.limits}"
     return [
@@ -155,7 +155,7 @@ def _write_offer(life_cycle: LifeCycle) -> str:
         bought = _for_every_node(f"{{any: [{is_supported}, {is_extended}]}}")
     included = f" included: {product.included}," if product.included else ""
     covers = quoted(product.limits) if product.limits else "unknown"
-    return f"{{name: {product.addition},{included} covers: {covers}, lifts: [{life_cycle.document}.within-life-cycle], bought: {bought}}}"
+    return f"{{name: {product.extended_support},{included} covers: {covers}, lifts: [{life_cycle.document}.within-life-cycle], bought: {bought}}}"
 
 
 def _unreleased_lines(life_cycle: LifeCycle) -> list[str]:

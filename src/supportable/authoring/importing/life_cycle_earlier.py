@@ -24,7 +24,7 @@ def earlier_releases(life_cycle: LifeCycle, tier: str) -> str | None:
         return None
     oldest = min((row.release for row in life_cycle.rows), key=numbers_in)
     rows_of_oldest = [row for row in life_cycle.rows if row.release == oldest]
-    last_day = max(row.added_until or row.until or NO_DATE for row in rows_of_oldest)
+    last_day = max(row.extended_until or row.until or NO_DATE for row in rows_of_oldest)
     earlier = list(product.earlier)
     if oldest in earlier:
         # The data reaches further back than usual, and dates some of these releases itself.

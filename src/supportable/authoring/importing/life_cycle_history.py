@@ -16,13 +16,13 @@ from supportable.facts.dates import is_date
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar
 
-FRONT = re.compile(r"\A---\n(.*?\n)---\n", re.S)
+FRONT_MATTER = re.compile(r"\A---\n(.*?\n)---\n", re.S)
 """The front matter: the YAML between the two `---` lines at the top of a Markdown file."""
 _NOT_THE_NUMBER = re.compile(r"^\D+| '[^']*'")
 """The product's name and a code name: all but `20.04` in `Ubuntu 20.04 'Focal Fossa'`."""
 
 
-class Entry(NamedTuple):
+class DatedCycle(NamedTuple):
     """A release in a product file, with every key whose value is a date or a boolean, except those of its latest patch."""
 
     cycle: str
@@ -39,9 +39,9 @@ class _ReleaseRevision(NamedTuple):
     ends: frozenset[str]
 
 
-def entries(text: str) -> list[Entry]:
+def read_dated_cycles(text: str) -> list[DatedCycle]:
     """Return the releases in a text's front matter; none if it is not a product file."""
-    front_matter = FRONT.match(text.replace("\r\n", "\n"))
+    front_matter = FRONT_MATTER.match(text.replace("\r\n", "\n"))
     tree = parse_yaml_tree(front_matter[1], "front matter")[0] if front_matter else None
     releases = tree.get("releases") if isinstance(tree, YamlMapping) else None
     if not isinstance(releases, YamlList):
@@ -54,7 +54,7 @@ def entries(text: str) -> list[Entry]:
         if "releaseCycle" in values:
             dates_and_flags = {key: text for key, text in values.items() if is_date(text) or text in ("true", "false")}
             days = {key: text for key, text in dates_and_flags.items() if not key.startswith("latest")}
-            release_entries.append(Entry(values["releaseCycle"], values.get("releaseLabel", ""), days))
+            release_entries.append(DatedCycle(values["releaseCycle"], values.get("releaseLabel", ""), days))
     return release_entries
 
 
@@ -65,7 +65,7 @@ def with_history(life_cycle: LifeCycle, revisions: Iterable[tuple[str, str]], de
     """
     history: list[_ReleaseRevision] = []
     for day, text in revisions:
-        for entry in entries(text):
+        for entry in read_dated_cycles(text):
             if revision := _identify_release(life_cycle.product, entry, day):
                 history.append(revision)
     if not history:
@@ -79,20 +79,20 @@ def _add_known_days(row: ReleaseRow, history: list[_ReleaseRevision], product: P
     revisions = [revision for revision in history if _describes(revision, row)]
     days_with_end = [revision.day for revision in revisions if row.until is None or row.until in revision.ends]
     known_day = min(days_with_end, default=default_day)
-    if not row.added_until:
-        return row._replace(known=known_day, added_known=None)
+    if not row.extended_until:
+        return row._replace(known=known_day, extended_known=None)
 
     days_with_extension = []
     for revision in revisions:
         # The row's extension was cut to its maximum duration, so the old dates are cut in the same way.
         ends = {limit_extension(end, row.until, product.addition_years) for end in revision.ends}
-        if row.added_until in ends:
+        if row.extended_until in ends:
             days_with_extension.append(revision.day)
     extension_known = min(days_with_extension, default=default_day)
-    return row._replace(known=known_day, added_known=max(known_day, extension_known))
+    return row._replace(known=known_day, extended_known=max(known_day, extension_known))
 
 
-def _identify_release(product: Product, entry: Entry, day: str) -> _ReleaseRevision | None:
+def _identify_release(product: Product, entry: DatedCycle, day: str) -> _ReleaseRevision | None:
     """Return what an entry of the commit of `day` says in our terms, or `None` if its name fits no release of the product."""
     cycle = _NOT_THE_NUMBER.sub("", entry.cycle) or entry.cycle
     identifiers = product.translate(cycle, entry.label or cycle) or product.translate(cycle, cycle)

@@ -19,7 +19,7 @@ ENDLESS_TIER = "sustaining-support"
 """Oracle's tier after the end of support. It has no final date."""
 
 
-class Ending(NamedTuple):
+class EndRule(NamedTuple):
     """One generated rule: a release must be in `table`, and otherwise gets at most `tier`."""
 
     table: str
@@ -36,31 +36,31 @@ class Ending(NamedTuple):
         return self.table == "releases"
 
 
-def list_endings(life_cycle: LifeCycle) -> list[Ending]:
+def list_endings(life_cycle: LifeCycle) -> list[EndRule]:
     """Return the rule for the end of support and, if a tier with an end of its own follows, the rule for the final date."""
     next_tier = tier_after_end(life_cycle)
     tier = PRODUCT_ALONE if life_cycle.product.product_alone else next_tier or "ended"
-    endings = [Ending(table="releases", clause="within-life-cycle", says="within its life cycle", tier=tier, rows=life_cycle.rows)]
+    endings = [EndRule(table="releases", clause="within-life-cycle", says="within its life cycle", tier=tier, rows=life_cycle.rows)]
     if next_tier is not None and next_tier != ENDLESS_TIER:
         rows = tuple(part for row in life_cycle.rows for part in final_date_history(row))
         # Without an announced end date there is nothing to evaluate.
         if any(row.until is not None for row in rows):
-            endings.append(Ending(table=next_tier, clause=f"within-{next_tier}", says="not past its final date", tier="ended", rows=rows))
+            endings.append(EndRule(table=next_tier, clause=f"within-{next_tier}", says="not past its final date", tier="ended", rows=rows))
     return endings
 
 
 def tier_after_end(life_cycle: LifeCycle) -> str | None:
     """Return the tier between a row's two end dates, if the vendor still helps everyone then."""
     if life_cycle.origin == OPENEOX:
-        return SECURITY_ENDED if any(row.added_until for row in life_cycle.rows) else None
-    return life_cycle.product.after
+        return SECURITY_ENDED if any(row.extended_until for row in life_cycle.rows) else None
+    return life_cycle.product.tier_after_end
 
 
 def has_extended_support(life_cycle: LifeCycle) -> bool:
     """Whether the vendor sells extended support, and the data has dates for it."""
-    if life_cycle.origin == OPENEOX or not life_cycle.product.addition:
+    if life_cycle.origin == OPENEOX or not life_cycle.product.extended_support:
         return False
-    return any(row.added_until for row in life_cycle.rows)
+    return any(row.extended_until for row in life_cycle.rows)
 
 
 def has_release_dates(life_cycle: LifeCycle) -> bool:

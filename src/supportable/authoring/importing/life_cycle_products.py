@@ -52,11 +52,11 @@ class Product(NamedTuple):
     renamed: Mapping[str, str]
     """The ids of the cycles that the template does not fit."""
 
-    addition: str
+    extended_support: str
     """The name of the extended support that the vendor sells."""
     addition_years: int | None
     """How long that lasts at most."""
-    after: str | None
+    tier_after_end: str | None
     """The tier (the vendor's grade of support) after the end of support, if the vendor still helps those who bought nothing."""
     product_alone: bool
     """Whether the vendor still helps with applications on this system after the system's own end."""
@@ -69,9 +69,9 @@ class Product(NamedTuple):
     limits: str
     """A sentence on what it covers."""
 
-    way_out: str
+    fix_remark: str
     """A remark for the fix of an ended release."""
-    way_out_for: Mapping[str, str]
+    fix_remarks_by_condition: Mapping[str, str]
     """By condition, the remarks that replace `fix_remark`."""
     note: str
     """A remark on the data, for the note of the cited document."""
@@ -141,16 +141,16 @@ def _parse_product(entry: YamlMapping, problems: Problems) -> Product:
         pattern=texts["pattern"],
         of_label=flag_of(entry, "of_label", problems),
         renamed=_texts_by_key(entry, "renamed"),
-        addition=texts["addition"],
+        extended_support=texts["addition"],
         addition_years=years,
-        after=tier_after_end,
+        tier_after_end=tier_after_end,
         product_alone=flag_of(entry, "product_alone", problems),
         bought=texts["bought"],
         included=texts["included"],
         not_sold=tuple(texts_of(entry, "not_sold", problems)),
         limits=texts["limits"],
-        way_out=texts["way_out"],
-        way_out_for=_texts_by_key(entry, "way_out_for"),
+        fix_remark=texts["way_out"],
+        fix_remarks_by_condition=_texts_by_key(entry, "way_out_for"),
         note=texts["note"],
         earlier=tuple(texts_of(entry, "earlier", problems)),
         ends=ends,
@@ -203,8 +203,8 @@ def _read() -> tuple[dict[str, Product], dict[str, str]]:
         if isinstance(text, YamlScalar):
             tier_texts[text_of(entry, "id", problems)] = text.text
     for entry, product in zip(entries, products, strict=True):
-        if product.after and product.after not in tier_texts:
-            problems.add(f"unknown tier `{product.after}`", place_of(entry, "after"), "add it under `tiers` in this file")
+        if product.tier_after_end and product.tier_after_end not in tier_texts:
+            problems.add(f"unknown tier `{product.tier_after_end}`", place_of(entry, "after"), "add it under `tiers` in this file")
     if problems:
         raise PackError(problems)
     return {product.name: product for product in products}, tier_texts

@@ -29,11 +29,11 @@ def final_date_history(row: ReleaseRow) -> list[ReleaseRow]:
     There are two if the final date was published after the end of support was. Ubuntu 16.04 was listed from 2020-11-12, and its final
     date only from 2023-01-04. For the time in between it gets a row without an end, so that it does not count as ended then.
     """
-    if row.added_until == NO_DATE:
+    if row.extended_until == NO_DATE:
         final_day = None  # In OpenEoX, `end_of_life: tba`.
     else:
-        final_day = row.added_until or row.until
-    final = row._replace(until=final_day, known=row.added_known or row.known)
+        final_day = row.extended_until or row.until
+    final = row._replace(until=final_day, known=row.extended_known or row.known)
     if row.known is None or final.known is None:
         return [final]  # Without git history, there are no days of publication.
     is_published_later = row.known < final.known
@@ -76,7 +76,7 @@ def _write_entry(life_cycle: LifeCycle, row: ReleaseRow) -> str:
     ends = [f"support: {_write_end(row)}"]
     if row.service_pack is None:
         ends += [f'{name}: "{day}"' for name, day in row.phases]
-    if row.added_until is not None:
+    if row.extended_until is not None:
         history = [_write_end(part) for part in final_date_history(row)]
         ends.append(f"extended: {history[0]}" if len(history) == 1 else f"extended: [{', '.join(history)}]")
     return f"{{{', '.join(parts)}, ends: {{{', '.join(ends)}}}}}"
@@ -94,7 +94,7 @@ def end_table(life_cycle: LifeCycle, name: str, rows: Sequence[ReleaseRow], retr
     The table named `releases` has the end of support; any other has the final date. `rows` have that date as their `until`.
     """
     is_end_of_support = name == "releases"
-    if not is_end_of_support and any(row.added_until for row in rows):
+    if not is_end_of_support and any(row.extended_until for row in rows):
         end_names = "[extended, support]"  # Each row lasts until the first of these that its release has.
     else:
         end_names = "support"
@@ -137,7 +137,7 @@ def day_after(life_cycle: LifeCycle, release: str, last_day: str | None) -> str:
     """Return a reference to the day after one of the ends of a release, such as `@endoflife-rhel/7/support+1`."""
     # A release has a row for each service pack. The reference names the first one that ends on `last_day`.
     rows = [row for row in life_cycle.rows if row.release == release]
-    row = next(row for row in rows if last_day in (row.until, row.added_until))
+    row = next(row for row in rows if last_day in (row.until, row.extended_until))
     end = "support" if row.until == last_day else "extended"
     return reference_to(life_cycle.document, row.cycle, end, day_after=True)
 
@@ -148,7 +148,7 @@ def extended_support_table(life_cycle: LifeCycle) -> str:
         *_write_head(life_cycle, "additions", "releases, eoes", ADDED_WORDS),
         "unlisted: fails",
         "unlisted_why: The data gives these dates only for releases that have a paid extension.",
-        _write_columns(life_cycle, any(row.service_pack is not None for row in life_cycle.rows if row.added_until)),
+        _write_columns(life_cycle, any(row.service_pack is not None for row in life_cycle.rows if row.extended_until)),
         "rows_from: {after: support, until: extended}",
     ]
     return "\n".join(lines) + "\n"

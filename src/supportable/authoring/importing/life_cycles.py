@@ -36,13 +36,13 @@ class ReleaseRow(NamedTuple):
     """`None` if the row covers all service packs."""
     until: str | None
     """The last day of support; `None` if no end is announced."""
-    added_until: str | None = None
+    extended_until: str | None = None
     """The last day of extended support, if that is later than `until`."""
     since: str | None = None
     """The release date."""
     known: str | None = None
     """The day from which `until` counts as known."""
-    added_known: str | None = None
+    extended_known: str | None = None
     """The day from which `extended_until` counts as known."""
     withdrawn: str | None = None
     """The day on which another row replaced this one."""
@@ -73,7 +73,7 @@ class LifeCycle(NamedTuple):
     published: str | None
     origin: str = "endoflife.date"
     revision: str | None = None
-    cut_off: bool = False
+    is_from_shallow_clone: bool = False
     vendor_page: str = ""
     undated: tuple[ReleaseRow, ...] = ()
     """The releases that have ended on a day that the source does not give."""
@@ -182,7 +182,7 @@ def _make_dated_row(product: Product, cycle: Cycle, release: str, service_pack: 
         release=release,
         service_pack=service_pack,
         until=until,
-        added_until=limit_extension(extension, until, product.addition_years),
+        extended_until=limit_extension(extension, until, product.addition_years),
         since=_find_release_date(cycle),
         phases=tuple(phases),
         short_term=is_short_term(product, cells_of(cycle.entry), until),
@@ -240,7 +240,7 @@ def _find_release_date(cycle: Cycle) -> str | None:
     return node.text if isinstance(node, YamlScalar) and is_date(node.text) else None
 
 
-def joined(life_cycles: Sequence[LifeCycle]) -> list[LifeCycle]:
+def merge_openeox(life_cycles: Sequence[LifeCycle]) -> list[LifeCycle]:
     """Merge the life cycles of each product that come from OpenEoX, a format with one document for each release.
 
     Together they count as known from the latest of their dates. Other life cycles stay as they are, and come first.

@@ -43,7 +43,7 @@ def file_name(product: str, row: ReleaseRow) -> str:
 
 def document_of(row: ReleaseRow, updated: str) -> str:
     """Return the document of a row; `updated` is a date. An end date is written as its last second in UTC."""
-    end_of_life = row.until if row.added_until is None else row.added_until
+    end_of_life = row.until if row.extended_until is None else row.extended_until
     values = {
         "$schema": SCHEMA,
         "end_of_life": _write_moment(end_of_life),
@@ -161,7 +161,7 @@ def _to_release_row(row: Row, final_day: str | None) -> ReleaseRow:
     values = [cell.values[0] for cell in row.cells if isinstance(cell, Is)]
     service_pack = values[1] if len(values) > 1 and isinstance(values[1], int) else None
     until = row.dates.until
-    return ReleaseRow(row.id, str(values[0]), service_pack, until, added_until=find_extension(final_day, until))
+    return ReleaseRow(row.id, str(values[0]), service_pack, until, extended_until=find_extension(final_day, until))
 
 
 def _round_trips(product: str, row: ReleaseRow) -> bool:

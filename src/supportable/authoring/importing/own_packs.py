@@ -30,7 +30,7 @@ _ASKED_MAX = 20
 """Example questions help the search to find the rule. Many would drown the rules of other packs."""
 
 
-class Dating(NamedTuple):
+class ImportDates(NamedTuple):
     """The day of an import, and what the user says about the age of its files."""
 
     retrieved: str
@@ -39,7 +39,7 @@ class Dating(NamedTuple):
 
 
 def own_pack_files(
-    name: str, lists: Sequence[DateList], products: Sequence[OwnProduct], programs: Sequence[OwnDates], dating: Dating
+    name: str, lists: Sequence[DateList], products: Sequence[OwnProduct], programs: Sequence[OwnDates], dating: ImportDates
 ) -> dict[str, str]:
     """Return the files of the pack `name`, with the `products` of the user's `lists`, and the `programs` of endoflife.date."""
     files = {}
@@ -78,7 +78,7 @@ documents:
 """
 
 
-def _write_document(document: str, file: str, dating: Dating) -> str:
+def _write_document(document: str, file: str, dating: ImportDates) -> str:
     retrieved, published, revision = dating
     publication = f'    published: "{published}"\n' if published else ""
     return f"""\
@@ -93,7 +93,7 @@ def _write_document(document: str, file: str, dating: Dating) -> str:
 """
 
 
-def _write_program(program: OwnDates, dating: Dating) -> str:
+def _write_program(program: OwnDates, dating: ImportDates) -> str:
     product, source = program.product, program.cycles[0].own_file
     assert source is not None
     lines = [f"  - id: {quoted(product.id)}", f"    title: {quoted(product.title)}"]

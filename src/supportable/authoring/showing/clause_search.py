@@ -18,7 +18,7 @@ from supportable.search.entries import rule_sentence
 SHOWN_MAX = 20
 
 
-class Found(NamedTuple):
+class ClauseMatch(NamedTuple):
     """A matching clause, and whether all keywords are in its own text."""
 
     clause: Clause
@@ -30,7 +30,7 @@ class Found(NamedTuple):
         return rule_sentence(self.clause, self.pack)
 
 
-def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[Found]:
+def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[ClauseMatch]:
     """Return the clauses that match all keywords, best first."""
     patterns = [re.compile(rf"(?i)(?<![a-z]){re.escape(word)}") for text in words for word in text.split()]
     matches = []
@@ -42,11 +42,11 @@ def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[Found]:
                 f"{text} {clause.id} {clause.citation.section} {clause.citation.words} {clause.fix or ''} {document.id} {document.title}"
             )
             if patterns and all(pattern.search(text_and_context) for pattern in patterns):
-                matches.append(Found(clause, pack, all(pattern.search(text) for pattern in patterns)))
+                matches.append(ClauseMatch(clause, pack, all(pattern.search(text) for pattern in patterns)))
     return sorted(matches, key=lambda match: (not match.in_text, match.clause.kind != "requirement"))
 
 
-def render(matches: Sequence[Found], width: int) -> str:
+def render(matches: Sequence[ClauseMatch], width: int) -> str:
     """List the clauses with their text, and how to show one in full."""
     lines = []
     for match in matches[:SHOWN_MAX]:

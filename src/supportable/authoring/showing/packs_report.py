@@ -15,7 +15,7 @@ from collections.abc import Iterable
 from textwrap import wrap
 
 from supportable.answer.problems.listed_pairs import describe_pairs, pairs_of
-from supportable.authoring.coverage.sentences import Covered
+from supportable.authoring.coverage.sentences import SentenceCoverage
 from supportable.authoring.showing.clause_dates import clause_status, row_dates, row_status, rows_counting
 from supportable.authoring.testing.examples import tables_read
 from supportable.facts.conditions import Matrix
@@ -29,7 +29,7 @@ from supportable.search.entries import rule_sentence
 from supportable.verdict.words import CONFIDENCE_WORDS, cite_clause
 
 
-def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str]) -> str:
+def explain_clause(clause: Clause, pack: Pack, width: int, dates: tuple[str, str]) -> str:
     """Describe one clause: its text, source, scope, requirement, fields and examples."""
     lines = [f"{clause.id} ({clause.kind})", *wrap_lines(rule_sentence(clause, pack), width, 2, 2)]
     for pair in describe_pairs(pairs_of(clause, pack)):
@@ -137,7 +137,7 @@ def _to_inline_yaml(node: object) -> str:
     return "{" + ", ".join(f"{key.text}: {_to_inline_yaml(value)}" for key, value in pairs) + "}"
 
 
-def listing(packs: Iterable[Pack], width: int) -> str:
+def render_listing(packs: Iterable[Pack], width: int) -> str:
     """Return the packs and their documents, each with its number of clauses and how well it was read."""
     lines = []
     for pack in packs:
@@ -151,7 +151,7 @@ def listing(packs: Iterable[Pack], width: int) -> str:
     return "\n".join(lines) + "\n"
 
 
-def show(pack: Pack, width: int) -> str:
+def render_pack(pack: Pack, width: int) -> str:
     """Return one pack: its tiers, and its clauses by document."""
     lines = [f"{pack.id} (revision {pack.revision}, issuer {pack.issuer})", *wrap_lines(pack.subject, width, 2, 2), "", "Tiers, best first"]
     lines += [line for tier in pack.tiers for line in wrap_lines(f"{tier.label}: {tier.level.word}. {tier.why}", width, 2, 6)]
@@ -164,7 +164,7 @@ def show(pack: Pack, width: int) -> str:
     return "\n".join(lines) + "\n"
 
 
-def coverage(document: str, rows: list[Covered], width: int) -> str:
+def render_coverage(document: str, rows: list[SentenceCoverage], width: int) -> str:
     """Return every sentence of a document with what encodes it, and the share that is covered."""
     lines = []
     for row in rows:

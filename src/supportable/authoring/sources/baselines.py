@@ -50,14 +50,14 @@ class Role(StrEnum):
     OTHER = "o"
 
 
-class Mark(NamedTuple):
+class SentenceHash(NamedTuple):
     """What a baseline keeps of a sentence or row."""
 
     role: Role
     digest: str
 
 
-Baseline = tuple[Mark, ...]
+Baseline = tuple[SentenceHash, ...]
 
 
 class Quotation(NamedTuple):
@@ -82,14 +82,14 @@ class PlacedParagraph(NamedTuple):
     paragraph: Paragraph
     role: Role
     section: str
-    lead: str
+    introduction: str
     sentences: list[str]
 
 
 def baseline_of(text: Sequence[Paragraph], quotations: Sequence[Quotation]) -> Baseline:
     """Return the hashes of a text."""
     placed_paragraphs = place_paragraphs(text, quotations)
-    return tuple(Mark(placed.role, sentence_digest(sentence)) for placed in placed_paragraphs for sentence in placed.sentences)
+    return tuple(SentenceHash(placed.role, sentence_digest(sentence)) for placed in placed_paragraphs for sentence in placed.sentences)
 
 
 def mostly_kept(before: Baseline, after: Baseline) -> bool:

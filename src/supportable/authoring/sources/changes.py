@@ -22,10 +22,10 @@ from typing import NamedTuple
 
 from supportable.authoring.sources.baselines import (
     Baseline,
-    Mark,
     PlacedParagraph,
     Quotation,
     Role,
+    SentenceHash,
     mostly_kept,
     place_paragraphs,
     sentence_digest,
@@ -37,7 +37,7 @@ _EXACT_DIFF_MAX = 3000
 """Above this number of sentences, difflib may take its shortcut for lines that are very frequent."""
 
 
-class Kind(StrEnum):
+class ReviewItemKind(StrEnum):
     """The kinds of item to review."""
 
     LOST_QUOTATION = "lost quotation"
@@ -53,10 +53,10 @@ class Sentence(NamedTuple):
     is_new: bool = False
 
 
-class Item(NamedTuple):
+class ReviewItem(NamedTuple):
     """One place to review: a lost quotation, a removal, or the changed paragraphs under one heading, with the rules that quote them."""
 
-    kind: Kind
+    kind: ReviewItemKind
     paragraphs: tuple[tuple[Sentence, ...], ...]
     section: str = ""
     clauses: tuple[str, ...] = ()
@@ -74,9 +74,12 @@ def missing_from(text: Sequence[Paragraph], quotations: Sequence[Quotation]) -> 
     return [quotation for quotation in quotations if not quotation.is_in(all_words)]
 
 
-def items_to_review(baseline: Baseline, text: Sequence[Paragraph], quotations: Sequence[Quotation]) -> list[Item]:
+def items_to_review(baseline: Baseline, text: Sequence[Paragraph], quotations: Sequence[Quotation]) -> list[ReviewItem]:
     """Return what needs a person. Without a baseline, only lost quotations can be found."""
-    items = [Item(Kind.LOST_QUOTATION, ((Sentence(lost.words),),), clauses=lost.clauses) for lost in missing_from(text, quotations)]
+    items = [
+        ReviewItem(ReviewItemKind.LOST_QUOTATION, ((Sentence(lost.words),),), clauses=lost.clauses)
+        for lost in missing_from(text, quotations)
+    ]
     if not baseline:
         return items
     placed = list(place_paragraphs(text, quotations))
@@ -85,7 +88,7 @@ def items_to_review(baseline: Baseline, text: Sequence[Paragraph], quotations: S
         items.append(difference.item_for_section(list(indexes), quotations))
     items += difference.removals
     if not items and not mostly_kept(baseline, difference.marks):
-        items.append(Item(Kind.REMOVED, (), note="More than half of the text was removed or rewritten."))
+        items.append(ReviewItem(ReviewItemKind.REMOVED, (), note="More than half of the text was removed or rewritten."))
     return items
 
 
@@ -101,9 +104,9 @@ class _Difference:
         self._sentences = [(index, sentence) for index, paragraph in enumerate(placed) for sentence in paragraph.sentences]
         self._new_sentences: set[tuple[int, str]] = set()
         self._lost_rows: dict[int, int] = {}  # By the first paragraph that took their place.
-        self.marks = tuple(Mark(placed[index].role, sentence_digest(sentence)) for index, sentence in self._sentences)
+        self.marks = tuple(SentenceHash(placed[index].role, sentence_digest(sentence)) for index, sentence in self._sentences)
         self.to_show: set[int] = set()
-        self.removals: list[Item] = []
+        self.removals: list[ReviewItem] = []
         # Order counts: a line that moves from one list to another changes its meaning.
         before, after = [mark.digest for mark in baseline], [mark.digest for mark in self.marks]
         matcher = SequenceMatcher(None, before, after, autojunk=len(after) > _EXACT_DIFF_MAX)
@@ -112,7 +115,7 @@ class _Difference:
                 removed = [mark for mark in baseline[old_start:old_end] if mark.role is not Role.OTHER]
                 self._record_edit(removed, start, end)
 
-    def _record_edit(self, removed: Sequence[Mark], start: int, end: int) -> None:
+    def _record_edit(self, removed: Sequence[SentenceHash], start: int, end: int) -> None:
         """Record that the sentences from `start` to `end` are new, in place of the `removed` rows and sentences on support."""
         added = self._sentences[start:end]
         self._new_sentences.update(added)
@@ -127,24 +130,24 @@ class _Difference:
         elif removed:
             self.removals.append(self._item_for_removal(rows, len(removed) - rows, start))
 
-    def _item_for_removal(self, rows: int, sentences: int, start: int) -> Item:
+    def _item_for_removal(self, rows: int, sentences: int, start: int) -> ReviewItem:
         """Only hashes remain of the removed text, so the item counts it, and shows the sentence before it."""
-        kind = Kind.ROWS if rows else Kind.REMOVED
+        kind = ReviewItemKind.ROWS if rows else ReviewItemKind.REMOVED
         removed_text = " and ".join(counted(number, noun) for number, noun in ((rows, "row"), (sentences, "sentence")) if number)
         if start == 0:
-            return Item(kind, (), note=f"{removed_text} removed at the beginning.")
+            return ReviewItem(kind, (), note=f"{removed_text} removed at the beginning.")
         index, sentence = self._sentences[start - 1]
-        return Item(kind, ((Sentence(sentence),),), self._placed[index].section, note=f"{removed_text} removed after this:")
+        return ReviewItem(kind, ((Sentence(sentence),),), self._placed[index].section, note=f"{removed_text} removed after this:")
 
-    def item_for_section(self, indexes: Sequence[int], quotations: Sequence[Quotation]) -> Item:
+    def item_for_section(self, indexes: Sequence[int], quotations: Sequence[Quotation]) -> ReviewItem:
         """Return the item for the changed paragraphs of one section, each after the line that introduces its list or table."""
         paragraphs: list[tuple[Sentence, ...]] = []
         already_shown: set[str] = set()
         for index in indexes:
             placed = self._placed[index]
-            if placed.lead and placed.lead not in already_shown:
-                paragraphs.append((Sentence(placed.lead),))
-            already_shown |= {placed.lead, placed.paragraph.text}
+            if placed.introduction and placed.introduction not in already_shown:
+                paragraphs.append((Sentence(placed.introduction),))
+            already_shown |= {placed.introduction, placed.paragraph.text}
             paragraphs.append(tuple(Sentence(text, is_new=(index, text) in self._new_sentences) for text in placed.sentences))
 
         changed = [self._placed[index] for index in indexes]
@@ -153,6 +156,6 @@ class _Difference:
         clauses = dict.fromkeys(clause for quotation in quotations_here for clause in quotation.clauses)
         lost_rows = sum(self._lost_rows.get(index, 0) for index in indexes)
         has_rows = any(placed.paragraph.is_row for placed in changed)
-        kind = Kind.ROWS if lost_rows or has_rows else Kind.TEXT
+        kind = ReviewItemKind.ROWS if lost_rows or has_rows else ReviewItemKind.TEXT
         note = f"{counted(lost_rows, 'earlier row')} replaced or removed:" if lost_rows else ""
-        return Item(kind, tuple(paragraphs), changed[0].section, tuple(clauses), note)
+        return ReviewItem(kind, tuple(paragraphs), changed[0].section, tuple(clauses), note)

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.authoring.sources.baselines import Quotation
-from supportable.authoring.sources.changes import Item, Kind
+from supportable.authoring.sources.changes import ReviewItem, ReviewItemKind
 from supportable.authoring.sources.paragraphs import words_of
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 from supportable.policy.engine.topics import all_topic_clauses
@@ -36,13 +36,13 @@ class Citations(NamedTuple):
         """The clauses without the topic rules that are part of them."""
         return [clause for clause in self.clauses if not clause.part_of]
 
-    def affected_by(self, items: Sequence[Item]) -> Iterator[AffectedClause]:
+    def affected_by(self, items: Sequence[ReviewItem]) -> Iterator[AffectedClause]:
         """Yield the clauses to review for these changes. A paraphrase has no known position, so any change may concern it."""
-        lost_quotations = [item for item in items if item.kind is Kind.LOST_QUOTATION]
+        lost_quotations = [item for item in items if item.kind is ReviewItemKind.LOST_QUOTATION]
         with_lost_quotation = {clause for item in lost_quotations for clause in item.clauses}
         in_changed_paragraph = {clause for item in items for clause in item.clauses}
         with_quotation = {clause for quotation in self.quotations for clause in quotation.clauses}
-        rows_differ = any(item.kind is Kind.ROWS for item in items)
+        rows_differ = any(item.kind is ReviewItemKind.ROWS for item in items)
         for clause in self.clauses:
             if clause.id in with_lost_quotation:
                 yield AffectedClause(clause.id, "its quotation was removed")

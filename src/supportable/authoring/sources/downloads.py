@@ -33,7 +33,7 @@ class UnavailableError(Exception):
     """Says why the text of a document cannot be had."""
 
 
-class Reply(NamedTuple):
+class Download(NamedTuple):
     """A download or a saved file. `address` is the one after redirects, and `not_modified` answers a conditional request."""
 
     address: str
@@ -59,7 +59,7 @@ class Downloader:
         self._last_request: dict[str, float] = {}
         self._failures: Counter[str] = Counter()
 
-    def get(self, address: str, etag: str = "", modified: str = "") -> Reply:
+    def get(self, address: str, etag: str = "", modified: str = "") -> Download:
         """Return what an address holds, or raise `UnavailableError`. An earlier reply's `etag` or `modified` makes it conditional."""
         conditions = {name: value for name, value in (("If-None-Match", etag), ("If-Modified-Since", modified)) if value}
         try:
@@ -67,7 +67,7 @@ class Downloader:
         except ValueError:
             raise UnavailableError("the address is not valid") from None
 
-    def _follow(self, address: str, conditions: dict[str, str], *, ask_robots: bool) -> Reply:
+    def _follow(self, address: str, conditions: dict[str, str], *, ask_robots: bool) -> Download:
         for _ in range(_REDIRECTS_MAX):
             address = quote(urldefrag(address).url, safe="%/:?=&;,+@!$'()*[]")
             if urlsplit(address).scheme not in ("http", "https"):
@@ -79,7 +79,7 @@ class Downloader:
             except HTTPError as error:
                 error.close()
                 if error.code == HTTPStatus.NOT_MODIFIED and conditions:
-                    return Reply(address, not_modified=True)
+                    return Download(address, not_modified=True)
                 if error.code not in _REDIRECTS or not error.headers["Location"]:
                     raise UnavailableError(_status_in_words(error.code)) from None
                 address = urljoin(address, error.headers["Location"])
@@ -100,7 +100,7 @@ class Downloader:
             self._robots[host] = Protego.parse(rules.decode("utf-8-sig", "replace"))
         return self._robots[host]
 
-    def _request(self, address: str, conditions: dict[str, str]) -> Reply:
+    def _request(self, address: str, conditions: dict[str, str]) -> Download:
         host = urlsplit(address).netloc
         if self._failures[host] >= _FAILURES_MAX:
             raise UnavailableError("the site kept failing or asked for fewer requests, so it was not asked again")
@@ -128,7 +128,7 @@ class Downloader:
             time.sleep(max(0, self._last_request[parts.netloc] + pause - time.monotonic()))
 
 
-def _read_reply(address: str, response: HTTPResponse) -> Reply:
+def _read_reply(address: str, response: HTTPResponse) -> Download:
     headers = response.headers
     if response.status != HTTPStatus.OK:
         raise UnavailableError(_status_in_words(response.status))
@@ -145,7 +145,7 @@ def _read_reply(address: str, response: HTTPResponse) -> Reply:
     if response.length:  # The bytes that were announced and did not arrive.
         raise UnavailableError("the reply broke off")
     charset = headers.get_content_charset() or ""
-    return Reply(address, bytes(data), headers.get_content_type(), charset, headers.get("ETag", ""), headers.get("Last-Modified", ""))
+    return Download(address, bytes(data), headers.get_content_type(), charset, headers.get("ETag", ""), headers.get("Last-Modified", ""))
 
 
 def _status_in_words(status: int) -> str:

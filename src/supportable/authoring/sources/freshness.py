@@ -11,9 +11,9 @@ from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
-from supportable.authoring.importing.life_cycle_history import FRONT
+from supportable.authoring.importing.life_cycle_history import FRONT_MATTER
 from supportable.authoring.sources.baselines import Quotation, baseline_of
-from supportable.authoring.sources.changes import Item, items_to_review, missing_from
+from supportable.authoring.sources.changes import ReviewItem, items_to_review, missing_from
 from supportable.authoring.sources.citations import AffectedClause, citations_of
 from supportable.authoring.sources.paragraphs import Form, Paragraph, paragraphs, words_of
 from supportable.policy.engine.clauses import Pack
@@ -31,14 +31,14 @@ class DocumentComparison(NamedTuple):
     pack: str
     source: DocumentSource
     state: str
-    touched: tuple[AffectedClause, ...] = ()
+    affected: tuple[AffectedClause, ...] = ()
     lines: tuple[str, ...] = ()
     note: str = ""
     quotations: int = 0
     """The number of literal quotations checked."""
     misquoted: tuple[AffectedClause, ...] = ()
     """The clauses whose quotation is not in the cited text; `why` holds the quotation."""
-    items: tuple[Item, ...] = ()
+    items: tuple[ReviewItem, ...] = ()
 
 
 class ManualDocument(NamedTuple):
@@ -62,8 +62,8 @@ class Clone(NamedTuple):
 class Freshness(NamedTuple):
     """The results for all documents of some packs: those `compared` in a repository, and the others. `sources` is the clones' folder."""
 
-    followed: Sequence[DocumentComparison]
-    unwatched: Sequence[ManualDocument]
+    compared: Sequence[DocumentComparison]
+    manual_documents: Sequence[ManualDocument]
     clones: Sequence[Clone]
     sources: str
 
@@ -96,12 +96,12 @@ def compare_document(
     items = tuple(items_to_review(baseline_of(old, present), new, present))
     affected = tuple(citations._replace(quotations=present).affected_by(items))
     state = CHANGED if items else UNCHANGED
-    return result._replace(state=state, touched=affected, lines=tuple(_difference(old, new)), items=items)
+    return result._replace(state=state, affected=affected, lines=tuple(_difference(old, new)), items=items)
 
 
 def _misquoting_clauses(absent: Sequence[Quotation], text: str) -> tuple[AffectedClause, ...]:
     """Return the clauses whose quotation is `absent` from a text's paragraphs, and is not in its front matter either."""
-    front_matter = FRONT.match(text)
+    front_matter = FRONT_MATTER.match(text)
     clauses = []
     for quotation in absent:
         if front_matter and quotation.is_in(words_of(front_matter[0])):
@@ -115,7 +115,7 @@ def _compare_by_quotations(result: DocumentComparison, text: Sequence[Paragraph]
     affected = tuple(dict.fromkeys(AffectedClause(misquoted.clause, "its quotation is not in the text") for misquoted in result.misquoted))
     if not affected and any(paragraph.form is Form.RELEASE for paragraph in text):
         return result._replace(state=NOT_COMPARED, note=_DATES_NOT_COMPARED.format(result.source.repository))
-    return result._replace(state=CHANGED if affected else UNCHANGED, touched=affected, note=_ONLY_QUOTATIONS_COMPARED)
+    return result._replace(state=CHANGED if affected else UNCHANGED, affected=affected, note=_ONLY_QUOTATIONS_COMPARED)
 
 
 def _difference(old: Sequence[Paragraph], new: Sequence[Paragraph]) -> Iterator[str]:

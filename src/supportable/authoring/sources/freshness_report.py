@@ -27,7 +27,7 @@ SCHEMA = "supportable/freshness/1"
 
 def render(report: Freshness, width: int) -> str:
     """Return the report as text: what needs attention first."""
-    documents = report.followed
+    documents = report.compared
     sections = [list(_summary(report, width))]
     for document in documents:
         if document.state in (CHANGED, GONE):
@@ -36,7 +36,7 @@ def render(report: Freshness, width: int) -> str:
     # Only a repository that was cloned has a `day`.
     oldest_first = sorted((clone for clone in report.clones if clone.day), key=lambda clone: clone.day)
     clone_ages = [f"{clone.day} {clone.repository} ({counted(clone.documents, 'document')})" for clone in oldest_first]
-    manual_checks = [f"{manual.read_on} {manual.document} {manual.address}" for manual in report.unwatched]
+    manual_checks = [f"{manual.read_on} {manual.document} {manual.address}" for manual in report.manual_documents]
     sections += [
         _section("Quotations that are not in their document:", misquoted, width),
         _section("Changed only in passages that do not speak of support:", _harmless_changes(documents), width),
@@ -49,7 +49,7 @@ def render(report: Freshness, width: int) -> str:
 
 
 def _summary(report: Freshness, width: int) -> Iterator[str]:
-    documents = report.followed
+    documents = report.compared
     states = [document.state for document in documents]
     counts = [f"{states.count(state)} {state}" for state in (UNCHANGED, CHANGED, GONE)]
     if NOT_COMPARED in states:
@@ -58,8 +58,8 @@ def _summary(report: Freshness, width: int) -> Iterator[str]:
     if quotations := sum(document.quotations for document in documents):
         missing = sum(len(document.misquoted) for document in documents)
         yield f"{quotations - missing} of {counted(quotations, 'quotation')} were found in these texts."
-    if report.unwatched:
-        yield f"{counted(len(report.unwatched), 'other document')} cannot be checked with clones."
+    if report.manual_documents:
+        yield f"{counted(len(report.manual_documents), 'other document')} cannot be checked with clones."
     yield "`--fetch` gets each document from its address, and needs no clone."
 
 
@@ -82,7 +82,7 @@ def _harmless_changes(documents: Sequence[DocumentComparison]) -> list[str]:
 def _reasons_not_compared(report: Freshness) -> list[str]:
     """A missing clone is not among the reasons: it has its own section."""
     cloned = {clone.repository for clone in report.clones if clone.day}
-    not_compared = [document for document in report.followed if document.state == NOT_COMPARED]
+    not_compared = [document for document in report.compared if document.state == NOT_COMPARED]
     return sorted({document.note for document in not_compared if document.source.repository in cloned})
 
 
@@ -100,7 +100,7 @@ def _changed_document_lines(document: DocumentComparison, width: int) -> Iterato
     yield from wrap_lines(f"{document.state}: {document.source.document} ({document.pack})", width, 0, 2)
     note = f"; {document.note}" if document.note else ""
     yield from wrap_lines(f"{document.source.repository}, {document.source.path}{note}", width, 2, 4)
-    for affected in document.touched:
+    for affected in document.affected:
         yield from wrap_lines(f"{affected.clause}: {affected.why}", width, 2, 4)
     for item in document.items:
         yield from item_lines(item, width)
@@ -116,14 +116,14 @@ def _diff_command(document: DocumentComparison) -> str:
 
 def render_json(report: Freshness) -> str:
     """Return the documents as JSON."""
-    documents = [_document_json(document) for document in report.followed]
+    documents = [_document_json(document) for document in report.compared]
     clones = []
     for clone in report.clones:
         command = _clone_command(clone, report.sources)
         clones.append({"repository": clone.repository, "documents": clone.documents, "day": clone.day or None, "command": command})
     manual_documents = [
         {"read_on": manual.read_on, "pack": manual.pack, "document": manual.document, "title": manual.title, "address": manual.address}
-        for manual in report.unwatched
+        for manual in report.manual_documents
     ]
     output = {"schema": SCHEMA, "documents": documents, "clones": clones, "unwatched": manual_documents}
     return json.dumps(output, indent=2, ensure_ascii=False) + "\n"
@@ -137,7 +137,7 @@ def _document_json(document: DocumentComparison) -> dict[str, object]:
         "path": document.source.path,
         "commit": document.source.commit or None,
         "state": document.state,
-        "clauses": [{"clause": affected.clause, "why": affected.why} for affected in document.touched],
+        "clauses": [{"clause": affected.clause, "why": affected.why} for affected in document.affected],
         "difference": list(document.lines),
         "items": [item_json(item) for item in document.items],
         "note": document.note or None,

@@ -11,7 +11,7 @@ import json
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from supportable.authoring.sources.baselines import Baseline, Mark, Role
+from supportable.authoring.sources.baselines import Baseline, Role, SentenceHash
 from supportable.errors import SupportableError
 from supportable.facts.dates import is_date
 
@@ -34,14 +34,14 @@ class Snapshot(NamedTuple):
     text: Baseline
 
 
-class Entry(NamedTuple):
+class LockEntry(NamedTuple):
     """What a lock file has on one document."""
 
     accepted: Snapshot | None = None
     pending: Snapshot | None = None
 
 
-def parse_lock(data: bytes, name: str) -> dict[str, Entry]:
+def parse_lock(data: bytes, name: str) -> dict[str, LockEntry]:
     """Return the entries of a lock file by document."""
     try:
         lock = json.loads(data)
@@ -50,7 +50,7 @@ def parse_lock(data: bytes, name: str) -> dict[str, Entry]:
         entries = {}
         for document, entry in lock["documents"].items():
             snapshots = {key: _parse_snapshot(stored) for key, stored in entry.items()}
-            entries[document] = Entry(accepted=snapshots.pop("accepted", None), pending=snapshots.pop("pending", None))
+            entries[document] = LockEntry(accepted=snapshots.pop("accepted", None), pending=snapshots.pop("pending", None))
             if snapshots:
                 raise ValueError(snapshots)
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
@@ -70,11 +70,11 @@ def _parse_snapshot(stored: Mapping[str, Any]) -> Snapshot:
         modified=stored["modified"],
         found=frozenset(stored["found"].split()),
         missing=frozenset(stored["missing"].split()),
-        text=tuple(Mark(Role(mark[0]), mark[1:]) for mark in stored["text"].split()),
+        text=tuple(SentenceHash(Role(mark[0]), mark[1:]) for mark in stored["text"].split()),
     )
 
 
-def lock_text(entries: Mapping[str, Entry]) -> str:
+def lock_text(entries: Mapping[str, LockEntry]) -> str:
     """Return the text of a lock file."""
     documents = {}
     for document, entry in sorted(entries.items()):

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from supportable.authoring.sources.baselines import Quotation
 from supportable.authoring.sources.changes import missing_from
-from supportable.authoring.sources.downloads import Reply, UnavailableError
+from supportable.authoring.sources.downloads import Download, UnavailableError
 from supportable.authoring.sources.paragraphs import Paragraph, paragraphs, words_of
 from supportable.errors import SupportableError
 from supportable.files.decoding import decode_as_labelled
@@ -48,7 +48,7 @@ def require_library(name: str) -> None:
         raise SupportableError(f"reading web pages needs the package `{name}`", hint=f"run: {install_command('fetch')}")
 
 
-def read_text(replies: Sequence[Reply], quotations: Sequence[Quotation]) -> PageText:
+def read_text(replies: Sequence[Download], quotations: Sequence[Quotation]) -> PageText:
     """Return the text of a page, or of a file with those that it includes; raise `UnavailableError` if there is none."""
     text = "\n\n".join(map(_decode, replies))
     if "html" in replies[0].media_type or _HTML.match(text[:4000]):
@@ -60,7 +60,7 @@ def read_text(replies: Sequence[Reply], quotations: Sequence[Quotation]) -> Page
     return page
 
 
-def _decode(reply: Reply) -> str:
+def _decode(reply: Download) -> str:
     """Return the text of a file, in the charset that the server named, if any."""
     if reply.data.startswith(b"%PDF"):
         raise UnavailableError("it is a PDF file; save its text")

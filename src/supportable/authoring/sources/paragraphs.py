@@ -18,7 +18,7 @@ from html import unescape
 from typing import NamedTuple
 from unicodedata import normalize
 
-from supportable.authoring.importing.life_cycle_history import FRONT, entries
+from supportable.authoring.importing.life_cycle_history import FRONT_MATTER, read_dated_cycles
 
 
 class Form(Enum):
@@ -108,7 +108,7 @@ def paragraphs(text: str, name: str = "") -> list[Paragraph]:
     else:
         # In a listing, a prompt is no heading, and the output of a command is no table of the vendor's.
         listing = _ASCIIDOC_LISTING if name.endswith(".adoc") else _LISTING
-        body = listing.sub(lambda code: f"\n{_LISTING_MARK.sub('', code[1])}\n", FRONT.sub("", text))
+        body = listing.sub(lambda code: f"\n{_LISTING_MARK.sub('', code[1])}\n", FRONT_MATTER.sub("", text))
         blocks = list(_blocks(_without_tags(body)))
     all_paragraphs = _release_rows(text)
     for form, lines in blocks:
@@ -200,7 +200,7 @@ def _with_entities(text: str) -> str:
 def _release_rows(text: str) -> list[Paragraph]:
     """Return the releases of a product file of endoflife.date as rows, in an order that does not depend on the file's."""
     rows = []
-    for entry in entries(text):
+    for entry in read_dated_cycles(text):
         days = ", ".join(f"{key} {day}" for key, day in sorted(entry.days.items()))
         rows.append(f"release {entry.cycle}: {days}")
     return [Paragraph(row, words_of(row), Form.RELEASE) for row in sorted(rows)]

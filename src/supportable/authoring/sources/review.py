@@ -10,13 +10,13 @@ from collections.abc import Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
-from supportable.authoring.sources.changes import Item
+from supportable.authoring.sources.changes import ReviewItem
 from supportable.authoring.sources.citations import Citations
 from supportable.authoring.sources.locks import Snapshot
 from supportable.policy.engine.documents import Document
 
 
-class State(StrEnum):
+class ReviewState(StrEnum):
     """What the comparison of a document gave: `NO_BASELINE` if there is no earlier text, `SKIPPED` if there is no live text to watch."""
 
     UNCHANGED = "unchanged"
@@ -26,16 +26,16 @@ class State(StrEnum):
     SKIPPED = "skipped"
 
 
-class Result(NamedTuple):
+class DocumentReview(NamedTuple):
     """The result for one document. `link` leads to its live text, and `snapshot` is what was read there."""
 
     pack: str
     document: Document
     citations: Citations
     link: str
-    state: State
+    state: ReviewState
     note: str = ""
-    items: tuple[Item, ...] = ()
+    items: tuple[ReviewItem, ...] = ()
     snapshot: Snapshot | None = None
 
 
@@ -43,10 +43,10 @@ class Review(NamedTuple):
     """The results of one run, and the command that accepts them."""
 
     day: str
-    results: Sequence[Result]
+    results: Sequence[DocumentReview]
     accept_command: str
 
-    def with_state(self, *states: State) -> list[Result]:
+    def with_state(self, *states: ReviewState) -> list[DocumentReview]:
         """Return the results with these states, in the order of the states."""
         results = []
         for state in states:
@@ -54,7 +54,7 @@ class Review(NamedTuple):
         return results
 
     @property
-    def items(self) -> list[Item]:
+    def items(self) -> list[ReviewItem]:
         return [item for result in self.results for item in result.items]
 
     @property

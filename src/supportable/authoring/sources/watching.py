@@ -16,10 +16,10 @@ from urllib.parse import unquote, urlsplit
 from supportable.authoring.sources.baselines import Baseline, baseline_of, mostly_kept
 from supportable.authoring.sources.changes import items_to_review, missing_from
 from supportable.authoring.sources.citations import citations_of
-from supportable.authoring.sources.downloads import Downloader, Reply, UnavailableError
+from supportable.authoring.sources.downloads import Download, Downloader, UnavailableError
 from supportable.authoring.sources.locks import Snapshot
 from supportable.authoring.sources.page_text import PageText, read_text
-from supportable.authoring.sources.review import Result, State
+from supportable.authoring.sources.review import DocumentReview, ReviewState
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.documents import Document
 from supportable.policy.parsing.upkeep import DocumentSource, Upkeep, source_of
@@ -30,7 +30,7 @@ _WORDS_MIN = 40
 """A page with fewer words counts as the document only if it has a quotation, or most of the earlier text."""
 
 
-class Watched:
+class WatchedDocument:
     """A document, with the snapshot that was last accepted. Without a downloader, no address is opened."""
 
     def __init__(self, pack: Pack, document: Document, upkeep: Upkeep, accepted: Snapshot | None, downloader: Downloader | None) -> None:
@@ -44,18 +44,18 @@ class Watched:
             branch = self._source.branch or "HEAD"
             self._addresses = _raw_addresses(self._source, branch)
             link = f"{_GITHUB}{self._source.repository}/blob/{branch}/{self._source.path}"
-        self._not_compared = Result(pack.id, document, citations_of(pack, document.id), link, State.NOT_COMPARED)
+        self._not_compared = DocumentReview(pack.id, document, citations_of(pack, document.id), link, ReviewState.NOT_COMPARED)
         self._quotations = self._not_compared.citations.quotations
 
-    def fetch(self, today: str) -> Result:
+    def fetch(self, today: str) -> DocumentReview:
         """Compare the live text."""
         assert self._downloader is not None
         if reason := self._why_skipped():
-            return self._not_compared._replace(state=State.SKIPPED, note=reason)
+            return self._not_compared._replace(state=ReviewState.SKIPPED, note=reason)
         try:
             replies = [self._downloader.get(address, *self._request_conditions()) for address in self._addresses]
             if replies[0].not_modified and self._accepted:
-                return self._not_compared._replace(state=State.UNCHANGED, snapshot=self._accepted._replace(day=today))
+                return self._not_compared._replace(state=ReviewState.UNCHANGED, snapshot=self._accepted._replace(day=today))
             final_address = replies[0].address
             is_moved = _last_path_segment(final_address) != _last_path_segment(self._addresses[0])
             moved_to = _without_query(final_address) if is_moved else ""
@@ -63,7 +63,7 @@ class Watched:
         except UnavailableError as error:
             return self._not_compared._replace(note=str(error))
 
-    def read_saved(self, file: Reply, saved_on: str) -> Result:
+    def read_saved(self, file: Download, saved_on: str) -> DocumentReview:
         """Compare a saved page, which shows the text of the day on which it was saved."""
         file = file._replace(etag=sha256(file.data).hexdigest())
         if self._accepted and self._accepted.etag == file.etag:
@@ -103,7 +103,7 @@ class Watched:
         has_new_quotation = any(quotation.digest not in searched for quotation in self._quotations)
         return () if has_new_quotation else (accepted.etag, accepted.modified)
 
-    def _compare(self, replies: Sequence[Reply], day: str, moved_to: str = "") -> Result:
+    def _compare(self, replies: Sequence[Download], day: str, moved_to: str = "") -> DocumentReview:
         page = read_text(replies, self._quotations)
         missing_digests = frozenset(quotation.digest for quotation in missing_from(page.paragraphs, self._quotations))
         found_digests = frozenset(quotation.digest for quotation in self._quotations) - missing_digests
@@ -117,11 +117,11 @@ class Watched:
         expected = [quotation for quotation in self._quotations if quotation.digest not in already_missing]
         items = tuple(items_to_review(baseline, page.paragraphs, expected))
         if not baseline:
-            state = State.NO_BASELINE
+            state = ReviewState.NO_BASELINE
         elif items:
-            state = State.CHANGED
+            state = ReviewState.CHANGED
         else:
-            state = State.UNCHANGED
+            state = ReviewState.UNCHANGED
         note = f"it redirects to {moved_to}" if moved_to else ""
         return self._not_compared._replace(state=state, note=note, items=items, snapshot=snapshot)
 

@@ -59,7 +59,7 @@ class ReadyExample:
         return any(evaluate(cell, self._deployment, {}, item).truth is not FALSE for item in items)
 
 
-Ready = list[ReadyExample]
+ReadyExamples = list[ReadyExample]
 
 
 class Survivor(NamedTuple):
@@ -81,9 +81,9 @@ class ExampleRun:
 
     def check(
         self, clause: Clause, examples: Iterable[Example], matrices: tuple[Matrix, ...], parse_example: Callable[[Example], Deployment]
-    ) -> Ready:
+    ) -> ReadyExamples:
         """Evaluate a clause's examples, and record those that are invalid or have another outcome. Return the valid ones."""
-        parsed_examples: Ready = []
+        parsed_examples: ReadyExamples = []
         for example in examples:
             self.examples += 1
             try:
@@ -118,7 +118,7 @@ class MutantDetector:
     Mutants and examples both follow the order of a table's rows, so the search starts near the example that detected the last mutant.
     """
 
-    def __init__(self, parsed_examples: Ready) -> None:
+    def __init__(self, parsed_examples: ReadyExamples) -> None:
         self._examples = parsed_examples
         self._last_detector = 0
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import partial
 
-from supportable.authoring.testing.examples import ExampleRun, MutantDetector, Ready, example_deployment
+from supportable.authoring.testing.examples import ExampleRun, MutantDetector, ReadyExamples, example_deployment
 from supportable.authoring.testing.topic_mutants import TopicMutant, distinguishing_witnesses, own_conditions, rule_mutants, scope_mutants
 from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment
@@ -41,7 +41,7 @@ def _run_group_examples(pack: Pack, run: ExampleRun, *, mutate: bool) -> None:
     """Test the scope of each group: where its clause applies. Groups with the same scope pool their examples against its mutants."""
     parents = {clause.id: clause for clause in pack.clauses}
     groups = {rule.group.place: (rule.part_of, rule.group) for rule in pack.topic_rules if rule.group is not None}
-    pools: dict[Condition, tuple[Clause, Ready]] = {}
+    pools: dict[Condition, tuple[Clause, ReadyExamples]] = {}
     for parent_id, group in groups.values():
         scope = scope_of(parents[parent_id])
         examples = [group.example, *group.examples] if group.example else list(group.examples)
@@ -55,7 +55,7 @@ def _run_group_examples(pack: Pack, run: ExampleRun, *, mutate: bool) -> None:
                 _count_mutants(scope, scope_mutants(scope), parsed_examples, pack, run)
 
 
-def _count_mutants(clause: Clause, mutants: Iterable[TopicMutant], parsed_examples: Ready, pack: Pack, run: ExampleRun) -> None:
+def _count_mutants(clause: Clause, mutants: Iterable[TopicMutant], parsed_examples: ReadyExamples, pack: Pack, run: ExampleRun) -> None:
     """Count mutants, skipping those for which no distinguishing deployment is found: no example could detect them."""
     examples = MutantDetector(parsed_examples)
     for mutant in mutants:
@@ -77,10 +77,10 @@ def examples_of_rule(rule: TopicRule) -> list[Example]:
     generated = []
     if own_conditions(rule) == (None, None):
         generated.append(base._replace(kind="fails" if rule.caps else "holds", place=rule.place))
-    return [*generated, *(over(base, example) for example in rule.examples)]
+    return [*generated, *(with_base_example(base, example) for example in rule.examples)]
 
 
-def over(base: Example, example: Example) -> Example:
+def with_base_example(base: Example, example: Example) -> Example:
     """Return an example, with missing facts and dates taken from `base`."""
     if not isinstance(base.deployment, YamlMapping) or not isinstance(example.deployment, YamlMapping):
         return example

@@ -27,7 +27,7 @@ class TopicMutant(NamedTuple):
 
     clause: Clause
     change: str
-    within: tuple[Condition, ...]
+    shared_conditions: tuple[Condition, ...]
     old: Condition
     new: Condition
     hint: str
@@ -72,7 +72,7 @@ def distinguishing_witnesses(clause: Clause, mutant: TopicMutant, matrices: tupl
     """Yield witnesses on which a clause and its mutant differ even after derived facts are added."""
     tables = tables_read(clause, matrices)
     for holding, failing in ((mutant.old, mutant.new), (mutant.new, mutant.old)):
-        witness = WitnessQuery((holding, Not(failing), *mutant.within), tables).ask(limit=TRIES_MAX).witness
+        witness = WitnessQuery((holding, Not(failing), *mutant.shared_conditions), tables).search(limit=TRIES_MAX).witness
         if witness is not None:
             deployment = derive(deployment_from(witness))
             if outcome_of(clause, deployment, tables) != outcome_of(mutant.clause, deployment, tables):

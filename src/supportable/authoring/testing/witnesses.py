@@ -1,7 +1,7 @@
 """Searches for a witness: a small deployment that meets some conditions, and so proves that they can hold together.
 
 >>> from supportable.facts.conditions import Order
->>> find([Order("workload.service_pack", "at_least", 2)], ()).witness
+>>> find_witness([Order("workload.service_pack", "at_least", 2)], ()).witness
 ((('workload.service_pack', None), 2),)
 
 The search backtracks: it asks the evaluator which fact is missing, and tries one value for each case that the conditions tell apart.
@@ -39,17 +39,17 @@ Witness = tuple[tuple[FactRef, Value | Absence], ...]
 """
 
 
-class Search(NamedTuple):
+class WitnessSearch(NamedTuple):
     """The witness or `None`, whether the search was exhaustive, and the indexes of the conditions that excluded some combination."""
 
     witness: Witness | None
-    whole: bool
-    against: tuple[int, ...] = ()
+    is_exhaustive: bool
+    blocking_indexes: tuple[int, ...] = ()
 
     @property
     def impossible(self) -> bool:
         """Whether it is certain that there is no such deployment."""
-        return self.witness is None and self.whole
+        return self.witness is None and self.is_exhaustive
 
 
 class _LimitReached(Exception):
@@ -136,19 +136,21 @@ class WitnessQuery:
         field, _ = fact_ref
         return self._sizes.get(field, (1, 2, 0)) if field in LISTINGS else self._domain(fact_ref)
 
-    def ask(self, start: Mapping[FactRef, Value | Absence] | None = None, limit: int = TRIES_MAX, smallest: bool = True) -> Search:
+    def search(
+        self, start: Mapping[FactRef, Value | Absence] | None = None, limit: int = TRIES_MAX, smallest: bool = True
+    ) -> WitnessSearch:
         """Search for a witness that includes the facts of `start`. With `smallest`, it has no other unneeded fact."""
         starting_facts = dict(start or {})
         self._tries, self._limit, self._blocking_indexes = 0, limit, set()
         try:
             assignment = self._extend(starting_facts)
         except _LimitReached:
-            return Search(witness=None, whole=False, against=tuple(sorted(self._blocking_indexes)))
+            return WitnessSearch(witness=None, is_exhaustive=False, blocking_indexes=tuple(sorted(self._blocking_indexes)))
         if assignment is None:
-            return Search(witness=None, whole=True, against=tuple(sorted(self._blocking_indexes)))
+            return WitnessSearch(witness=None, is_exhaustive=True, blocking_indexes=tuple(sorted(self._blocking_indexes)))
         if smallest:
             assignment = self._drop_unneeded(assignment, starting_facts)
-        return Search(witness=tuple(assignment.items()), whole=True)
+        return WitnessSearch(witness=tuple(assignment.items()), is_exhaustive=True)
 
     def _evaluate_compiled(self, assignment: Assignment) -> Sequence[int]:
         """Return whether each condition is true, false or unknown with these facts, as the codes of the compiled evaluator."""
@@ -220,6 +222,6 @@ def _sizes_of(conditions: Iterable[Condition]) -> dict[str, tuple[Value | Absenc
     return {listing: tuple(dict.fromkeys([*listing_sizes, 0])) for listing, listing_sizes in sizes.items()}
 
 
-def find(conditions: Sequence[Condition], matrices: Iterable[Matrix], limit: int = TRIES_MAX) -> Search:
+def find_witness(conditions: Sequence[Condition], matrices: Iterable[Matrix], limit: int = TRIES_MAX) -> WitnessSearch:
     """Return a witness under which all conditions hold."""
-    return WitnessQuery(conditions, matrices).ask(limit=limit)
+    return WitnessQuery(conditions, matrices).search(limit=limit)
