@@ -177,7 +177,7 @@ def parts_of(deployment: Deployment) -> set[tuple[object, ...]]:
         parts |= {(field, owner.name, fact) for field, fact in owner.facts.items() if not is_derived(field, fact)}
     for name, listing in deployment.listings.items():
         parts |= {(name, listing.complete), *((name, item.name) for item in listing.items)}
-    for kind in ("words", "collected", "unattributed"):
+    for kind in ("parsed_phrases", "collected", "unattributed"):
         parts |= {(kind, entry) for entry in getattr(deployment, kind)}
     return parts
 

@@ -15,7 +15,7 @@ from supportable.fleet import over_time, row_answers
 from supportable.fleet.engines import answers, derived, issuers, levels, patterns, snapshots
 from supportable.fleet.inventory.mapping import cell_values
 
-_ONCE_PER_FLEET = {row_answers: "heads_of", answers: "RowDigester", over_time: "prepare"}
+_ONCE_PER_FLEET = {row_answers: "build_prechecks", answers: "RowDigester", over_time: "prepare"}
 _ONCE_PER_ISSUER = {
     issuers: "join compile_moments",
     levels: "join compile_moments",

@@ -12,7 +12,7 @@ from typing import Union
 from supportable.facts.fact import ABSENT, Absence, Value, spell_value
 from supportable.facts.fields import FIELDS
 
-Formatted = Union[str, "Mapping[str, Made]", "Sequence[Made]"]
+Formatted = Union[str, "Mapping[str, Formatted]", "Sequence[Formatted]"]
 """A structure to insert into a file. Its scalars are already formatted."""
 
 _WORD = re.compile(r"[a-z][a-z0-9-]*")

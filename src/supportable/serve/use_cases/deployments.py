@@ -135,7 +135,7 @@ def todays_advice(call: Call, evidence: StoredEvidence, source: sources.AnswerSo
 def reading_without_words(call: Call, evidence: StoredEvidence) -> Reading:
     """Return the reading for features that use only facts; reject it if its status depends on other words of its question."""
     reading = evidence.reading
-    unread_words = [f"“{word.typed}”" for word in reading.deployment.words if word.is_unread]
+    unread_words = [f"“{word.typed}”" for word in reading.deployment.parsed_phrases if word.is_unread]
     without_words = StoredEvidence(reading._replace(deployment=reading.deployment.with_phrases(())))
     if unread_words and advice_for(call, without_words).answer.status != advice_for(call, evidence).answer.status:
         hint = "accept it unchecked under Answer; or under Settings, enter it as a fact or delete its line"
