@@ -37,8 +37,8 @@ from supportable.case.stores.places import open_store, users_store
 from supportable.case.stores.store import CaseStore
 from supportable.case.words import describe_doubt, describe_event
 from supportable.errors import CaseError
-from supportable.evidence.given import System
 from supportable.evidence.names import issuer_called
+from supportable.evidence.system_arguments import System
 from supportable.files.arguments import as_integer, as_optional_text, as_path, as_text, as_texts, require_type
 
 Time = str | date | None

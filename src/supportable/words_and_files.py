@@ -22,10 +22,10 @@ from supportable.ask.deployments.reading import ParsedQuestion, parse
 from supportable.ask.deployments.rival_products import find_rival_product
 from supportable.ask.text.posts import is_asking, sentences_of
 from supportable.change.asked import proposes_change, targets_in
-from supportable.evidence.given import System, as_reading
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
+from supportable.evidence.system_arguments import System, as_reading
 from supportable.facts.deployment import Values
 from supportable.facts.fact import ABSENT, TYPED_TEXT, UnreadFile
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE

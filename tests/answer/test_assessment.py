@@ -11,7 +11,7 @@ from supportable import Advisor
 from supportable.answer.assessment import assessment_of
 from supportable.answer.caveats import EndKind
 from supportable.answer.endings import list_coming_ends
-from supportable.answer.problems.findings import FailureBasis
+from supportable.answer.problems.failures import FailureBasis
 from supportable.answer.steps.decide import decide, decide_status
 from supportable.facts.dates import next_date
 from supportable.policy.engine.compile import CODE_FALSE

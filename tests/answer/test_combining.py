@@ -10,8 +10,8 @@ from supportable.answer.caveats import Caveats
 from supportable.answer.combining import combine_candidates, combine_systems, keep_shared
 from supportable.answer.decision import Comparison, Decision
 from supportable.answer.groups import Group
+from supportable.answer.headline_subjects import WorstSystems
 from supportable.answer.parts import Assumption, OpenQuestion
-from supportable.answer.points import WorstSystems
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.facts.fact import ArchiveLoss, UnclearInput

@@ -9,11 +9,11 @@ from supportable.answer.answer import TypedWords
 from supportable.answer.caveats import Caveats, LoneMachine
 from supportable.answer.coverage.products import StackProduct
 from supportable.answer.decision import Decision
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import IDENTITY_QUESTIONS
+from supportable.answer.evaluation.identity_questions import IDENTITY_QUESTIONS
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.groups import Group
 from supportable.answer.parts import Assumption
-from supportable.answer.problems.findings import Failure, FailureBasis
+from supportable.answer.problems.failures import Failure, FailureBasis
 from supportable.answer.stack_row import Layer
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import status_by_known_facts

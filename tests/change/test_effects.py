@@ -10,7 +10,7 @@ from plain_records import DAY, ENDED, EXTENDABLE, FAULT, FENCING, GRAVE_FAULT, c
 from supportable import Advisor, check_change
 from supportable.answer.answer import Answer, TypedWords
 from supportable.answer.coverage.completeness import CoverageGap
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.answer.steps.evaluate import Evaluated

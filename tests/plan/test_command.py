@@ -19,7 +19,7 @@ from supportable.plan.make import Request, load_model
 from supportable.plan.make import plan as planned
 from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, RequirementSet, SearchSpace
-from supportable.plan.search.target import build_want_pack
+from supportable.plan.search.want_pack import build_want_pack
 from supportable.policy.engine.clauses import Level
 from supportable.policy.load import prepare
 from supportable.policy.question import PolicyQuery

@@ -24,7 +24,7 @@ from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import select
 from supportable.policy.engine.compile import NOT_APPLICABLE, listings_of
 from supportable.policy.engine.evaluate import evaluate
-from supportable.policy.engine.relevance import build_prechecks
+from supportable.policy.engine.prechecks import build_prechecks
 from supportable.policy.folders.pack_files import pack_folders
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery

@@ -11,7 +11,7 @@ from random import Random
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absence, Absent, Fact, Known, Source, Unknown, Value
 from supportable.facts.fields import FIELDS
-from supportable.plan.model.changing import with_chosen_values
+from supportable.plan.model.chosen_values import with_chosen_values
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search import maxsat
 from supportable.plan.search.search import Planner

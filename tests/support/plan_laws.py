@@ -15,7 +15,7 @@ from supportable.plan.apply import find_changed_facts
 from supportable.plan.output.summary import summary_of
 from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, Method
 from supportable.upgrades.unfinished import nodes_differ_in
-from supportable.upgrades.way import find_upgrade_path
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 RESTATED = {"workload.service_pack": 0, "nodes.os.service_pack": 0, "nodes.fencing_device": True}
 """Values that a title implies: a release without a service pack, and fencing devices "that reach every node"."""

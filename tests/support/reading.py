@@ -5,10 +5,10 @@ from __future__ import annotations
 from prerequisites import EVIDENCE
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.read import read_unmerged
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, GroupName
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import NameList, UnclearInput
 
 

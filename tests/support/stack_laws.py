@@ -6,12 +6,12 @@ from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.conditions import Always
 from supportable.facts.dates import NO_DATE, add_days
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_RELEASE
-from supportable.plan.search.target import is_wish
+from supportable.plan.search.want_pack import is_wish
 from supportable.upgrades.catching_up import list_members
 from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Method
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, release_of, releases_for
-from supportable.upgrades.way import may_skip_too_much, view_after
+from supportable.upgrades.upgrade_paths import may_skip_too_much, view_after
 
 GAIN_DAYS = 90
 ARCHITECTURE = "nodes.os.architecture"

@@ -12,9 +12,9 @@ from supportable.evidence.concluding.server_options import with_option_facts
 from supportable.evidence.concluding.validations import with_last_validation
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import FencingEvidence, LinkAddresses, NetworkInterface, NodeIdentity, UsableFenceDevices
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import NameList, Observation, UnclearInput
 
 # What people write is reported with its mistakes; a manifest names files, not facts.

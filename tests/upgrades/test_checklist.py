@@ -14,7 +14,7 @@ from supportable.files.yaml_checks import Problems
 from supportable.policy.parsing.parse_procedures import parse_procedure_notes, parse_procedures
 from supportable.policy.tables.procedures import procedure_notes, procedures
 from supportable.upgrades.checklist import UNDESCRIBED_WORK, Checklist, make_checklist
-from supportable.upgrades.way import find_upgrade_path
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 SYSTEM, RELEASE, HOSTS = "nodes.os.release", "workload.release", "nodes.hypervisor_version"
 PACK = "nodes.os.service_pack"
@@ -68,7 +68,7 @@ def test_a_pack_with_only_texts_has_them_under_do(monkeypatch):
     """The note follows the procedure, and neither text is changed."""
     own, problems = parse(parse_procedures, f"procedures: [{{field: {HOSTS}, how: Stop it. Upgrade it., source: Acme}}]")
     notes, more = parse(parse_procedure_notes, f"procedure_notes: [{{field: {HOSTS}, says: Then tell us., source: Acme}}]")
-    monkeypatch.setattr("supportable.upgrades.way.procedures", lambda: own)
+    monkeypatch.setattr("supportable.upgrades.upgrade_paths.procedures", lambda: own)
     monkeypatch.setattr("supportable.upgrades.prerequisites.procedure_notes", lambda: notes)
 
     way = find_upgrade_path([{HOSTS: "1"}], {HOSTS: "2"})

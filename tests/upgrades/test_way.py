@@ -11,7 +11,7 @@ from supportable.change.applying import node_views
 from supportable.evidence.plain_values import deployment_from
 from supportable.facts.fact import ABSENT
 from supportable.upgrades.parts import Method, PrerequisiteState
-from supportable.upgrades.way import find_upgrade_path
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 pytestmark = pytest.mark.quick
 

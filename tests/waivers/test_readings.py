@@ -19,7 +19,7 @@ from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.judge import judge
 from supportable.verdict.pack_runs import judge_by_reference
 from supportable.waivers.edits import cost_of
-from supportable.waivers.readings import CLAUSE_PARTS, apply_rule_changes, find_blockers
+from supportable.waivers.rule_changes import CLAUSE_PARTS, apply_rule_changes, find_blockers
 
 pytestmark = pytest.mark.quick
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import SharedCache
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.facts.deployment import Deployment
 from supportable.policy.engine.clauses import Level
 

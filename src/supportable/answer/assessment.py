@@ -18,7 +18,7 @@ from supportable.answer.life_cycle.end_dates import EndDate, earliest_first
 from supportable.answer.life_cycle.stream_ends import with_stream_ends
 from supportable.answer.parts import Assumption
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure
+from supportable.answer.problems.failures import Failure
 from supportable.answer.programs.judged import NO_PROGRAMS, JudgedProgram, SortedPrograms
 from supportable.answer.programs.judging import RuledProgram, UndatedProgram, judge_ruled_programs, list_undated_programs
 from supportable.answer.steps.assume import Assumed, assume, collect_assumptions, takes_defaults

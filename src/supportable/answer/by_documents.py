@@ -6,7 +6,6 @@ from collections.abc import Sequence
 
 from supportable.answer.answer import Answer
 from supportable.answer.apart_from_end import list_ends
-from supportable.answer.asides import drop_quoted_keys
 from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.assumptions import explain_defaults
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults
@@ -14,19 +13,20 @@ from supportable.answer.caveats import Caveats
 from supportable.answer.deciding_documents import find_objection, find_table
 from supportable.answer.decision import Decision
 from supportable.answer.evaluation.evaluator import Evaluator
+from supportable.answer.extras import drop_quoted_keys
 from supportable.answer.judgement import Judgement
 from supportable.answer.notes.hints import open_question
 from supportable.answer.output.notes import describe_doubts, describe_losses
 from supportable.answer.output.partial_words import describe_documents_result, describe_ends
 from supportable.answer.partial_result import CitedDocument, PartialResult
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import list_failed_rules, make_failures
+from supportable.answer.problems.failures import list_failed_rules, make_failures
 from supportable.answer.problems.order import problems_in_order
 from supportable.answer.problems.sentences import question_of
 from supportable.answer.status import NOT_COVERED, OPEN, POINT, SUPPORTED, Status
 from supportable.answer.steps.put_into_words import ReplyFrame, put_into_words
 from supportable.answer.steps.typed_words import sort_typed_words
-from supportable.facts.asides import KeyNotes
+from supportable.facts.extras import KeyNotes
 from supportable.policy.engine.compile import CODE_TRUE
 from supportable.verdict.waivers import waive
 

@@ -7,7 +7,7 @@ from supportable.answer.groups import SOON_DAYS
 from supportable.answer.parts import Passage
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import StackRow
-from supportable.facts.asides import KeyNotes
+from supportable.facts.extras import KeyNotes
 from supportable.facts.health import Fault, FaultKind
 from supportable.policy.engine.documents import Document
 from supportable.upgrades.checklist import Checklist

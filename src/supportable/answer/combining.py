@@ -15,8 +15,8 @@ from typing import TypeVar
 from supportable.answer.answer import TypedWords
 from supportable.answer.caveats import Caveats
 from supportable.answer.decision import Comparison, Decision, Details
+from supportable.answer.headline_subjects import WorstSystems
 from supportable.answer.parts import Assumption
-from supportable.answer.points import WorstSystems
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SEVERAL, SUPPORTED
 from supportable.facts.dates import NO_DATE

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import product_on_system, would_answer
 from supportable.answer.partial_result import CitedDocument, Objection, TableResult
 from supportable.answer.parts import Assumption
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure
+from supportable.answer.problems.failures import Failure
 from supportable.answer.problems.listed_pairs import ListedPair, describe_nearest, describe_unstated, pairs_of
 from supportable.answer.status import LIMITED
 from supportable.facts.deployment import Deployment

@@ -31,7 +31,7 @@ from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.policy.tables.choices import Choice
 
 if TYPE_CHECKING:
-    from supportable.answer.points import LifeCycle, NodeLimit, Pairings, WorstSystems
+    from supportable.answer.headline_subjects import LifeCycle, NodeLimit, Pairings, WorstSystems
 
 
 class Details(NamedTuple):

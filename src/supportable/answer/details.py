@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.assessment import RuleEvaluation
-from supportable.answer.assuming.traps import find_pitfalls
+from supportable.answer.assuming.pitfalls import find_pitfalls
 from supportable.answer.caveats import ClusterState, EndKind, InvalidWaiver
 from supportable.answer.coverage.completeness import passed_checks_of
 from supportable.answer.coverage.other_systems import describe_products
 from supportable.answer.decision import Decision, Details
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.notes.evidence import evidence_notes

@@ -17,14 +17,14 @@ from supportable.answer.decision import Decision
 from supportable.answer.evaluation.context import RuleContext, context_for_packs
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.evaluation.identical_nodes import with_derived
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.groups import is_soon
 from supportable.answer.life_cycle.dated_tables import may_be_sold, name_dated_release
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.life_cycle.general_fixes import dated_field, needs_only_an_update, nodes_behind, oldest_first
 from supportable.answer.life_cycle.minor_fixes import UPDATE_TO_ANY, choose_update
 from supportable.answer.next_step import NOTICE_DAYS, Extension, NextStep
-from supportable.answer.problems.findings import purchase_fields
+from supportable.answer.problems.failures import purchase_fields
 from supportable.answer.recommendation import recommend
 from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.conditions import Is
@@ -35,7 +35,7 @@ from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, VIRTUAL,
 from supportable.facts.scopes import KnownValues, atoms_of
 from supportable.facts.single_server import is_machine, is_single_server
 from supportable.policy.engine.clauses import Clause
-from supportable.policy.engine.relevance import load_newly_relevant
+from supportable.policy.engine.prechecks import load_newly_relevant
 from supportable.policy.engine.templates import placeholders_of
 from supportable.upgrades.catching_up import find_catch_up, is_behind
 from supportable.upgrades.releases import releases_for

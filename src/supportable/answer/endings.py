@@ -11,7 +11,7 @@ from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.end_dates import TIME_TO_UPDATE
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import FailureBasis, problems_of
+from supportable.answer.problems.failures import FailureBasis, problems_of
 from supportable.answer.status import LIMITED
 
 

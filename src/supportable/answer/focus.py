@@ -15,21 +15,21 @@ from supportable.answer.answer import Answer
 from supportable.answer.assessment import RuleEvaluation, assessment_of
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults, assumed_fields
 from supportable.answer.coverage.topics import find_open_condition
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import IDENTITY_QUESTIONS, is_known
+from supportable.answer.evaluation.identity_questions import IDENTITY_QUESTIONS, is_known
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.judgement import Judgement
 from supportable.answer.notes.hints import open_question
 from supportable.answer.notes.not_judged import FieldsByRule, list_fields_by_rule
 from supportable.answer.parts import OpenQuestion
-from supportable.answer.problems.findings import Failure, list_failed_rules, make_failures, problem_of
+from supportable.answer.problems.failures import Failure, list_failed_rules, make_failures, problem_of
 from supportable.answer.problems.sentences import question_of
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.errors import UsageError, nearest
 from supportable.facts.conditions import Count
 from supportable.facts.fact import Unknown
 from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, TOPICS, topic_called
-from supportable.facts.unsettled import list_unread_values
+from supportable.facts.unclear_inputs import list_unread_values
 from supportable.policy.engine.clauses import conditions_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 from supportable.policy.engine.topics import topics_of

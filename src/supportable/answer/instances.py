@@ -6,9 +6,9 @@ from collections.abc import Iterable, Mapping
 
 from supportable.answer.combining import combine_systems, rank_decision
 from supportable.answer.decision import Decision
+from supportable.answer.headline_subjects import WorstSystems
 from supportable.answer.judgement import Judgement
 from supportable.answer.next_step import NextStep
-from supportable.answer.points import WorstSystems
 from supportable.answer.stack_row import Layer
 from supportable.answer.status import ONE_SYSTEM
 from supportable.facts.dates import NO_DATE

@@ -19,9 +19,9 @@ from supportable.answer.status import Status
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.evidence.read import Reading
-from supportable.facts.asides import NO_EXTRAS, EvidenceExtras
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
+from supportable.facts.extras import NO_EXTRAS, EvidenceExtras
 from supportable.facts.field_names import OS_RELEASE
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import add_topic_packs
@@ -69,7 +69,7 @@ def with_extras(decision: Decision, asides: EvidenceExtras, deployment: Deployme
     if asides == NO_EXTRAS and not deployment.is_disputed(OS_RELEASE):
         return decision
     # Imported lazily for fast startup: most evidence has none.
-    from supportable.answer.asides import add_extras
+    from supportable.answer.extras import add_extras
 
     return add_extras(decision, asides, deployment, context_for)
 

@@ -5,7 +5,7 @@ Setting the new release is not enough: facts that belonged to the old one, such 
 
 from collections.abc import Iterator
 
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Source

@@ -11,9 +11,9 @@ from collections.abc import Sequence
 
 from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.next_step import BY_EFFORT, Leg, Target
-from supportable.answer.problems.findings import Failure, problem_of
+from supportable.answer.problems.failures import Failure, problem_of
 from supportable.answer.target_trials import (
     IN_PLACE,
     PRODUCT_FIELDS,
@@ -41,7 +41,7 @@ from supportable.upgrades.catching_up import list_levels
 from supportable.upgrades.pairs import PairStatus, look_up_pair
 from supportable.upgrades.parts import HopChain, Method, PrerequisiteState
 from supportable.upgrades.releases import RELEASE_FIELD_OF, name_level
-from supportable.upgrades.way import is_path_confirmed, view_after
+from supportable.upgrades.upgrade_paths import is_path_confirmed, view_after
 
 _RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *RELEASE_FIELD_OF, "workload.version", WORKLOAD_PRODUCT, SERVICE, NODES, HYPERVISOR, CLOUD})
 """A rule that reads only these fields is about nothing but which releases run together."""

@@ -15,7 +15,7 @@ from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.moved_deployment import with_new_releases
-from supportable.answer.problems.findings import Failure
+from supportable.answer.problems.failures import Failure
 from supportable.answer.steps.assume import Assumed
 from supportable.facts.fact import Value
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
@@ -24,7 +24,7 @@ from supportable.policy.engine.clauses import Clause
 from supportable.upgrades.pairs import PairStatus, look_up_pair
 from supportable.upgrades.parts import HopChain, Method
 from supportable.upgrades.successors import Successor
-from supportable.upgrades.way import find_upgrade_path
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 CLUSTER_VERSION = "cluster.version"
 PRODUCT_FIELDS = (OS_RELEASE, WORKLOAD_RELEASE, CLUSTER_VERSION, HYPERVISOR_VERSION)

@@ -22,7 +22,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.successors import Successor
-from supportable.upgrades.way import find_upgrade_path, view_after
+from supportable.upgrades.upgrade_paths import find_upgrade_path, view_after
 
 
 class TargetChooser:

@@ -18,8 +18,8 @@ from supportable.evidence.names.product_parts import is_only_part
 from supportable.evidence.names.release_names import locate_releases
 from supportable.evidence.names.running_releases import list_running
 from supportable.evidence.phrases.idioms import blank_spans, text_of
-from supportable.facts.asides import EvidenceExtras, Remark
 from supportable.facts.deployment import Deployment
+from supportable.facts.extras import EvidenceExtras, Remark
 from supportable.facts.fact import ABSENT, Absence, Observation, Value
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of

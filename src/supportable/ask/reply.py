@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from supportable.answer.decision import Decision
-from supportable.answer.notes.releases import with_unsigned
+from supportable.answer.notes.data_age import with_unsigned
 from supportable.answer.parts import PassedCheck, Rule
 from supportable.answer.status import SUPPORTED, VERDICT
 from supportable.answer.steps.put_into_words import ReplyFrame

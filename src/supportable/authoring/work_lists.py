@@ -13,7 +13,7 @@ from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
-from supportable.authoring.coverage.scope import ProductScope, parse_scopes
+from supportable.authoring.coverage.product_scopes import ProductScope, parse_scopes
 from supportable.authoring.coverage.systems import TypicalSystem, parse_systems
 from supportable.authoring.scaffold import WorkListEntry, parse_work_list
 from supportable.authoring.testing.document_cases import DocumentCase, parse_document_cases

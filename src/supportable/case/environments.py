@@ -19,7 +19,7 @@ from supportable.case.casework import read_for_case
 from supportable.case.duties.answers import result_apart_from_end, vendor_answer
 from supportable.case.duties.case_policy import level_word, question_of, stored_deployment, verdict_under
 from supportable.case.duties.components import has_cluster_service
-from supportable.case.duties.outcomes import LIMITED, NOT_SUPPORTED, SUPPORTED
+from supportable.case.duties.implied_duties import LIMITED, NOT_SUPPORTED, SUPPORTED
 from supportable.case.duties.rules import NOT_REPRODUCED
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import canonical_json

@@ -23,7 +23,7 @@ from supportable.policy.tables.procedures import ProcedureSource
 from supportable.upgrades.checklist import make_checklist
 from supportable.upgrades.parts import REINSTALL, HopChain, Method, PrerequisiteState
 from supportable.upgrades.releases import release_name, releases_between
-from supportable.upgrades.way import find_upgrade_path, may_skip_too_much
+from supportable.upgrades.upgrade_paths import find_upgrade_path, may_skip_too_much
 
 _PERMISSIONS = {FAILED: Permission.FORBIDDEN, UNDECIDED: Permission.DOUBTFUL, PASSED: Permission.ALLOWED}
 

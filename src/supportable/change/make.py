@@ -19,9 +19,9 @@ from supportable.change.result import compare_ends, compare_results, effect_of
 from supportable.change.sequence import make_changes
 from supportable.change.upgrade import Upgrade
 from supportable.errors import UsageError
-from supportable.evidence.given import System, as_reading
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
+from supportable.evidence.system_arguments import System, as_reading
 from supportable.facts.deployment import Deployment
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.vocabulary import added_vocabularies, use_only

@@ -31,7 +31,7 @@ from supportable.upgrades.checklist import UpgradeOutline, list_notes_for_last_h
 from supportable.upgrades.parts import HopChain, Method, Prerequisite
 from supportable.upgrades.prerequisites import without_migration_notes
 from supportable.upgrades.releases import is_later, release_name
-from supportable.upgrades.way import find_upgrade_path
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 
 class SystemPart(NamedTuple):

@@ -18,8 +18,8 @@ from supportable.change.parts import Effect
 from supportable.cli.terminal import MET, NOT_MET, UNDECIDED, colour, exit_code, print_report, width
 from supportable.errors import UsageError
 from supportable.evidence.read import Reading, read_evidence
-from supportable.facts.asides import NO_EXTRAS
 from supportable.facts.deployment import Deployment
+from supportable.facts.extras import NO_EXTRAS
 from supportable.files.save import save_text
 from supportable.pages.words import printable
 from supportable.policy.cache import Cache

@@ -18,10 +18,10 @@ from supportable.evidence.archives.roots import outermost_folder
 from supportable.evidence.concluding.trento_agents import files_by_system
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.opening.walking import name_paths
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import ReaderOutput
+from supportable.evidence.records import EvidenceRecords
 
 if TYPE_CHECKING:
     from supportable.answer.judgement import Judgement

@@ -39,7 +39,7 @@ from supportable.evidence.readers.reader import CUT_CHARACTER, Evidence, Reader,
 from supportable.facts.fact import NameList
 
 if TYPE_CHECKING:
-    from supportable.evidence.readers.parsing.parts import EmbeddedFile
+    from supportable.evidence.readers.parsing.supportconfig_parts import EmbeddedFile
 
 
 # These formats are never split: hand-written files can quote a command in a comment, and generated documents contain no other output.
@@ -125,7 +125,7 @@ def is_written_by_user(evidence: Evidence) -> bool:
 
 def _read_once(evidence: Evidence) -> FileResult:
     if "#==[ " in evidence.head:
-        from supportable.evidence.readers.parsing.parts import split_supportconfig
+        from supportable.evidence.readers.parsing.supportconfig_parts import split_supportconfig
 
         sections = split_supportconfig(evidence)
         if sections is not None:

@@ -15,7 +15,7 @@ from supportable.facts.fact import Absence, ParsedPhrase, UnclearInput, UnclearR
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, PROGRAMS, UNCLEAR, sort_field_names
 from supportable.facts.namesakes import unmark
 from supportable.facts.programs import Program
-from supportable.facts.unsettled import list_unclear_inputs, spell_doubt
+from supportable.facts.unclear_inputs import list_unclear_inputs, spell_doubt
 from supportable.facts.updating import derive_again
 
 

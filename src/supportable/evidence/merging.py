@@ -13,8 +13,8 @@ from supportable.evidence.concluding.comparisons import compare_servers
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.concluding.node_versions import move_versions_to_nodes
 from supportable.evidence.concluding.validations import without_older_validations
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.side_applications import find_side_applications, set_aside
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, deployment_of
 from supportable.facts.fact import ABSENT, Fact, Known, NameList, Observation, ParsedPhrase, Source, Unknown

@@ -22,17 +22,17 @@ from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from supportable.evidence.concluding.combining import CombinedEvidence, combine_findings, has_output, list_written
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.own_names import with_other_names
 from supportable.evidence.names.side_applications import find_side_applications, set_aside
-from supportable.evidence.opening.file_findings import FileRecords
+from supportable.evidence.opening.file_records import FileRecords
 from supportable.evidence.opening.walking import is_yaml_file, list_bundle, list_files, name_files, name_paths, open_bundle, open_files
+from supportable.evidence.records import EvidenceRecords
 from supportable.evidence.separating.deployment_names import extend_waiver_to, name_in_evidence
 from supportable.evidence.separating.several_clusters import detect_several_clusters, refuse_clusters
 from supportable.evidence.waiver import Waiver
-from supportable.facts.asides import NO_EXTRAS, EvidenceExtras
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
+from supportable.facts.extras import NO_EXTRAS, EvidenceExtras
 from supportable.facts.fact import INFERRED, Observation, UnclearInput, UnreadFile
 from supportable.facts.instances import Instance, switch_instance
 from supportable.files.arguments import Paths, as_files, as_integer, as_optional_text, as_paths, wrong_type

@@ -24,7 +24,7 @@ from supportable.facts.fact import (
 )
 from supportable.facts.namesakes import mark_namesakes, unmark
 from supportable.facts.programs import Presence, Program
-from supportable.facts.unsettled import list_unclear_inputs
+from supportable.facts.unclear_inputs import list_unclear_inputs
 from supportable.redaction.text import redact_with_accounts
 
 FORM = "supportable/deployment/1"

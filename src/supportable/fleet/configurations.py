@@ -17,7 +17,7 @@ from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, sort_field_names
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.scopes import atoms_of
-from supportable.facts.unsettled import list_unclear_inputs
+from supportable.facts.unclear_inputs import list_unclear_inputs
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search.search_space import Atom
 from supportable.policy.engine.clauses import Pack, conditions_read, fields_read

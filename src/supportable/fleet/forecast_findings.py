@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from typing import Any
 
-from supportable.answer.problems.findings import describe_failure
+from supportable.answer.problems.failures import describe_failure
 from supportable.facts.deployment import Deployment, derive
 from supportable.fleet.results import ChangeDate, ClauseReason, IssuerForecast
 from supportable.fleet.rows import KEY, deployment_with_doubts

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.facts.conditions import Matrix
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
-from supportable.policy.engine.classes import ValueClasses
+from supportable.policy.engine.value_classes import ValueClasses
 
 ENTRIES_MAX = 50_000
 """Above this number of entries, a matrix is better written as a formula."""

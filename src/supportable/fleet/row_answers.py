@@ -19,7 +19,7 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.fleet.rows import deployment_with_doubts
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled, compile_pack
-from supportable.policy.engine.relevance import build_prechecks, facts_for_selection
+from supportable.policy.engine.prechecks import build_prechecks, facts_for_selection
 
 Rows = Sequence[Mapping[str, Any]]
 

@@ -3,7 +3,7 @@
 If the only condition is "service pack at least 2", then 0 and 1 are in one class, and 2 and 9 in another. Class 0 is "unknown".
 
 >>> from supportable.facts.conditions import Order
->>> from supportable.policy.engine.classes import classes_of
+>>> from supportable.policy.engine.value_classes import classes_of
 >>> classes = classes_of("workload.service_pack", [Order("workload.service_pack", "at_least", 2)])
 >>> class_code(classes, value="sp", absent=None, order="sp")
 'CASE WHEN sp < 2 THEN 1 ELSE CASE WHEN sp IS NOT NULL THEN 2 ELSE 0 END END'
@@ -14,7 +14,7 @@ from __future__ import annotations
 from supportable.facts.fact import Value
 from supportable.facts.versions import VersionKey
 from supportable.fleet import sql_syntax
-from supportable.policy.engine.classes import UNKNOWN_CLASS, ValueClasses
+from supportable.policy.engine.value_classes import UNKNOWN_CLASS, ValueClasses
 
 _CHAIN_MAX = 8
 """Up to this many bounds are tested one after the other."""

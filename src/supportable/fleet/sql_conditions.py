@@ -50,7 +50,7 @@ from supportable.fleet import sql_syntax
 from supportable.fleet.matrix_walk import compile_walk
 from supportable.fleet.rows import absent_column, complete_column
 from supportable.fleet.sql_classes import class_code
-from supportable.policy.engine.classes import UNKNOWN_CLASS, ValueClasses, classes_read
+from supportable.policy.engine.value_classes import UNKNOWN_CLASS, ValueClasses, classes_read
 
 _DEPTH_MAX = 20
 """A condition that is nested more deeply gets a column of its own."""

@@ -26,7 +26,7 @@ from supportable.facts.topic_spellings import fields_showing
 from supportable.files.decoding import DecodedText, Encoding, decode_with_encoding
 from supportable.files.save import save_files
 from supportable.pages.words import joined
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.rewrite import rewriting
 from supportable.plan.rewrite.aliases import replace_aliases
 from supportable.plan.rewrite.applications import list_fields_in_name, with_new_names

@@ -9,8 +9,8 @@ from typing import Any
 from supportable.advisor import Advisor
 from supportable.answer.answer import Answer
 from supportable.errors import UsageError
-from supportable.evidence.given import System, as_reading
 from supportable.evidence.names import issuer_called
+from supportable.evidence.system_arguments import System, as_reading
 from supportable.files.arguments import Texts, as_day, as_integer, as_text, as_texts, require_type
 from supportable.pages.words import counted
 from supportable.plan import make

@@ -1,7 +1,7 @@
 """Caches parsed and compiled packs between runs, so that most runs need neither YAML nor the parser.
 
 A pack's *calendar* says which of its clauses are in force on a date. A *form* is the pack compiled with one such set of clauses.
-Its *precheck* is a few conditions that can show, without loading the pack, that none of its clauses applies (`engine/relevance.py`).
+Its *precheck* is a few conditions that can show, without loading the pack, that none of its clauses applies (`engine/prechecks.py`).
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from supportable.facts.shared_names import displaced_names
 from supportable.files.cache import PARSER_FOLDERS, PREBUILT, CacheEntries, dumps, fingerprint
 from supportable.policy.engine.clauses import Pack, PackCalendar, calendar_of, select
 from supportable.policy.engine.compile import Compiled, compile_pack, compile_source, load_function, with_matrices
-from supportable.policy.engine.relevance import PackPrechecks, build_prechecks
+from supportable.policy.engine.prechecks import PackPrechecks, build_prechecks
 from supportable.policy.engine.topics import StoredRules, UnloadedRules
 from supportable.policy.folders.pack_files import SHIPPED
 

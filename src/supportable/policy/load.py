@@ -19,7 +19,7 @@ from supportable.files.arguments import Paths, Texts, as_day_or_period, as_paths
 from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack, select
 from supportable.policy.engine.compile import Compiled, compile_pack
-from supportable.policy.engine.relevance import facts_for_selection
+from supportable.policy.engine.prechecks import facts_for_selection
 from supportable.policy.folders.pack_files import pack_folders
 from supportable.policy.question import PolicyQuery
 from supportable.policy.vocabularies import load_vocabularies

@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.judgement import Judgement, list_unchecked_sources
-from supportable.answer.problems.findings import describe_failure
+from supportable.answer.problems.failures import describe_failure
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import describe_fact_ref, format_fact, how_to_collect
 from supportable.facts.attestations import AttestationAge, attestation_ages

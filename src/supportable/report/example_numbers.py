@@ -7,9 +7,9 @@ The number is a version or update that the product really has (`find_example_num
 from collections.abc import Sequence
 
 from supportable.answer.evaluation.context import context_of
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.judgement import Judgement
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.facts.builds import builds_by_release
 from supportable.facts.conditions import Is, Order
 from supportable.facts.fact import Absence, Value

@@ -29,7 +29,7 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import UNNAMED_MACHINE
-from supportable.facts.unsettled import list_unread_values
+from supportable.facts.unclear_inputs import list_unread_values
 from supportable.files.installation import shell_word
 from supportable.report.reply_values import ReplyFact, choose_values
 

@@ -101,7 +101,7 @@ def find_catch_up_among(field: str, members: Mapping[str, KnownValues], *, in_pl
     if not lag:
         return None
     # Imported lazily for fast startup: few clusters are being upgraded.
-    from supportable.upgrades.way import find_upgrade_path
+    from supportable.upgrades.upgrade_paths import find_upgrade_path
 
     levels = list_levels(field)
     levels_to_change = levels[levels.index(lag) :]
@@ -125,7 +125,7 @@ def has_rolling_procedure(field: str, deployment: Deployment) -> bool:
     if len(values) != 2:
         return False
     # Imported lazily for fast startup: few clusters are being upgraded.
-    from supportable.upgrades.way import is_path_confirmed
+    from supportable.upgrades.upgrade_paths import is_path_confirmed
 
     upgrade_path = HopChain(catch_up.hops)
     return (

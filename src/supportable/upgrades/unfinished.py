@@ -45,7 +45,7 @@ def find_unfinished_upgrade(deployment: Deployment) -> UnfinishedUpgrade | None:
     if field is None:
         return None
     # Imported lazily for fast startup: few clusters are being upgraded.
-    from supportable.upgrades.way import find_upgrade_path
+    from supportable.upgrades.upgrade_paths import find_upgrade_path
 
     nodes = [node for node in deployment.node_views() if field in node]
     newest = next(node[field] for node in nodes if not any(is_later(field, node[field], other[field]) for other in nodes))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import date
 
-from supportable.evidence.given import System, as_reading
+from supportable.evidence.system_arguments import System, as_reading
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.dates import NO_DATE
 from supportable.files.arguments import Texts, as_day_or_period

@@ -23,7 +23,7 @@ from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.report.content import fact_lines, list_gaps
 from supportable.verdict.words import cite_clause, describe_strict_level
-from supportable.waivers.readings import BlockingRule, VendorBlockers, list_verdicts_at_level
+from supportable.waivers.rule_changes import BlockingRule, VendorBlockers, list_verdicts_at_level
 from supportable.waivers.words import describe_rule_change
 
 _CHECKS_MAX = 6

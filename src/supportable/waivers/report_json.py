@@ -17,7 +17,7 @@ from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding
 from supportable.verdict.words import answer_for_programs, cite_clause
-from supportable.waivers.readings import BlockingRule, RuleChange, VendorBlockers, list_verdicts_at_level
+from supportable.waivers.rule_changes import BlockingRule, RuleChange, VendorBlockers, list_verdicts_at_level
 from supportable.waivers.words import describe_edit, describe_rule_change
 
 SCHEMA = "supportable/other-readings/1"

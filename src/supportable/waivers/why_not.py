@@ -20,9 +20,9 @@ from supportable.policy.vocabularies import load_vocabularies
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.waivers import WaiverStatus
 from supportable.waivers import report
-from supportable.waivers.readings import VendorBlockers, find_blockers
 from supportable.waivers.report import problems_below
 from supportable.waivers.report_json import render_json
+from supportable.waivers.rule_changes import VendorBlockers, find_blockers
 
 FORMATS = ("text", "json")
 

@@ -10,7 +10,7 @@ from supportable.pages.words import joined, printable
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.condition_words import comparison_words, condition_lines
 from supportable.waivers.edits import RuleEdit, changed_value
-from supportable.waivers.readings import RuleChange
+from supportable.waivers.rule_changes import RuleChange
 
 _VALUES_MAX = 6
 

@@ -6,7 +6,7 @@ from plain_records import DISPUTED, FENCING, SOURCE, assess_by, cluster, having,
 from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.assuming.defaults import REQUIRED, fill_defaults, with_values
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
-from supportable.answer.assuming.traps import find_pitfalls
+from supportable.answer.assuming.pitfalls import find_pitfalls
 from supportable.answer.parts import Assumption
 from supportable.answer.steps.decide import decide_status
 from supportable.answer.steps.open_points import list_assumptions, list_questions
@@ -22,7 +22,7 @@ from supportable.facts.field_names import (
     SERVICE,
     WORKLOAD_PRODUCT,
 )
-from supportable.facts.unsettled import fields_without_default, list_unclear_inputs
+from supportable.facts.unclear_inputs import fields_without_default, list_unclear_inputs
 
 pytestmark = pytest.mark.quick
 

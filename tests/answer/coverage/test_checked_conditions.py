@@ -11,7 +11,7 @@ import yaml
 from shipped import shipped_packs
 from supportable import Advisor, deployment_from
 from supportable.answer.coverage.topics import find_open_condition
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.authoring.checks.flaws import NOTE
 from supportable.authoring.checks.topic_flaws import unevaluated_conditions
 from supportable.authoring.testing.topic_examples import examples_of_rule, rule_deployment

@@ -21,7 +21,7 @@ from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.evaluation.context import context_among_many, context_of
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
-from supportable.answer.life_cycle.alone import evaluate_life_cycles
+from supportable.answer.life_cycle.rules_alone import evaluate_life_cycles
 from supportable.answer.make import answer_in_context, answer_of
 from supportable.answer.status import Status
 from supportable.evidence.names import issuer_name

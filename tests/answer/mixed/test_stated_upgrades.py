@@ -20,8 +20,8 @@ from supportable.facts.scopes import fits
 from supportable.facts.truth import FALSE, TRUE
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.derived import with_derived
-from supportable.policy.engine.classes import classes_of
 from supportable.policy.engine.evaluate import evaluate
+from supportable.policy.engine.value_classes import classes_of
 
 DAY = "2027-01-02"
 OLD = {"name": "old", "app": "SQL Server 2019", "os": "Windows Server 2019"}

@@ -9,7 +9,7 @@ import pytest
 from headline_rule import headline_faults, summary_of
 from supportable import Advisor
 from supportable.ask.deployments.upgrade_reading import node_view_of, read_upgrade
-from supportable.upgrades.way import find_upgrade_path
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 DAY = "2026-12-29"
 ADVISOR = Advisor()

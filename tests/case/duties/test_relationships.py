@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from judgements import pack
-from supportable.case.duties.relationships import find_contracts, vendors_in
+from supportable.case.duties.contracts import find_contracts, vendors_in
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_file import READER
 from supportable.facts.assembly import assemble

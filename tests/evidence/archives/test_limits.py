@@ -10,7 +10,7 @@ import tracemalloc
 import pytest
 
 from support_archives import CIB, FORMS, packed, saved, section, sos, supportconfig, under
-from supportable.evidence.archives import effort
+from supportable.evidence.archives import search_budget
 from supportable.evidence.archives.members import MIB
 from supportable.evidence.read import read_evidence, read_files
 from supportable.facts.fact import FileProblem
@@ -86,7 +86,7 @@ def test_the_entries_and_the_kept_bytes_are_limited(monkeypatch):
     data = packed("gz", sos() | {f"etc/my.cnf.d/{number}.cnf": CIB * 9 for number in range(100)})
 
     assert "the limit of 256 KiB" in read_files({"a": data}, bytes_max=MIB).unread[0].reason
-    monkeypatch.setattr(effort, "STEPS_MAX", 50)
+    monkeypatch.setattr(search_budget, "STEPS_MAX", 50)
     assert "the limit of 50 entries" in read_files({"a": data}).unread[0].reason
 
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from supportable.evidence.concluding.hints import resolve_hints
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.read import read_files
 from supportable.evidence.readers.naming.signs import read_signs
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.assembly import assemble
 from supportable.facts.fact import Source, Unknown
 

@@ -16,8 +16,8 @@ from supportable.evidence.fencing.records import (
     Sbd,
     TargetKind,
 )
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import FencingEvidence
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import ABSENT, Observation, Source, UnclearInput
 from supportable.facts.field_names import CAN_BE_FENCED, FENCING_OBSTACLE
 

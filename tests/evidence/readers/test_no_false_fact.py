@@ -11,7 +11,7 @@ from evidence_samples import SAMPLES
 from supportable.evidence.concluding.validations import with_last_validation
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence
-from supportable.evidence.findings import EvidenceRecords
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import NameList, Observation
 
 # What people write is reported with its mistakes; a manifest names files, not facts.

@@ -11,7 +11,7 @@ from supportable.facts.conditions import InMatrix, Is, walk
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Known
 from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, compile_pack, listings_of
-from supportable.policy.engine.relevance import build_prechecks
+from supportable.policy.engine.prechecks import build_prechecks
 from supportable.verdict.judge import judge
 from supportable.verdict.pack_runs import judge_by_reference
 from supportable.verdict.words import count_findings

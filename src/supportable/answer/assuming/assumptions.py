@@ -15,7 +15,7 @@ from supportable.answer.assuming.defaults import derived_defaults
 from supportable.answer.assuming.unreleased import assume_released
 from supportable.answer.evaluation.context import RuleContext, are_hosts
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.parts import Assumption
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Known, Value

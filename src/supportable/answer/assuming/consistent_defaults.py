@@ -11,11 +11,11 @@ from supportable.answer.assuming.required_values import WaitingRule, solve_requi
 from supportable.answer.assuming.unreleased import with_updates_of_the_day
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.facts.unsettled import fields_without_default
+from supportable.facts.unclear_inputs import fields_without_default
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.policy.tables.products import minor_release_rules

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.answer.assuming.defaults import with_values
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value

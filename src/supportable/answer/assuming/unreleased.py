@@ -14,7 +14,7 @@ from functools import partial
 from supportable.answer.assuming.defaults import Defaulted, with_values
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.parts import Assumption
 from supportable.facts.conditions import InMatrix, walk
 from supportable.facts.deployment import Deployment

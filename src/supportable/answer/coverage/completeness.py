@@ -15,8 +15,8 @@ from supportable.answer.coverage.passed_checks import word_passed_checks
 from supportable.answer.coverage.products import OTHER, products_of, shipped_with_system
 from supportable.answer.coverage.topics import topic_results
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import known_fields
+from supportable.answer.evaluation.identity_questions import known_fields
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import (
     IDENTIFYING_FIELDS,
     PassingRules,

@@ -6,7 +6,7 @@ fail together, and only the rule on the field is kept. A topic rule is told from
 
 from collections.abc import Sequence
 
-from supportable.answer.problems.findings import Failure, matrices_of
+from supportable.answer.problems.failures import Failure, matrices_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fields import topics_in
 from supportable.facts.topic_spellings import fields_saying, fields_showing

@@ -17,13 +17,13 @@ from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.coverage.products import StackProduct
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import EvaluatedRules, Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.naming import can_affirm, lists_product, names_product
+from supportable.answer.evaluation.named_products import can_affirm, lists_product, names_product
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.end_dates import EndDate, find_first_rule_end
 from supportable.answer.life_cycle.streams import needs_later_minor
 from supportable.answer.locations import location_of
-from supportable.answer.problems.findings import Failure, FailureBasis, list_failed_rules
+from supportable.answer.problems.failures import Failure, FailureBasis, list_failed_rules
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import NO_DATE

@@ -14,9 +14,9 @@ from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
 from supportable.answer.assuming.consistent_defaults import WithDefaults
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.parts import Assumption, PassedCheck
-from supportable.answer.problems.findings import list_failed_rules, matrices_of
+from supportable.answer.problems.failures import list_failed_rules, matrices_of
 from supportable.answer.problems.sentences import Placeholders
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment

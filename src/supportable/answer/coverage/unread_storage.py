@@ -3,7 +3,7 @@
 from supportable.evidence.names.written import read_value
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import UnclearInput
-from supportable.facts.unsettled import list_unread_values
+from supportable.facts.unclear_inputs import list_unread_values
 from supportable.pages.words import joined
 
 _STORAGE = "cluster.storage"

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.evaluation.identical_nodes import collapse_nodes, collapsed_listings, with_derived
-from supportable.answer.evaluation.judged import ClauseOutcome, select_outcomes
+from supportable.answer.evaluation.outcomes import ClauseOutcome, select_outcomes
 from supportable.answer.judgement import Judgement
 from supportable.evidence.waiver import Waiver
 from supportable.facts.conditions import Condition
@@ -22,7 +22,7 @@ from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, Compiled, Listings
 from supportable.policy.engine.documents import MissingDocument
-from supportable.policy.engine.relevance import last_read_day
+from supportable.policy.engine.prechecks import last_read_day
 from supportable.policy.engine.topics import add_topic_packs, compile_topic_pack, is_topic_pack, topics_of
 from supportable.policy.tables.required_questions import involved_issuers
 from supportable.verdict.judge import judge

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from operator import attrgetter
 from typing import NamedTuple
 
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.problems.sentences import names_of, point_release_name
 from supportable.evidence.names import name_service_pack
 from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Matrix, Row, Some, walk

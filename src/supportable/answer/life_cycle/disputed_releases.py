@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator, Sequence
 from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.problems.fails_for_all import find_sure_failures
-from supportable.answer.problems.trying import try_deployment
+from supportable.answer.problems.what_if import try_deployment
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.disputed_values import read_disputed_values

@@ -16,12 +16,12 @@ from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.caveats import BoughtAhead, End, EndKind
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import EvaluatedRules, Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import is_known
+from supportable.answer.evaluation.identity_questions import is_known
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.groups import SOON_DAYS
 from supportable.answer.life_cycle.dated_tables import ListedUntil, find_last_listed, last_day_sold, name_dated_release, release_field
 from supportable.answer.problems.ended_extension import states_a_purchase
-from supportable.answer.problems.findings import Failure, FailureBasis, list_failed_rules, make_failures, matrices_of
+from supportable.answer.problems.failures import Failure, FailureBasis, list_failed_rules, make_failures, matrices_of
 from supportable.answer.problems.release_pages import find_release_page
 from supportable.evidence.waiver import Waiver
 from supportable.facts.dates import next_date

@@ -11,12 +11,12 @@ from collections.abc import Iterable, Sequence
 
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.identical_nodes import with_derived
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.next_step import describe_finishing
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure, FailureBasis
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.failures import Failure, FailureBasis
+from supportable.answer.problems.what_if import suppose_values
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
@@ -80,7 +80,7 @@ def _describe_move(
 def _is_within_reach(target: Successor, nodes: Sequence[KnownValues]) -> bool:
     """Return whether the upgrade path to a release needs no change of another product."""
     # Imported lazily for fast startup: most systems are in support.
-    from supportable.upgrades.way import find_upgrade_path
+    from supportable.upgrades.upgrade_paths import find_upgrade_path
 
     upgrade_path = find_upgrade_path(nodes, dict(target.facts))
     products = {RELEASE_FIELD_OF.get(field, field) for hop in upgrade_path.hops for field in hop.change}

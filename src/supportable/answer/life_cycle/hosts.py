@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure
+from supportable.answer.problems.failures import Failure
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import HYPERVISOR_VERSION, VIRTUAL
 

@@ -11,12 +11,12 @@ from collections.abc import Collection, Iterator, Sequence
 
 from supportable.answer.caveats import EndKind, LoneMachine
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.questions import is_known
-from supportable.answer.life_cycle.alone import evaluate_life_cycles
+from supportable.answer.evaluation.identity_questions import is_known
 from supportable.answer.life_cycle.dated_tables import find_last_listed, name_dated_release, release_field
 from supportable.answer.life_cycle.end_dates import EndDate
+from supportable.answer.life_cycle.rules_alone import evaluate_life_cycles
 from supportable.answer.life_cycle.streams import needs_later_minor
-from supportable.answer.problems.findings import matrices_of
+from supportable.answer.problems.failures import matrices_of
 from supportable.answer.status import NOT_COVERED, OPEN, Status
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Unknown

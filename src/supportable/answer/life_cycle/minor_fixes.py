@@ -13,7 +13,7 @@ from supportable.answer.life_cycle.streams import UpdateStreams, find_streams, m
 from supportable.answer.next_step import NOTICE_DAYS, Target
 from supportable.answer.parts import Assumption
 from supportable.answer.problem import Problem
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is
 from supportable.facts.dates import NO_DATE, add_days, next_date

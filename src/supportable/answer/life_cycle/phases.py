@@ -6,10 +6,10 @@ Windows Server 2016 has mainstream support, regular support until 2027-01-12, an
 
 from collections.abc import Iterator
 
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
+from supportable.answer.headline_subjects import Phase
 from supportable.answer.life_cycle.dated_tables import may_be_sold
 from supportable.answer.life_cycle.streams import UpdateStreams, stated_end
-from supportable.answer.points import Phase
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import holds
 from supportable.facts.dates import NO_DATE

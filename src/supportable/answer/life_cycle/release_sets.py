@@ -8,13 +8,13 @@ from typing import NamedTuple
 
 from supportable.answer.caveats import EndKind
 from supportable.answer.evaluation.context import ContextFor
-from supportable.answer.evaluation.questions import is_known
-from supportable.answer.life_cycle.alone import evaluate_life_cycles
+from supportable.answer.evaluation.identity_questions import is_known
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.end_dates import EndDate, end_dates_of
 from supportable.answer.life_cycle.newer_releases import numbered_life_cycles
+from supportable.answer.life_cycle.rules_alone import evaluate_life_cycles
 from supportable.answer.problems.fails_for_all import find_sure_failures
-from supportable.answer.problems.trying import suppose_values, try_deployment
+from supportable.answer.problems.what_if import suppose_values, try_deployment
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ParsedPhrase, Source, Value

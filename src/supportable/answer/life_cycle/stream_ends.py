@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from supportable.answer.caveats import EndKind
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.groups import GRACE_SOON_DAYS, SOON_DAYS
 from supportable.answer.life_cycle.end_dates import EndDate, describe_margin, earliest_first, end_of_waiver
 from supportable.answer.life_cycle.streams import UpdateStreams, find_stream_waiver, streams_by_node

@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 from supportable.answer.assuming.defaults import ASSUMED
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.problems.findings import Failure, FailureBasis, make_failures
+from supportable.answer.evaluation.outcomes import ClauseOutcome
+from supportable.answer.problems.failures import Failure, FailureBasis, make_failures
 from supportable.evidence.waiver import Waiver
 from supportable.facts.conditions import Matrix, Row
 from supportable.facts.dates import NO_DATE, next_date

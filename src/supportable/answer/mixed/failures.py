@@ -10,10 +10,10 @@ from collections.abc import Hashable, Iterator, Sequence
 
 from supportable.answer.assuming.oldest_node import has_own_version
 from supportable.answer.evaluation.identical_nodes import with_derived
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.mixed.kinds import NodeKind
-from supportable.answer.problems.findings import Failure, FailureBasis
+from supportable.answer.problems.failures import Failure, FailureBasis
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODE_FIELD_OF, ROLLING_UPGRADE, WORKLOAD_RELEASE

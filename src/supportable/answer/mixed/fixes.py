@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.answer.evaluation.identical_nodes import with_derived
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure
+from supportable.answer.problems.failures import Failure
 from supportable.facts.conditions import Same, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLUSTER_FIELD_OF, ROLLING_UPGRADE

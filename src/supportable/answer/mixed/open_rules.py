@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from supportable.answer.assuming.consistent_defaults import WithDefaults
 from supportable.answer.coverage.completeness import Completeness
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.policy.engine.compile import CODE_TRUE
 
 

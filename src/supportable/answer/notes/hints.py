@@ -11,6 +11,7 @@ from collections.abc import Collection
 from supportable.answer.coverage.other_systems import find_system_without_release
 from supportable.answer.parts import OpenQuestion
 from supportable.evidence.command_hints import reader_of_hint
+from supportable.facts.collection_methods import ASK, CollectionMethod, describe_methods
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
 from supportable.facts.field_names import NODE_FIELD_OF, NODES, OS_RELEASE
@@ -18,7 +19,6 @@ from supportable.facts.fields import FIELDS, collect_hint
 from supportable.facts.scopes import truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import table
-from supportable.facts.ways import ASK, CollectionMethod, describe_methods
 from supportable.pages.words import capitalised
 
 _NOT_IN_OUTPUT = CollectionMethod("the output you provided does not show it: add it to a deployment file")

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import passage_of
 from supportable.answer.parts import Passage
 from supportable.facts.deployment import Deployment

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 
 from supportable.answer.assuming.oldest_node import has_own_version
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS, questions_for
 from supportable.facts import derived
 from supportable.facts.deployment import Deployment, Values

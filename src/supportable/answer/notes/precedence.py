@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from supportable.answer.assuming.consistent_defaults import WithDefaults, assumed_fields
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.parts import PassedCheck, Precedence
 from supportable.answer.problem import Problem
 from supportable.evidence.names import issuer_name

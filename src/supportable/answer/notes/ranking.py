@@ -12,11 +12,11 @@ from collections.abc import Mapping, Sequence
 from supportable.answer.assuming.consistent_defaults import WithDefaults
 from supportable.answer.assuming.defaults import find_doubted_defaults
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import is_known
+from supportable.answer.evaluation.identity_questions import is_known
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.notes.hints import open_question
 from supportable.answer.parts import Assumption, OpenQuestion
-from supportable.answer.problems.findings import Failure, purchase_fields
+from supportable.answer.problems.failures import Failure, purchase_fields
 from supportable.answer.problems.sentences import question_of
 from supportable.evidence.names import issuer_name
 from supportable.facts.deployment import Deployment

@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from supportable.answer.caveats import PossibleEdition
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import find_last_listed, name_dated_release
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import describe_failure, matrices_of
+from supportable.answer.problems.failures import describe_failure, matrices_of
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Listing
 from supportable.facts.fact import Absence, Value, fact_for

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.answer.caveats import SupersededUpdate
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.parts import Update, UpdateLevel
 from supportable.evidence.names import name_of
 from supportable.facts.builds import (

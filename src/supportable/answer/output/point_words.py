@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.decision import Comparison, Decision, HeadlineSubject
 from supportable.answer.groups import Group
+from supportable.answer.headline_subjects import DirectAnswer, LifeCycle, ListedRelease, NodeLimit, Opposite, Pairings, WorstSystems
 from supportable.answer.output.headline import (
     MORE_INFORMATION,
     Headline,
@@ -18,7 +19,6 @@ from supportable.answer.output.headline import (
 from supportable.answer.output.notes import list_notes
 from supportable.answer.output.problem_order import order_problems
 from supportable.answer.parts import InHeadline
-from supportable.answer.points import DirectAnswer, LifeCycle, ListedRelease, NodeLimit, Opposite, Pairings, WorstSystems
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.facts.field_names import OS_RELEASE
 from supportable.pages.status import label_of

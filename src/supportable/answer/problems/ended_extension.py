@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.facts.conditions import Matrix
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import EXTENDED_RELEASES

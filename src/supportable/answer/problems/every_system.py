@@ -8,11 +8,11 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.answer.evaluation.context import ContextFor
-from supportable.answer.evaluation.questions import is_known, known_fields
+from supportable.answer.evaluation.identity_questions import is_known, known_fields
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.problems.fails_for_all import find_sure_failures
-from supportable.answer.problems.findings import Failure, FailureBasis
-from supportable.answer.problems.trying import try_value
+from supportable.answer.problems.failures import Failure, FailureBasis
+from supportable.answer.problems.what_if import try_value
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, SERVICE
 from supportable.facts.fields import FIELDS

@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import IdentityQuestion, known_fields
+from supportable.answer.evaluation.identity_questions import IdentityQuestion, known_fields
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
-from supportable.answer.problems.findings import Failure, FailureBasis, describe_failure, list_failed_rules, make_failures
-from supportable.answer.problems.trying import try_value
+from supportable.answer.problems.failures import Failure, FailureBasis, describe_failure, list_failed_rules, make_failures
+from supportable.answer.problems.what_if import try_value
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_PRODUCT

@@ -11,9 +11,9 @@ from functools import partial
 
 from supportable.answer.evaluation.context import RuleContext, context_for_packs
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure, problem_of
+from supportable.answer.problems.failures import Failure, problem_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Fact
 from supportable.facts.field_names import FENCING_OBSTACLE, OS_RELEASE

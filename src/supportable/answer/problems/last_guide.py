@@ -10,10 +10,10 @@ from typing import NamedTuple
 
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure, list_failed_rules, make_failures, problem_of
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.failures import Failure, list_failed_rules, make_failures, problem_of
+from supportable.answer.problems.what_if import suppose_values
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import HYPERVISOR_VERSION
 from supportable.facts.scopes import fits

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.parts import PassedCheck
-from supportable.answer.problems.findings import Failure, describe_failure
+from supportable.answer.problems.failures import Failure, describe_failure
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import day_in_words
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import passage_of
 from supportable.answer.parts import Passage
 from supportable.answer.problems.failure_wording import wordings_of
-from supportable.answer.problems.findings import describe_failure, matrices_of
+from supportable.answer.problems.failures import describe_failure, matrices_of
 from supportable.evidence.names import issuer_name
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import Truth

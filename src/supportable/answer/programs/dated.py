@@ -11,11 +11,11 @@ from functools import cached_property, lru_cache
 
 from supportable.answer.answer import describe_release_end
 from supportable.answer.caveats import EndKind, LoneMachine
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.locations import location_of
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure
+from supportable.answer.problems.failures import Failure
 from supportable.answer.programs.dates_in_use import table_in_use
 from supportable.answer.programs.judged import PROGRAM_DATES, DoubtfulProgram, JudgedProgram, ProgramDates
 from supportable.answer.programs.placing import choose_surest, list_nodes

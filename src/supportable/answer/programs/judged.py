@@ -10,7 +10,7 @@ from supportable.answer.caveats import LoneMachine
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.locations import name_nodes
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure
+from supportable.answer.problems.failures import Failure
 from supportable.answer.stack_row import RowStatus, StackRow
 from supportable.facts.fact import UnclearInput
 from supportable.facts.programs import Presence, Program

@@ -20,7 +20,7 @@ from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.locations import location_of
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure
+from supportable.answer.problems.failures import Failure
 from supportable.answer.programs.judged import JudgedProgram
 from supportable.answer.programs.placing import (
     PlacedProgram,

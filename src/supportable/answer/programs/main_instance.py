@@ -6,10 +6,10 @@ The most urgent stands for the system, with all its rules. The others stay progr
 from collections.abc import Sequence
 
 from supportable.answer.evaluation.context import ContextFor
-from supportable.answer.life_cycle.alone import evaluate_life_cycles
 from supportable.answer.life_cycle.end_dates import end_dates_of
+from supportable.answer.life_cycle.rules_alone import evaluate_life_cycles
 from supportable.answer.problems.fails_for_all import find_sure_failures
-from supportable.answer.problems.trying import suppose_values, try_deployment
+from supportable.answer.problems.what_if import suppose_values, try_deployment
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import DESIGN_FIELDS, order_application, rate_as_main
 from supportable.evidence.names.main_application import read_program

@@ -7,10 +7,10 @@
 from __future__ import annotations
 
 from supportable.answer.evaluation.context import ContextFor, RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.problem import Problem
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.answer.programs.dated import describe_ended_package, describe_lasting
 from supportable.answer.programs.dates_in_use import table_in_use
 from supportable.answer.programs.judged import ProgramDates

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.problems.fails_for_all import ANY_APPLICATION
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import PROGRAM_FIELDS, find_product, order_application, read_application
 from supportable.evidence.names.written import Facts

@@ -11,11 +11,11 @@ from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_
 from supportable.answer.coverage.completeness import Completeness, check_completeness
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import EvaluatedRules
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import list_missing_identity
-from supportable.answer.life_cycle.alone import evaluate_life_cycles
+from supportable.answer.evaluation.identity_questions import list_missing_identity
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.end_dates import EndDate, add_ends_of_kinds, end_dates_of
 from supportable.answer.life_cycle.minor_fixes import assume_updated
+from supportable.answer.life_cycle.rules_alone import evaluate_life_cycles
 from supportable.answer.mixed.open_rules import add_open_points, settle_by_kinds
 from supportable.answer.parts import Assumption
 from supportable.answer.steps.evaluate import Evaluated

@@ -19,8 +19,8 @@ from supportable.answer.life_cycle.general_fixes import with_general_fixes
 from supportable.answer.life_cycle.hosts import mark_ends_of_hosts
 from supportable.answer.life_cycle.machines import no_cluster_found
 from supportable.answer.life_cycle.minor_fixes import add_update_fixes, assume_included_stream
+from supportable.answer.notes.data_age import find_data_age, join_data_ages
 from supportable.answer.notes.hints import open_question
-from supportable.answer.notes.releases import find_data_age, join_data_ages
 from supportable.answer.notes.unknown_edition import name_lifting_edition
 from supportable.answer.parts import OpenQuestion, PassedCheck
 from supportable.answer.problem import Problem, needs_action
@@ -344,7 +344,7 @@ def _guess_os(assessment: RuleEvaluation, *, as_of: str) -> Guess | None:
         return None
     # Imported lazily for fast startup: most input names its system.
     from supportable.answer.notes.likely_system import guess_os_facts, system_name
-    from supportable.answer.problems.trying import suppose_values
+    from supportable.answer.problems.what_if import suppose_values
 
     likely_values = guess_os_facts(assessment.stated)
     if likely_values is None:

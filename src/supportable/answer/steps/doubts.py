@@ -8,11 +8,11 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.answer.assuming.consistent_defaults import apply_defaults
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.machines import no_cluster_found
-from supportable.answer.problems.findings import list_failed_rules
+from supportable.answer.problems.failures import list_failed_rules
 from supportable.answer.problems.forbidden_elsewhere import find_dangerous_settings, list_safeguards
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.answer.steps.assume import OutcomeWithDefaults
 from supportable.answer.steps.evaluate import Evaluated, evaluate
 from supportable.answer.steps.normalise import Normalised, normalise

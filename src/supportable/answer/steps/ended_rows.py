@@ -8,7 +8,7 @@ from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure, problems_of
+from supportable.answer.problems.failures import Failure, problems_of
 from supportable.answer.stack_row import RowStatus, StackRow
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import CODE_FALSE

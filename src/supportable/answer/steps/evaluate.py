@@ -5,20 +5,20 @@ from typing import NamedTuple
 
 from supportable.answer.coverage.products import StackProduct, unknown_products
 from supportable.answer.coverage.repeated_failures import without_repeats
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import IdentityQuestion, ask_release_first, list_missing_identity
+from supportable.answer.evaluation.identity_questions import IdentityQuestion, ask_release_first, list_missing_identity
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.newer_releases import find_newer_releases
 from supportable.answer.life_cycle.streams import find_ended_streams, without_outlasted
 from supportable.answer.mixed.failures import combine_failures
 from supportable.answer.problems.fails_for_all import ask_for_application, find_sure_failures
-from supportable.answer.problems.findings import Failure, FailureBasis
+from supportable.answer.problems.failures import Failure, FailureBasis
 from supportable.answer.stack_row import Layer
 from supportable.answer.steps.normalise import Normalised
 from supportable.evidence.names.newer import NewerRelease
 from supportable.evidence.node_reports.losses import find_losses
 from supportable.facts.fact import ArchiveLoss, UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
-from supportable.facts.unsettled import list_unclear_inputs
+from supportable.facts.unclear_inputs import list_unclear_inputs
 from supportable.policy.engine.clauses import Level
 
 

@@ -12,7 +12,7 @@ from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.caveats import HalfUpgraded, UpgradeLag
 from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.evaluation.required_questions import passage_of
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLUSTER_FIELD_OF, IN_PROGRESS, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_differing_layers, value_for_layers

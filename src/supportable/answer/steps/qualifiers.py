@@ -12,8 +12,8 @@ from supportable.answer.assuming.unreleased import is_only_announced
 from supportable.answer.caveats import Caveats, End, LoneMachine, OpenRelease, SupersededUpdate
 from supportable.answer.coverage.other_systems import find_system_without_release
 from supportable.answer.evaluation.context import RuleContext, are_hosts
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import is_known
+from supportable.answer.evaluation.identity_questions import is_known
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.machines import find_machine, leads_with_life_cycle
 from supportable.answer.life_cycle.minor_fixes import find_ended_fixes
 from supportable.answer.life_cycle.release_sets import list_possible_releases

@@ -21,8 +21,8 @@ from supportable.answer.coverage.completeness import CoverageGap
 from supportable.answer.coverage.products import StackProduct, component_products, products_of
 from supportable.answer.coverage.stack import StackBuilder
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import is_known, list_missing_identity
+from supportable.answer.evaluation.identity_questions import is_known, list_missing_identity
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.life_cycle.machines import no_cluster_found
 from supportable.answer.problems.sentences import vendor_question

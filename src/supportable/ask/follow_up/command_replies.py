@@ -19,7 +19,7 @@ from supportable.facts.deployment import Deployment, Values, values_of
 from supportable.facts.fact import Fact, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS
-from supportable.facts.unsettled import list_unclear_inputs
+from supportable.facts.unclear_inputs import list_unclear_inputs
 from supportable.facts.updating import stated_facts
 from supportable.facts.vocabulary import table
 

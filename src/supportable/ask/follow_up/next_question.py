@@ -14,7 +14,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.answer.evaluation.questions import asks_for_identity
+from supportable.answer.evaluation.identity_questions import asks_for_identity
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.answer.judgement import Judgement
 from supportable.answer.notes.hints import how_to_find
@@ -45,7 +45,7 @@ from supportable.facts.fields import FIELDS, written_question
 from supportable.facts.scopes import fits
 from supportable.facts.single_server import has_uncounted_nodes
 from supportable.facts.truth import TRUE
-from supportable.facts.unsettled import find_doubted
+from supportable.facts.unclear_inputs import find_doubted
 from supportable.facts.vocabulary import Vocabulary, use_only
 from supportable.policy.engine.clauses import fields_in
 from supportable.policy.tables.choices import Choice, first_questions, last_questions

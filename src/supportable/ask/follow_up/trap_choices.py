@@ -12,7 +12,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.errors import UsageError
 from supportable.evidence.plain_values import Answers
 from supportable.facts.deployment import derive

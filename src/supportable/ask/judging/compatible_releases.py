@@ -13,12 +13,12 @@ from supportable.answer.assuming.unreleased import find_early_fields
 from supportable.answer.coverage.completeness import predates_a_release
 from supportable.answer.decision import Decision
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import product_on_system, would_answer
+from supportable.answer.headline_subjects import ListedRelease, Pairings
 from supportable.answer.parts import PassedCheck
-from supportable.answer.points import ListedRelease, Pairings
 from supportable.answer.problems.listed_pairs import describe_pairs, pairs_of
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.answer.status import NOT_COVERED, POINT, SUPPORTED
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, item_of

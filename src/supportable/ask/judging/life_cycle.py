@@ -15,7 +15,8 @@ from supportable.answer.caveats import Caveats, EndKind
 from supportable.answer.coverage.products import shipped_with_system
 from supportable.answer.decision import Decision
 from supportable.answer.details import add_details
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
+from supportable.answer.headline_subjects import LifeCycle, Phase
 from supportable.answer.life_cycle import dated_tables
 from supportable.answer.life_cycle.end_dates import EndDate, find_first_rule_end
 from supportable.answer.life_cycle.minor_fixes import choose_update
@@ -24,7 +25,6 @@ from supportable.answer.life_cycle.stream_ends import make_stream_end
 from supportable.answer.life_cycle.streams import UpdateStreams, find_streams
 from supportable.answer.output.point_words import describe_end
 from supportable.answer.parts import PassedCheck
-from supportable.answer.points import LifeCycle, Phase
 from supportable.answer.problem import Problem
 from supportable.answer.problems.release_pages import find_release_page
 from supportable.answer.problems.sentences import point_release_name

@@ -15,10 +15,10 @@ from supportable.answer.combining import REFUSED
 from supportable.answer.coverage.topics import conditions_of, passed_check_of
 from supportable.answer.decision import Decision
 from supportable.answer.evaluation.context import RuleContext, context_of
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
+from supportable.answer.headline_subjects import NodeLimit
 from supportable.answer.parts import Assumption, PassedCheck
-from supportable.answer.points import NodeLimit
 from supportable.answer.problems.recommendations import leaves_full_support
 from supportable.answer.stack_row import RowStatus
 from supportable.answer.status import NOT_COVERED, POINT, SUPPORTED

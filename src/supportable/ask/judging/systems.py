@@ -25,22 +25,22 @@ from supportable.answer.decision import Comparison, Decision
 from supportable.answer.details import add_details
 from supportable.answer.evaluation.context import context_of
 from supportable.answer.evaluation.evaluator import SharedCache
-from supportable.answer.evaluation.questions import is_known
+from supportable.answer.evaluation.identity_questions import is_known
 from supportable.answer.evaluation.required_questions import can_answer, fields_required, product_on_system
 from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.make import with_extras
 from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.problems.fails_for_all import ANY_APPLICATION
 from supportable.answer.problems.sentences import question_of
-from supportable.answer.problems.trying import suppose_values, try_value
+from supportable.answer.problems.what_if import suppose_values, try_value
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.ask.judging.candidates import combine_releases, combine_values
 from supportable.ask.text.bare_releases import family_name
 from supportable.evidence.names import name_of
 from supportable.evidence.phrases.implied import Candidates
-from supportable.facts.asides import NO_EXTRAS
 from supportable.facts.deployment import Deployment, derive
+from supportable.facts.extras import NO_EXTRAS
 from supportable.facts.fact import ABSENT, USER_INPUT, ParsedPhrase, Source
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of

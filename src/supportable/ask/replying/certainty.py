@@ -25,11 +25,11 @@ from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.coverage.other_systems import find_system_without_release, list_uncovered_systems
 from supportable.answer.decision import Decision
 from supportable.answer.evaluation.context import context_of
-from supportable.answer.evaluation.questions import asks_for_identity
+from supportable.answer.evaluation.identity_questions import asks_for_identity
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS, fields_required
+from supportable.answer.headline_subjects import LifeCycle
 from supportable.answer.judgement import Judgement
 from supportable.answer.parts import Rule
-from supportable.answer.points import LifeCycle
 from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_COVERED, ONE_SYSTEM, OPEN, POINT, SUPPORTED
 from supportable.ask.context.asked_programs import is_only_programs

@@ -14,15 +14,15 @@ from supportable.answer.answer import PolicyDataAge, TypedWords
 from supportable.answer.decision import Decision
 from supportable.answer.evaluation.context import RuleContext, context_of
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.questions import IDENTITY_QUESTIONS
+from supportable.answer.evaluation.identity_questions import IDENTITY_QUESTIONS
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
+from supportable.answer.headline_subjects import LifeCycle
 from supportable.answer.judgement import make_judgement
 from supportable.answer.notes.hints import open_question
 from supportable.answer.notes.ranking import QUESTIONS_MAX
 from supportable.answer.parts import Assumption, OpenQuestion, PassedCheck, Rule
-from supportable.answer.points import LifeCycle
-from supportable.answer.problems.findings import describe_failure, make_failures, matrices_of, problem_of
+from supportable.answer.problems.failures import describe_failure, make_failures, matrices_of, problem_of
 from supportable.answer.problems.sentences import question_of
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED, VERDICT, ReplyKind
 from supportable.answer.steps.put_into_words import ReplyFrame

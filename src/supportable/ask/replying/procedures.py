@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from supportable.answer.status import PROCESS
 from supportable.ask.demands.kinds import is_about_demands
 from supportable.ask.demands.named_products import list_system_names
-from supportable.ask.demands.procedure_points import find_procedure_question
+from supportable.ask.demands.procedure_questions import find_procedure_question
 from supportable.ask.demands.questions import find_asked_vendor
 from supportable.ask.replying.certainty import JudgedQuestion
 from supportable.ask.replying.replies import WORDS_MAX

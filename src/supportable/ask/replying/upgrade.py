@@ -6,9 +6,9 @@ from the packs' procedures, and may lead `through` other releases, which are its
 
 from __future__ import annotations
 
+from supportable.answer.headline_subjects import Route, Upgrade
 from supportable.answer.output.point_words import say_yes_or_no
 from supportable.answer.output.upgrade_words import list_upgrade_notes, summarise_upgrade
-from supportable.answer.points import Route, Upgrade
 from supportable.answer.status import NOT_COVERED, OPEN, POINT, SUPPORTED
 from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.deployments.reading import parse
@@ -25,7 +25,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.parts import Method, PrerequisiteState
 from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name
-from supportable.upgrades.way import find_upgrade_path, may_skip_too_much, view_after
+from supportable.upgrades.upgrade_paths import find_upgrade_path, may_skip_too_much, view_after
 
 
 def judge_upgrade(asked: AskedUpgrade, text: str, engine: QuestionEngine) -> Reply:

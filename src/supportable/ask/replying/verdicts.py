@@ -19,12 +19,12 @@ from textwrap import shorten
 from supportable.answer.combining import REFUSED, combine_candidates, combine_systems
 from supportable.answer.decision import Decision
 from supportable.answer.due_releases import find_next_steps, may_have_next_steps
-from supportable.answer.evaluation.questions import IDENTITY_FIELDS, asks_for_identity
+from supportable.answer.evaluation.identity_questions import IDENTITY_FIELDS, asks_for_identity
+from supportable.answer.headline_subjects import LifeCycle
 from supportable.answer.make import add_outlook
 from supportable.answer.next_step import NextStep
 from supportable.answer.output.notes import describe_gaps
-from supportable.answer.points import LifeCycle
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import NOT_COVERED, ONE_SYSTEM, OPEN, POINT, SEVERAL, SUPPORTED
 from supportable.answer.steps.put_into_words import ReplyFrame

@@ -18,9 +18,9 @@ from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.combining import REFUSED
 from supportable.answer.decision import Comparison, Decision
 from supportable.answer.evaluation.context import context_of
+from supportable.answer.headline_subjects import DirectAnswer, LifeCycle, Opposite
 from supportable.answer.notes.not_judged import list_fields_by_rule
 from supportable.answer.output.point_words import PLAIN_NO, describe_checked_system, describe_requirement, write_opening
-from supportable.answer.points import DirectAnswer, LifeCycle, Opposite
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import RowStatus
 from supportable.answer.status import NOT_SUPPORTED, POINT, SUPPORTED

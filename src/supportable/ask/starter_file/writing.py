@@ -17,7 +17,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from supportable.answer.assuming.missing_nodes import FilledNodes, fill_missing_nodes
-from supportable.answer.evaluation.questions import list_missing_identity
+from supportable.answer.evaluation.identity_questions import list_missing_identity
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.unchecked_words import find_clauses
 from supportable.answer.parts import Assumption, OpenQuestion
@@ -45,7 +45,7 @@ from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.named_components import ResolvedComponent, resolve_component, resolve_listed_item
 from supportable.facts.programs import Presence, Program
-from supportable.facts.unsettled import list_unclear_inputs, spell_doubt
+from supportable.facts.unclear_inputs import list_unclear_inputs, spell_doubt
 from supportable.pages.words import printable
 from supportable.policy.tables.choices import Choice
 from supportable.policy.tables.defaults import fewest_nodes

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.authoring.checks.flaws import ERROR, Flaw
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.truth import FALSE, TRUE

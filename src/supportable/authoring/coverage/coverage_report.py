@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.authoring.coverage.evidence_reach import DetectableFacts, find_detectable_facts, reach_of
-from supportable.authoring.coverage.scope import ProductScope, tested_rules
+from supportable.authoring.coverage.product_scopes import ProductScope, tested_rules
 from supportable.pages.words import wrap_lines
 from supportable.policy.engine.clauses import Pack
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from supportable.authoring.coverage.scope import COLUMNS, ProductScope
+from supportable.authoring.coverage.product_scopes import COLUMNS, ProductScope
 from supportable.authoring.coverage.systems import SystemOutcome
 from supportable.authoring.coverage.systems_report import summary, table
 from supportable.pages.words import counted

@@ -20,7 +20,7 @@ from supportable.answer.status import LIMITED, NOT_SUPPORTED, PROCESS, VERDICT
 from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.demands.kinds import DEMAND_WORDS, SUGGESTION, Demand
 from supportable.ask.demands.named_products import find_components, list_system_names
-from supportable.ask.demands.procedure_points import ProcedureQuestion
+from supportable.ask.demands.procedure_questions import ProcedureQuestion
 from supportable.ask.demands.questions import find_asked_vendor, find_mood, is_suggestion
 from supportable.ask.demands.support_words import find_demanding_vendor
 from supportable.ask.demands.whole_text import split_report

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from supportable.ask.demands.procedure_points import ProcedureQuestion, find_procedure_question
+from supportable.ask.demands.procedure_questions import ProcedureQuestion, find_procedure_question
 from supportable.ask.demands.questions import find_asked_demand, find_required_demand
 from supportable.ask.replying.replies import Reply
 from supportable.evidence.names.typed_secrets import redact_typed

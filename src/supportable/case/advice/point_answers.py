@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from supportable.ask.demands.procedure_points import ProcedureQuestion
+from supportable.ask.demands.procedure_questions import ProcedureQuestion
 from supportable.ask.demands.questions import Mood
 from supportable.case.advice.advice_words import cited_rule, deny_obligation, qualify_by_end
 from supportable.case.advice.related import NEW_CASE, WITH_VENDOR

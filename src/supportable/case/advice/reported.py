@@ -25,7 +25,7 @@ from supportable.ask.system_description import read_description
 from supportable.case.advice.advice_in_words import component_meant
 from supportable.case.advice.asked_system import AskedSystem, read_beside_demand
 from supportable.case.duties.case_policy import select_policy
-from supportable.case.duties.relationships import is_third_party_cluster
+from supportable.case.duties.contracts import is_third_party_cluster
 from supportable.errors import SupportableError, UsageError
 from supportable.evidence.names import issuer_called
 from supportable.evidence.names.parsing import mentions_in

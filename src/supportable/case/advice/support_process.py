@@ -16,8 +16,8 @@ from supportable.case.duties.actions import ACTS, HELP, PROVIDER, concerns_a_cas
 from supportable.case.duties.answers import vendor_answer
 from supportable.case.duties.case_policy import CasePolicy, duties_of, has_rules_on_components, select_policy
 from supportable.case.duties.components import find_component
+from supportable.case.duties.implied_duties import NOT_SUPPORTED
 from supportable.case.duties.new_facts import suspect_ids, with_components
-from supportable.case.duties.outcomes import NOT_SUPPORTED
 from supportable.case.duties.rules import Duty, is_our_reading
 from supportable.case.words import caveat, duty_sentence, replaced_note
 from supportable.evidence.names.keys import label

@@ -16,7 +16,7 @@ from supportable.facts.component_tables import name_key
 from supportable.facts.field_names import SERVICE
 from supportable.facts.named_components import of_product
 from supportable.facts.third_party import components_of, is_called, without_component
-from supportable.facts.unsettled import list_unclear_inputs
+from supportable.facts.unclear_inputs import list_unclear_inputs
 
 
 def settle_maker(reading: Reading, typed_product: Component | str, doubts: MailDoubts) -> tuple[Reading, Component | str, MailDoubts]:

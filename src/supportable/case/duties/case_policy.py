@@ -21,7 +21,7 @@ from supportable.answer.evaluation.context import context_of
 from supportable.answer.judgement import make_judgement
 from supportable.answer.stack_row import Layer
 from supportable.case.duties.actions import PROVIDER, duty_for
-from supportable.case.duties.outcomes import with_implied_duties
+from supportable.case.duties.implied_duties import with_implied_duties
 from supportable.case.duties.rules import Duty
 from supportable.errors import CaseError, StoreError, UsageError
 from supportable.evidence.names import issuer_name

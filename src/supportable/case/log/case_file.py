@@ -17,7 +17,7 @@ from supportable.case.duties.actions import concerns_a_case, list_demands
 from supportable.case.duties.answers import stack_of
 from supportable.case.duties.case_policy import CasePolicy
 from supportable.case.duties.components import component_of, components_in, describe_component, find_component, is_about, suspects_in
-from supportable.case.duties.relationships import is_third_party_cluster
+from supportable.case.duties.contracts import is_third_party_cluster
 from supportable.case.duties.rules import Duty, has_complete_procedure
 from supportable.case.duties.ruling import Ruling, ruling_on
 from supportable.case.log.compliance import (

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from supportable.case.duties.actions import CUSTOMER, HELP, PROVIDER, REQUEST_UPDATE, act_words, refused_by, word_for
 from supportable.case.duties.grounds import NO_GROUND, describe_grounds
-from supportable.case.duties.outcomes import NOT_SUPPORTED, OPEN
+from supportable.case.duties.implied_duties import NOT_SUPPORTED, OPEN
 from supportable.case.duties.rules import CaseState, Duty, DutyStatus, duty_statuses
 from supportable.case.log import cause_steps, vendor_steps
 from supportable.case.log.contested import ContestedDemand

@@ -15,7 +15,7 @@ from typing import Any
 from supportable.case.duties.actions import ACTS, HELP, PROVIDER, is_burden
 from supportable.case.duties.answers import overall_of, vendor_line
 from supportable.case.duties.components import describe_component
-from supportable.case.duties.outcomes import NOT_SUPPORTED, OPEN
+from supportable.case.duties.implied_duties import NOT_SUPPORTED, OPEN
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.cause_steps import allows_own_trials

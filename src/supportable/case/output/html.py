@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 from supportable.case.duties.actions import ACTS, act_words
 from supportable.case.duties.answers import overall_of, stack_of, vendor_line
 from supportable.case.duties.components import describe_component
+from supportable.case.duties.contracts import FOLLOWED_BY_OUTCOME, find_contracts
 from supportable.case.duties.objections import AGAINST, NOT_MET, NOT_PROVIDED, NOT_RECORDED, NOT_SHOWN
-from supportable.case.duties.relationships import FOLLOWED_BY_OUTCOME, find_contracts
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.letters.letter_parts import address_of
 from supportable.case.log.case_file import CaseFile

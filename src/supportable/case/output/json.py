@@ -13,7 +13,7 @@ from typing import Any
 
 from supportable.case.casework import VerificationResult
 from supportable.case.duties.case_policy import stored_levels
-from supportable.case.duties.relationships import find_contracts
+from supportable.case.duties.contracts import find_contracts
 from supportable.case.duties.rules import DutyStatus, describe_conditions, is_our_reading
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.case_file import CaseFile

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.case.duties.actions import act_words
 from supportable.case.duties.components import describe_component
-from supportable.case.duties.relationships import FOLLOWED_BY_OUTCOME, find_contracts
+from supportable.case.duties.contracts import FOLLOWED_BY_OUTCOME, find_contracts
 from supportable.case.output import brief
 from supportable.case.output.text_parts import quotation_lines
 from supportable.case.rehearsal.exploration import Transition

@@ -23,7 +23,7 @@ from supportable.facts.conditions import Is, Matrix, walk
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
 from supportable.facts.fact import Absence, Fact, Known, Source, UnclearInput, Unknown, Value
 from supportable.facts.fields import FIELDS, LISTINGS, sort_field_names
-from supportable.facts.unsettled import list_unclear_inputs
+from supportable.facts.unclear_inputs import list_unclear_inputs
 from supportable.language.words import word_list
 from supportable.policy.engine.clauses import Clause, fields_read
 from supportable.redaction.settings import UNITS

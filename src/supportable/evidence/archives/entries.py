@@ -15,7 +15,6 @@ from typing import TYPE_CHECKING, BinaryIO
 from zipfile import ZipFile, ZipInfo
 
 from supportable.evidence.archives import tars, zips
-from supportable.evidence.archives.effort import SearchBudget
 from supportable.evidence.archives.members import (
     CHUNK_BYTES,
     MIB,
@@ -26,6 +25,7 @@ from supportable.evidence.archives.members import (
     name_member,
     read_limited,
 )
+from supportable.evidence.archives.search_budget import SearchBudget
 from supportable.evidence.archives.tar_headers import CUT, FILE, HARD_LINK, SYMBOLIC_LINK, Header, read_headers
 
 if TYPE_CHECKING:

@@ -18,7 +18,6 @@ from itertools import chain
 from typing import BinaryIO, NamedTuple
 
 from supportable.errors import reason_of
-from supportable.evidence.archives.effort import SearchBudget
 from supportable.evidence.archives.members import (
     BEGINNING_BYTES,
     CHUNK_BYTES,
@@ -28,6 +27,7 @@ from supportable.evidence.archives.members import (
     TooLarge,
     read_limited,
 )
+from supportable.evidence.archives.search_budget import SearchBudget
 from supportable.evidence.file_text import text_of, text_of_beginning
 from supportable.evidence.layouts.layout import SECTION, ItemRole, matches_path
 from supportable.evidence.layouts.sections import split_sections, trim_section

@@ -11,12 +11,12 @@ from collections.abc import Iterator
 
 from supportable.evidence.archives.contents import MachineFiles
 from supportable.evidence.archives.survey import SupportArchive
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.times import add_time
 from supportable.evidence.node_reports.members import find_member, identify_node
 from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.reader import Evidence
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import NodeReport
 
 

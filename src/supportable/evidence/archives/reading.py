@@ -17,7 +17,6 @@ from supportable.evidence.archives.kept_files import KeptFile
 from supportable.evidence.archives.provenance import add_provenance
 from supportable.evidence.archives.survey import SupportArchive
 from supportable.evidence.dispatch import is_written_by_user, read_file, read_generated
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.expected_items import with_lost_item
 from supportable.evidence.layouts.layout import SECTION, ItemRole, LayoutItem
 from supportable.evidence.layouts.sections import file_name
@@ -29,6 +28,7 @@ from supportable.evidence.reader_calls import FileResult
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 from supportable.evidence.readers.reader import ConditionalObservation, Evidence, ReaderOutput
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import (
     ABSENT,
     THIS_MACHINE,

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Container
 
-from supportable.evidence.archives.effort import SearchBudget
+from supportable.evidence.archives.search_budget import SearchBudget
 from supportable.evidence.layouts.layout import Layout, matches_path
 from supportable.evidence.layouts.vendor_archives import LAYOUTS
 

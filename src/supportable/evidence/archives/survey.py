@@ -12,10 +12,10 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import BinaryIO, NamedTuple
 
-from supportable.evidence.archives.effort import SearchBudget
 from supportable.evidence.archives.kept_files import KeptFile, kept_if_small, kept_parts, may_be_listed
 from supportable.evidence.archives.members import ArchiveStopped, FileRefused, ListedFile, OverLimit, TooLarge, archive_kind
 from supportable.evidence.archives.roots import MARKER_NAMES, RootFinder, outermost_folder
+from supportable.evidence.archives.search_budget import SearchBudget
 from supportable.evidence.layouts.expected_items import describe_lost_archive
 from supportable.evidence.layouts.layout import Layout
 from supportable.evidence.layouts.vendor_archives import COMPANIONS, OWN_FILES, SUPPORTCONFIG

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import (
     INSTALLED,
     ConditionalObservation,
@@ -18,6 +17,7 @@ from supportable.evidence.readers.reader import (
     NodeIdentity,
     ReaderOutput,
 )
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import ABSENT, Observation
 
 # Below the adapter of a virtual machine or a partition, the host may have several paths.

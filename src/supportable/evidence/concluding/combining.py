@@ -16,14 +16,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names.own_names import OwnName
-from supportable.evidence.opening.file_findings import FileRecords
+from supportable.evidence.opening.file_records import FileRecords
 from supportable.evidence.reader_calls import WHOLE_FILE_READERS
 from supportable.evidence.readers.reader import INSTALLED_PROGRAM, ConditionalObservation, OptionFile, ReaderOutput
+from supportable.evidence.records import EvidenceRecords
 from supportable.evidence.waiver import Waiver
-from supportable.facts.asides import NO_EXTRAS, EvidenceExtras, Remark
 from supportable.facts.assembly import assemble
+from supportable.facts.extras import NO_EXTRAS, EvidenceExtras, Remark
 from supportable.facts.fact import (
     INFERRED,
     NameList,
@@ -127,7 +127,7 @@ def _conclude_from_outputs(
     from supportable.evidence.concluding.installed_programs import list_installed_programs
     from supportable.evidence.concluding.instances import without_unclustered
     from supportable.evidence.concluding.node_versions import choose_server_versions
-    from supportable.evidence.concluding.outsiders import without_outsiders
+    from supportable.evidence.concluding.non_member_servers import without_outsiders
     from supportable.evidence.concluding.unlisted_machines import without_unlisted_machines
 
     records, unclustered = without_unclustered(records)

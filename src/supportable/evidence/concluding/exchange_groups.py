@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import ExchangeGroupRecord
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import NameList, Observation
 
 _NAME = "cluster.name"

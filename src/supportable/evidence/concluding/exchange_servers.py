@@ -16,10 +16,10 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.concluding.exchange_groups import ExchangeGroup, choose_groups, list_nodes
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.marks import ONLY_SERVER_LABEL, SERVER_LABEL
 from supportable.evidence.readers.reader import ConditionalObservation
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_RELEASE
 

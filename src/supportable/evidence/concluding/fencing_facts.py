@@ -11,9 +11,9 @@ from collections.abc import Iterator, Sequence
 
 from supportable.evidence.fencing.decide import WATCHDOG, decide_fencing, is_usable, shows_usable_device
 from supportable.evidence.fencing.records import FencingDetail, FencingObstacle, FencingResult, Sbd
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import FencingEvidence, ReaderOutput, UsableFenceDevices
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import ABSENT, Observation, Source, UnclearInput
 from supportable.facts.field_names import CAN_BE_FENCED, FENCING_OBSTACLE, NODES
 

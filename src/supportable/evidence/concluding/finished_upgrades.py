@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import ABSENT, NodeReport, Observation
 
 _LEVEL, _OS_RELEASE, _BUILD = "cluster.functional_level", "nodes.os.release", "nodes.workload_build"

@@ -16,8 +16,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, ConditionalObservation
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 

@@ -13,12 +13,12 @@ from supportable.evidence.concluding.fitting_hints import with_fitting_hints
 from supportable.evidence.concluding.machine_conflicts import without_conflicts, without_only_installed, without_overruled
 from supportable.evidence.concluding.member_names import with_member_names
 from supportable.evidence.concluding.node_views import join_node_views
-from supportable.evidence.concluding.outsiders import without_outsiders
+from supportable.evidence.concluding.non_member_servers import without_outsiders
 from supportable.evidence.concluding.terminal_hosts import match_by_count, match_by_suffix, name_counted_nodes
 from supportable.evidence.concluding.trento_agents import join_by_agent
 from supportable.evidence.concluding.validations import with_last_validation
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import FencingEvidence, OptionFile, UsableFenceDevices
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import INFERRED
 
 

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from supportable.evidence.concluding.machines import MachineLookup
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.names import name_of
 from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, ConditionalObservation
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 

@@ -13,8 +13,8 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 
 from supportable.evidence.concluding.topologies import is_of_application, list_setups
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import RUNS, ConditionalObservation, ReaderOutput
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.builds import VERSION, BuildNumbers, build_numbers
 from supportable.facts.fact import CollectedBy, NodeReport, Observation
 from supportable.facts.field_names import EDITION, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE

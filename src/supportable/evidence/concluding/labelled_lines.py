@@ -10,8 +10,8 @@ import re
 from collections.abc import Mapping, Sequence
 
 from supportable.evidence.names.parsing import read_text
-from supportable.facts.asides import Remark
 from supportable.facts.deployment import Deployment, Values
+from supportable.facts.extras import Remark
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, SourceKind, UnclearInput
 from supportable.facts.field_names import NODES, OS_PREFIX, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 

@@ -6,8 +6,8 @@ system unknown.
 
 from __future__ import annotations
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, ReaderOutput
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation, SourceKind, UnclearInput
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE
 from supportable.facts.fields import THIRD_PARTY

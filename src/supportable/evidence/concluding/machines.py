@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import ConditionalObservation
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import THIS_MACHINE, CollectedBy, NodeReport, Observation, Source, SourceKind
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODES
 from supportable.facts.item_names import UNNAMED_MACHINE

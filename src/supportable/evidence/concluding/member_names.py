@@ -11,9 +11,9 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, ReaderOutput
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import THIS_MACHINE, NameList, NodeReport, Observation
 from supportable.facts.field_names import NODES
 

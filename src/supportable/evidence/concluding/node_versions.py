@@ -17,8 +17,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence, Set
 from typing import NamedTuple
 
 from supportable.evidence.concluding.machines import MachineLookup
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.assembly import merge_observations
 from supportable.facts.build_levels import list_contradicting_packs
 from supportable.facts.builds import DIRECTORY_BUILD

@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, FieldPart, ReaderOutput
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import THIS_MACHINE, Observation
 
 _SQL_SERVER = ("sql-server",)

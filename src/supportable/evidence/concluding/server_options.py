@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from enum import IntEnum
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.naming.signs import read_setting_signs
 from supportable.evidence.readers.reader import OptionFile, ReaderOutput, ServerOption
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Source
 
 

@@ -12,9 +12,9 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_by_suffix, node_key, rename_nodes
 from supportable.evidence.readers.reader import UsableFenceDevices
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation
 from supportable.facts.field_names import NODES, WORKLOAD_RELEASE
 from supportable.facts.item_names import is_only_counted

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Container
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation
 from supportable.facts.field_names import NODES, TOPOLOGY
 

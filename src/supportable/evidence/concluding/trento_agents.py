@@ -9,10 +9,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_member, find_unlisted
 from supportable.evidence.readers.marks import AGENT_LABEL
 from supportable.evidence.readers.reader import ConditionalObservation, ReaderOutput
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import THIS_MACHINE, CollectedBy, NameList, NodeReport, Observation, ReportUse, Source, SourceKind
 
 

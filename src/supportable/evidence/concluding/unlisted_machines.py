@@ -11,10 +11,10 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from supportable.evidence.concluding.machines import MachineLookup
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation
-from supportable.facts.asides import NO_MEMBER
+from supportable.evidence.records import EvidenceRecords
+from supportable.facts.extras import NO_MEMBER
 from supportable.facts.fact import NodeReport, Observation, UnclearInput
 from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import OWN_FIELDS

@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import ValidationRun
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Observation
 

@@ -13,8 +13,8 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import ConditionalObservation, LinkAddresses, NetworkInterface, NodeIdentity, ReaderOutput
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.addresses import is_address
 from supportable.facts.fact import CollectedBy, NameList, NodeReport, Observation, UnclearInput
 from supportable.facts.field_names import NODES

@@ -11,10 +11,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_unlisted, node_key
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, NodeIdentity
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import ABSENT, THIS_MACHINE, MembershipSign, NodeReport, ReportUse
 from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 

@@ -10,10 +10,10 @@ import posixpath
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.items import ItemScope, ReportItem
 from supportable.evidence.node_reports.members import rename_nodes, rename_record
 from supportable.evidence.readers.reader import ReaderOutput
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import CollectedBy, NodeReport, Source
 
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.cluster_settings import keep_newest_settings
 from supportable.evidence.node_reports.items import ReportItem
 from supportable.evidence.node_reports.members import has_stand_in_name, identify_node, list_names, match_stand_ins, node_key
@@ -17,6 +16,7 @@ from supportable.evidence.node_reports.non_members import find_belonging, set_no
 from supportable.evidence.node_reports.replacing import replace_older
 from supportable.evidence.node_reports.report import Report, split_reports
 from supportable.evidence.readers.reader import NodeIdentity
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import CollectedBy, NameList, NodeReport, Source
 
 

@@ -10,9 +10,9 @@ from collections.abc import Mapping, Sequence
 
 from supportable.evidence.concluding.exchange_groups import ExchangeGroup, keep_groups, list_groups
 from supportable.evidence.concluding.exchange_servers import find_meant_groups, find_meant_servers, list_servers, mark_as_meant
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import ConditionalObservation
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import NODE_LEVEL_FIELDS, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container
 
-from supportable.evidence.findings import EvidenceRecords
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import NameList, UnreadFile
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.item_names import item_key

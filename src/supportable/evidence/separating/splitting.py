@@ -14,8 +14,8 @@ from copy import copy
 from supportable.evidence.concluding.combining import CombinedEvidence, combine_findings, list_written
 from supportable.evidence.concluding.instances import split_instances
 from supportable.evidence.concluding.topologies import has_both_topologies, split_topologies, without_network_names
-from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.opening.file_findings import FileRecords
+from supportable.evidence.opening.file_records import FileRecords
+from supportable.evidence.records import EvidenceRecords
 from supportable.evidence.separating.organisations import split_organisation
 from supportable.facts.fact import Observation, Source
 

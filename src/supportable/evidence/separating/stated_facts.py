@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import node_key
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.assembly import merge_observations
 from supportable.facts.fact import Observation, ParsedPhrase, Unknown
 from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_PRODUCT

@@ -17,8 +17,8 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.concluding.trento_agents import files_by_system
-from supportable.evidence.findings import EvidenceRecords
-from supportable.evidence.opening.file_findings import FileRecords
+from supportable.evidence.opening.file_records import FileRecords
+from supportable.evidence.records import EvidenceRecords
 from supportable.evidence.separating.deployment_names import DEFAULT_NAME
 from supportable.evidence.separating.several_clusters import ADDRESS
 from supportable.evidence.separating.stated_facts import StatedFacts

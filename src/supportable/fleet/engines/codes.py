@@ -1,6 +1,6 @@
 """Encode a column of facts as small numbers, which index the lookup tables of `lookup.py`.
 
-Values that no rule tells apart form a *class* (`policy/engine/classes.py`), and a cell's *code* is the number of its class. If the only
+Values that no rule tells apart form a *class* (`policy/engine/value_classes.py`), and a cell's *code* is the number of its class. If the only
 test of a field is "service pack at least 2", the column 0, 1, 2, 9, NULL becomes 1, 1, 2, 2, 0. A code has 8 bits, or 16 for more than 256
 classes. NULL means unknown, unless the column `FIELD|absent` says that there is known to be no value.
 
@@ -19,7 +19,7 @@ from numpy.typing import NDArray
 from supportable.errors import EngineError
 from supportable.facts.fact import Value
 from supportable.facts.fields import FIELDS
-from supportable.policy.engine.classes import UNKNOWN_CLASS, ValueClasses
+from supportable.policy.engine.value_classes import UNKNOWN_CLASS, ValueClasses
 
 Codes = NDArray[Any]
 _MEMO_MAX = 1 << 17

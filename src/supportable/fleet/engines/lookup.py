@@ -68,8 +68,8 @@ from supportable.fleet.engines.lookup_steps import (
     SizeCodes,
     TableCodes,
 )
-from supportable.policy.engine.classes import ValueClasses
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
+from supportable.policy.engine.value_classes import ValueClasses
 
 GROUP_BYTES = 1 << 17
 GROUP_MAX, GROUP_MIN = 4096, 256

@@ -47,8 +47,8 @@ from supportable.fleet.engines.lookup import Formula, InputScope, compile_layer,
 from supportable.fleet.engines.lookup_steps import LookupLayer
 from supportable.fleet.engines.run_tables import BatchRun, ItemLayer, Words
 from supportable.fleet.rows import absent_column, columns_read, complete_column
-from supportable.policy.engine.classes import ValueClasses, classes_read
 from supportable.policy.engine.clauses import Clause, Pack, conditions_read
+from supportable.policy.engine.value_classes import ValueClasses, classes_read
 
 
 class CompiledTables(NamedTuple):

@@ -66,11 +66,11 @@ from supportable.fleet.statement import (
     list_statement,
     write_headline_of,
 )
+from supportable.pages.charts import BarSegment, bar
 from supportable.pages.html import render_html_page
 from supportable.pages.levels import by_level, sum_levels
 from supportable.pages.numbers import many
 from supportable.pages.parts import FILTERS
-from supportable.pages.pictures import BarSegment, bar
 from supportable.pages.words import days_in_words
 from supportable.report.system_rows import ROWS_MAX, can_name_all_urgent, list_names
 

@@ -19,9 +19,9 @@ from supportable.fleet.reports.plan_words import (
     list_later_sections,
     relate_to_hosts,
 )
+from supportable.pages.charts import bar
 from supportable.pages.html import render_html_page
 from supportable.pages.parts import FILTERS
-from supportable.pages.pictures import bar
 from supportable.pages.words import printable
 from supportable.plan.model.estimates import describe_hours
 

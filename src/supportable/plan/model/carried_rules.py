@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.problems.findings import Failure, FailureBasis
+from supportable.answer.problems.failures import Failure, FailureBasis
 from supportable.answer.problems.last_guide import find_last_guide
 from supportable.facts.conditions import Condition, Order, Present, holds, rewrite_condition
 from supportable.facts.field_names import HYPERVISOR_VERSION

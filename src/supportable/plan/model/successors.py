@@ -9,7 +9,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.short_term import long_term_only
-from supportable.plan.model.changing import with_chosen_values
+from supportable.plan.model.chosen_values import with_chosen_values
 from supportable.plan.model.cost_model import CostModel
 from supportable.upgrades.releases import is_later, releases_for
 from supportable.verdict.deciding import FactRef

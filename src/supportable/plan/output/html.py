@@ -13,9 +13,9 @@ from supportable.answer.output.stack_words import describe_stack
 from supportable.answer.output.support_bars import support_bar
 from supportable.answer.sources import documents_of, rules_behind
 from supportable.evidence.output.formatting import summarise_files_read
+from supportable.pages.charts import bar
 from supportable.pages.html import render_html_page
 from supportable.pages.parts import FILTERS
-from supportable.pages.pictures import bar
 from supportable.pages.words import day_in_words
 from supportable.plan.output.details import DUTIES_HEADING, build_details
 from supportable.plan.output.path_pictures import lay_out_rollout

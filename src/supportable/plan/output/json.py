@@ -17,7 +17,7 @@ from supportable.evidence.output.formatting import format_fact
 from supportable.facts.dates import next_date
 from supportable.facts.fact import ABSENT, Absence, Fact, Value
 from supportable.pages.words import printable
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.output.blockers import describe_hazard
 from supportable.plan.output.path_words import list_step_deadlines
 from supportable.plan.output.step_summary import StepSummary

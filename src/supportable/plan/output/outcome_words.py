@@ -16,7 +16,7 @@ from supportable.plan.output.limit_words import describe_unread_words
 from supportable.plan.output.start_words import name_unjudged_programs
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.search.target import is_wish
+from supportable.plan.search.want_pack import is_wish
 from supportable.upgrades.unfinished import find_unfinished_upgrade
 
 

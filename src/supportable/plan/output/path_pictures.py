@@ -15,9 +15,9 @@ from itertools import accumulate, groupby
 from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment
-from supportable.pages.pictures import format_percent, percent
+from supportable.pages.charts import format_percent, percent
 from supportable.pages.words import printable
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.output.path_words import list_step_deadlines, state_at
 from supportable.plan.output.words import describe_plan_value
 from supportable.plan.path.path import Rollout, StageKind

@@ -14,10 +14,10 @@ from typing import NamedTuple
 
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.model.cost_model import can_reach
 from supportable.plan.path.tasks import Effects, RolloutTask, RolloutTasks
-from supportable.plan.search.slots import group_by_field
+from supportable.plan.search.search_facts import group_by_field
 from supportable.policy.engine.compile import listings_of
 from supportable.verdict.deciding import FactRef
 

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Value
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.path.actions import Action, RolloutCost, RolloutOptions, after_validation, after_work
 from supportable.plan.path.deadlines import LastDay, LastDayOf
 from supportable.plan.path.routes import ChosenRoute, find_best_route

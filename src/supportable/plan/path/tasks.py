@@ -18,7 +18,7 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ABSENT, Absence, Value, fact_for
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import FactValue, with_chosen_values
+from supportable.plan.model.chosen_values import FactValue, with_chosen_values
 from supportable.plan.model.cost_model import FieldMove
 from supportable.plan.search.search import Choice
 from supportable.plan.search.search_space import RequirementSet, SearchSpace

@@ -17,7 +17,7 @@ from supportable.facts.fact import ABSENT, THIS_MACHINE, Absence, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.rewrite.deployment import LocatedFile, full_name, parse_located, tables_of
 from supportable.plan.rewrite.edits import insert_pair, replace_scalar
 from supportable.plan.rewrite.offsets import TextEdit, find_comments

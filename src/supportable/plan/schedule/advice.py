@@ -20,8 +20,8 @@ from supportable.facts.field_names import OS_SERVICE_PACK, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster, is_machine, is_single_server
 from supportable.plan.model.estimates import HOURS_A_DAY
-from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import Deadline, deadline_of, earliest, first_deadline
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.hazards import Hazard, find_hazards
 from supportable.plan.schedule.migration import MIGRATION_FIELDS, list_migration_steps
 from supportable.plan.schedule.offers import Offer, offers_of

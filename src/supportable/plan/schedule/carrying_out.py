@@ -30,7 +30,7 @@ from supportable.upgrades.catching_up import find_catch_up_among
 from supportable.upgrades.parts import Hop, Method
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, releases_between
 from supportable.upgrades.routes import changed_field
-from supportable.upgrades.way import can_skip_short_term
+from supportable.upgrades.upgrade_paths import can_skip_short_term
 
 
 def carry_out(schedule: Schedule, phase: Sequence[PlanStep]) -> Iterator[ScheduledStep]:

@@ -18,7 +18,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.item_names import placeholder_name
 from supportable.plan.path.deadlines import fields_of_releases
-from supportable.plan.schedule.after import ResultEvaluator
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.result import deployment_after
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import PlanStep

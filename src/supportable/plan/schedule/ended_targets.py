@@ -10,7 +10,7 @@ from supportable.answer.moved_deployment import with_new_releases
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.plan.model.option_values import AllowedValues
-from supportable.plan.schedule.after import ResultEvaluator
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import RELEASE_FIELD_OF
 

@@ -12,7 +12,7 @@ from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.moved_deployment import with_new_releases
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure, problem_of
+from supportable.answer.problems.failures import Failure, problem_of
 from supportable.answer.status import OPEN
 from supportable.facts.conditions import Same, walk
 from supportable.facts.deployment import Deployment, derive
@@ -20,7 +20,7 @@ from supportable.facts.fact import ABSENT, fact_for
 from supportable.facts.field_names import IN_PROGRESS, NODE_LEVEL_FIELDS, RELEASES_OF_A_NODE, ROLLING_UPGRADE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER
 from supportable.facts.truth import FALSE, TRUE
-from supportable.plan.schedule.after import ResultEvaluator
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.partial_work import new_values
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.schedule.some_nodes import on_some_nodes

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure
-from supportable.plan.schedule.after import ResultEvaluator
+from supportable.answer.problems.failures import Failure
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.upgrades.pairs import PairStatus
 

@@ -11,7 +11,7 @@ from supportable.facts.scopes import KnownValues
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.policy.tables.procedures import Procedure
 from supportable.upgrades.releases import releases_for
-from supportable.upgrades.way import find_upgrade_path
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 
 class Barrier(NamedTuple):

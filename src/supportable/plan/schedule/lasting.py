@@ -14,12 +14,12 @@ from supportable.answer.stack_row import RowStatus
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import EDITION
-from supportable.plan.schedule.after import ResultEvaluator
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.longest import LongestSearch, count_upgrades, find_silent_clauses, replaced_fields
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.route import Route, main_fact
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
-from supportable.plan.search.assumed_slots import SMALL_WORK_KINDS
+from supportable.plan.search.assumed_facts import SMALL_WORK_KINDS
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import RELEASE_FIELD_OF, releases_for
 from supportable.upgrades.releases import is_later as is_later_release

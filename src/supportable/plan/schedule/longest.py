@@ -13,14 +13,14 @@ from supportable.answer.status import SUPPORTED
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.plan.model.future_rules import is_future_pack
-from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import expiry_of
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.result import deployment_after
 from supportable.plan.schedule.target_search import NOTHING_ENDS, Ending, TargetResult, TargetSearch
 from supportable.plan.search.requirements import Requirement, may_be_silent
 from supportable.policy.tables.procedures import host_fields, numbered_releases
-from supportable.upgrades.way import find_upgrade_path
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 ENDS_MAX = 6
 """The most rounds in which future clauses that cannot all be met are dropped."""

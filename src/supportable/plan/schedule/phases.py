@@ -13,8 +13,8 @@ from supportable.facts.builds import VERSION
 from supportable.facts.dates import add_days
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.truth import UNKNOWN
-from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import Deadline, deadline_of, earliest, first_deadline
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.migration import (
     MIGRATION_FIELDS,
     ROLE,
@@ -34,7 +34,7 @@ from supportable.plan.search.search_space import Requirement
 from supportable.plan.search.steps import PlanStep
 from supportable.policy.engine.evaluate import evaluate
 from supportable.upgrades.parts import Method
-from supportable.upgrades.way import find_upgrade_path
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 __all__ = ["MIGRATION_FIELDS", "ROLE", "VALIDATION", "DueWork", "fact_refs_set_by", "group_by_deadline"]
 

@@ -15,9 +15,9 @@ from supportable.facts.fact import ABSENT, INFERRED, fact_for
 from supportable.facts.field_names import EXTENDED_RELEASES, OS_RELEASE, ROLLING_UPGRADE, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.fields import LISTINGS, topics_in
 from supportable.facts.scopes import fits
-from supportable.facts.unsettled import list_unread_values
+from supportable.facts.unclear_inputs import list_unread_values
 from supportable.facts.updating import derive_again
-from supportable.plan.model.changing import with_chosen_values
+from supportable.plan.model.chosen_values import with_chosen_values
 from supportable.plan.model.quotients import quotients_of
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.search_space import SearchSpace

@@ -17,8 +17,8 @@ from supportable.facts.field_names import (
     WORKLOAD_RELEASE,
 )
 from supportable.facts.scopes import KnownValues, fits
-from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.companions import is_left_open, is_relied_on, list_changed_along, list_chosen_with
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.hop_steps import fact_refs_on_nodes, is_reached, price_of, steps_for_hop
 from supportable.plan.schedule.migration import migrates_application
 from supportable.plan.schedule.node_states import states_before_plan
@@ -34,7 +34,7 @@ from supportable.upgrades.pairs import PairStatus, look_up_pair
 from supportable.upgrades.parts import Hop, HopChain, Method
 from supportable.upgrades.prerequisites import without_migration_notes
 from supportable.upgrades.releases import RELEASE_FIELD_OF, RELEASE_SPECIFIC, release_name, releases_for
-from supportable.upgrades.way import find_upgrade_path, view_after
+from supportable.upgrades.upgrade_paths import find_upgrade_path, view_after
 
 __all__ = ["Schedule", "ScheduledStep"]
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import Failure
+from supportable.answer.problems.failures import Failure
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
     HYPERVISOR,

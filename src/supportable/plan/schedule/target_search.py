@@ -14,10 +14,10 @@ from supportable.answer.answer import Answer
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_RELEASE
-from supportable.plan.model.changing import with_chosen_values
+from supportable.plan.model.chosen_values import with_chosen_values
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.future_rules import is_future_pack, later_packs
-from supportable.plan.schedule.after import ResultEvaluator
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.in_place import list_unreachable
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.result import deployment_after
@@ -25,8 +25,8 @@ from supportable.plan.search.baseline import Baseline, build_search_exceptions
 from supportable.plan.search.conflicts import find_conflict
 from supportable.plan.search.requirements import may_be_silent
 from supportable.plan.search.search import NODES_MAX, Choice, Planner, SearchResult
+from supportable.plan.search.search_facts import SearchExceptions
 from supportable.plan.search.search_space import CHECK_ONLY, Requirement, RequirementSet, SearchSpace
-from supportable.plan.search.slots import SearchExceptions
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled, Outcomes
 from supportable.policy.tables.procedures import host_fields

@@ -13,10 +13,10 @@ from supportable.answer.answer import Answer
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, TOPOLOGY, WORKLOAD_RELEASE
-from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.alternatives import alternative_in_place, alternative_on_new_cluster
 from supportable.plan.schedule.carrying_out import carry_out, go_to_first_stop, move_together
 from supportable.plan.schedule.due_dates import Deadline, end_of_replaced, first_deadline
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.interim import can_update, minor_update, postponing_update
 from supportable.plan.schedule.longest import GAIN_DAYS
 from supportable.plan.schedule.migration import MIGRATION_FIELDS, has_step_for

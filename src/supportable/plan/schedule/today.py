@@ -9,8 +9,8 @@ from __future__ import annotations
 from supportable.answer.answer import Answer
 from supportable.facts.conditions import Count
 from supportable.facts.field_names import OS_MINOR_RELEASE
-from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.escapes import find_escapes, follow_fixes, keep_features
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.minor_updates import prefer_newest_minor
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
 from supportable.plan.search.requirements import may_be_silent

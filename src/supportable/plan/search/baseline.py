@@ -16,11 +16,11 @@ from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.evaluation.context import RuleContext, are_hosts
 from supportable.answer.evaluation.evaluator import SharedCache
-from supportable.answer.evaluation.questions import IDENTITY_QUESTIONS
+from supportable.answer.evaluation.identity_questions import IDENTITY_QUESTIONS
 from supportable.answer.judgement import Judgement
 from supportable.answer.locations import UNNAMED
 from supportable.answer.moved_deployment import with_new_releases
-from supportable.answer.problems.findings import Failure, FailureBasis, list_failed_rules, make_failures
+from supportable.answer.problems.failures import Failure, FailureBasis, list_failed_rules, make_failures
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.derived import derivation_rules
@@ -42,7 +42,7 @@ from supportable.facts.scopes import atoms_of, fits
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.option_values import AllowedValues
 from supportable.plan.model.successors import on_successor, with_newest_software
-from supportable.plan.search.assumed_slots import (
+from supportable.plan.search.assumed_facts import (
     DefaultsByField,
     find_defaults_by_field,
     find_doubted_facts,
@@ -51,8 +51,8 @@ from supportable.plan.search.assumed_slots import (
     kind_of_node,
 )
 from supportable.plan.search.excused_requirements import find_unknown_and_lifted, needs_more_nodes, reads_reset_fact
+from supportable.plan.search.search_facts import SearchExceptions
 from supportable.plan.search.search_space import Requirement, RequirementSet
-from supportable.plan.search.slots import SearchExceptions
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.tables.causes import find_cause

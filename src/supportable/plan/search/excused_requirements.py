@@ -7,9 +7,9 @@ covers it. Requirements are identified by their numbers in `RequirementSet`.
 from __future__ import annotations
 
 from supportable.answer.assuming.defaults import is_assumed
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
-from supportable.answer.problems.findings import make_failures
+from supportable.answer.problems.failures import make_failures
 from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (

@@ -31,7 +31,7 @@ from supportable.facts.conditions import (
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.search.requirements import CACHE_MAX, Option
 from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.clauses import Pack

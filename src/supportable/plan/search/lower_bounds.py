@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.search.goals import FactGoal, Goal
 from supportable.plan.search.search_space import SearchSpace
 from supportable.verdict.deciding import FactRef

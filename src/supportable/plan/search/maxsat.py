@@ -18,7 +18,7 @@ from typing import Any as Anything
 from typing import NamedTuple
 
 from supportable.facts.fact import Absence, Value
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.search.alternatives import signature_of
 from supportable.plan.search.goals import FactGoal, Goal
 from supportable.plan.search.lower_bounds import INFINITE_COST

@@ -9,10 +9,10 @@ from typing import NamedTuple
 
 from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.model.cost_model import CostModel, can_reach, release_family
+from supportable.plan.search.search_facts import owners_of
 from supportable.plan.search.search_space import CHECK_ONLY, Requirement, SearchSpace
-from supportable.plan.search.slots import owners_of
 from supportable.verdict.deciding import FactRef
 
 KEPT, ALLOWED = "excluded by --keep", "restricted by --allow"

@@ -12,10 +12,10 @@ from typing import Any
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, Field
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.model.cost_model import can_reach, distance_between, release_family
 from supportable.plan.search.requirements import Option, Requirement, is_number_of_topic
-from supportable.plan.search.slots import SearchFacts
+from supportable.plan.search.search_facts import SearchFacts
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
 from supportable.upgrades.releases import RELEASE_SPECIFIC, is_later, is_update, release_of
 from supportable.verdict.deciding import FactRef

@@ -14,7 +14,7 @@ from typing import NamedTuple, Protocol
 
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.search.goals import GoalBuilder, fact_refs_in
 from supportable.plan.search.lower_bounds import DONE, INFINITE_COST, Bounds, LowerBound, PartialPlan
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, SearchSpace

@@ -13,11 +13,11 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import FactValue, with_chosen_values
+from supportable.plan.model.chosen_values import FactValue, with_chosen_values
 from supportable.plan.model.cost_model import CostModel, FieldMove
 from supportable.plan.search.options import CHECK_ONLY, OptionFinder
 from supportable.plan.search.requirements import YOU, Atom, Option, Requirement, RequirementSet, is_number_of_topic
-from supportable.plan.search.slots import SearchExceptions, SearchFacts
+from supportable.plan.search.search_facts import SearchExceptions, SearchFacts
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Listings, Outcomes, listings_of
 from supportable.verdict.deciding import FactRef
 

@@ -12,8 +12,8 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.plan.search.options import version_order
 from supportable.plan.search.search import Choice, Planner
+from supportable.plan.search.search_facts import group_by_field
 from supportable.plan.search.search_space import SearchSpace
-from supportable.plan.search.slots import group_by_field
 from supportable.upgrades.releases import RELEASE_SPECIFIC
 from supportable.verdict.deciding import FactRef
 

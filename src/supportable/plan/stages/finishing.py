@@ -35,7 +35,7 @@ from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later
 from supportable.upgrades.routes import changed_field
 from supportable.upgrades.successors import longest_lasting
-from supportable.upgrades.way import can_skip_short_term
+from supportable.upgrades.upgrade_paths import can_skip_short_term
 
 _EDITION_REF = (EDITION, None)
 _SETTING_WORK_KINDS = ("setting", "cluster-setting", "fencing")

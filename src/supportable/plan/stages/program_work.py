@@ -33,8 +33,8 @@ from supportable.pages.words import day_in_words
 from supportable.plan.model.cost_model import Price
 from supportable.plan.model.program_limits import is_other_instance, name_release
 from supportable.plan.schedule.advice import Advice, Phase
-from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import Deadline, earliest
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.limits import Limits
 from supportable.plan.schedule.offers import Offer
 from supportable.plan.schedule.planned import Planned, is_below
@@ -43,7 +43,7 @@ from supportable.plan.search.steps import PlanStep, StepKind
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.upgrades.releases import is_later
 from supportable.upgrades.successors import longest_lasting
-from supportable.upgrades.way import find_upgrade_path
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 PlanMain = Callable[..., Planned]
 """A function that plans for a request and a deployment as if it had no programs. It also takes `among_many`."""

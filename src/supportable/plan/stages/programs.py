@@ -25,9 +25,9 @@ from supportable.plan.model.cost_model import Price
 from supportable.plan.model.option_values import AllowedValues, parse_field_values
 from supportable.plan.model.program_limits import is_other_instance, name_product, name_release
 from supportable.plan.schedule.advice import Advice, Phase, find_short_time
-from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import earliest
 from supportable.plan.schedule.ended_targets import EndedTarget
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.hazards import Hazard
 from supportable.plan.schedule.limits import Limits
 from supportable.plan.schedule.planned import Planned

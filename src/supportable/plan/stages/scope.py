@@ -26,12 +26,12 @@ from supportable.plan.model.option_values import AllowedValues
 from supportable.plan.model.quotients import divisions_of, multiply_out
 from supportable.plan.model.topics import extend_kept_fields
 from supportable.plan.path.deadlines import ExpiryFinder
-from supportable.plan.schedule.after import ResultEvaluator
+from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.target_search import Constraints, TargetSearch
 from supportable.plan.search.baseline import find_extended_life_cycles
 from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import SearchSpace
-from supportable.plan.search.target import build_want_pack
+from supportable.plan.search.want_pack import build_want_pack
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import Start, answer_with_warnings, refuse_disputes

@@ -12,10 +12,10 @@ from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.recommendation import YEARS
 from supportable.errors import unknown_word
 from supportable.evidence.waiver import Waiver
-from supportable.facts.asides import NO_EXTRAS, EvidenceExtras
 from supportable.facts.builds import CUMULATIVE_UPDATE
 from supportable.facts.dates import years_after
 from supportable.facts.deployment import Deployment
+from supportable.facts.extras import NO_EXTRAS, EvidenceExtras
 from supportable.facts.field_names import OS_RELEASE
 from supportable.plan.model.dated_packs import PacksByDay
 from supportable.plan.model.loading import load_model
@@ -24,7 +24,7 @@ from supportable.plan.model.releases import with_releases, without_unknown_updat
 from supportable.plan.model.successors import on_successor, with_wanted_successor
 from supportable.plan.model.topics import with_topic_moves
 from supportable.plan.path.deadlines import ExpiryFinder
-from supportable.plan.schedule.after import ResultEvaluator, SharedAnswers
+from supportable.plan.schedule.evaluator import ResultEvaluator, SharedAnswers
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.target_search import RequirementsByDate
 from supportable.plan.stages.request import Request

@@ -14,8 +14,8 @@ from supportable.answer.output.notes import describe_remedies, list_notes
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.errors import ContradictionError
-from supportable.facts.asides import EvidenceExtras
 from supportable.facts.deployment import Deployment
+from supportable.facts.extras import EvidenceExtras
 from supportable.facts.fact import Unknown
 from supportable.facts.fields import FIELDS
 from supportable.plan.model.cost_model import CostModel

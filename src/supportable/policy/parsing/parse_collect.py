@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from supportable.facts.collection_methods import ASK, CollectionMethod, describe_methods
 from supportable.facts.conditions import All, Condition
 from supportable.facts.scopes import ALWAYS
-from supportable.facts.ways import ASK, CollectionMethod, describe_methods
 from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.parsing.parse_conditions import parse_scope

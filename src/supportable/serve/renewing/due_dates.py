@@ -33,7 +33,7 @@ from supportable.facts.truth import Truth
 from supportable.facts.vocabulary import table
 from supportable.policy.engine.clauses import Clause, Pack, calendar_of
 from supportable.policy.engine.evaluate import evaluate
-from supportable.policy.engine.relevance import last_read_day
+from supportable.policy.engine.prechecks import last_read_day
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.tables.release_dates import source_dates
 

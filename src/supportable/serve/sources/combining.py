@@ -22,8 +22,8 @@ from typing import NamedTuple
 
 from supportable.evidence.merging import merge_deployments
 from supportable.evidence.read import Reading
-from supportable.facts.asides import EvidenceExtras, KeyNotes
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
+from supportable.facts.extras import EvidenceExtras, KeyNotes
 from supportable.facts.fact import Fact, Source
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key

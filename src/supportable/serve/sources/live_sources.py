@@ -15,7 +15,7 @@ from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment, Listing, deployment_of, item_of
 from supportable.facts.fact import Source
 from supportable.facts.field_names import NODES
-from supportable.facts.unsettled import list_unclear_inputs
+from supportable.facts.unclear_inputs import list_unclear_inputs
 from supportable.fleet.rows import deployment_with_doubts
 from supportable.serve.identifying.citations import Origin, is_live, origin_of, row_source
 from supportable.serve.identifying.identity import identity_of_row, node_names

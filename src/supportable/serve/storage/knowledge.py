@@ -21,9 +21,9 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import write_program
 from supportable.evidence.read import Reading
 from supportable.evidence.waiver import Ending, Waiver
-from supportable.facts.asides import EvidenceExtras
 from supportable.facts.assembly import merge_observations
 from supportable.facts.deployment import Deployment
+from supportable.facts.extras import EvidenceExtras
 from supportable.facts.fact import (
     ABSENT,
     INFERRED,

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.advisor import Advice
 from supportable.answer.endings import Ending
-from supportable.answer.evaluation.questions import is_known
+from supportable.answer.evaluation.identity_questions import is_known
 from supportable.answer.groups import Group
 from supportable.evidence.plain_values import read_programs
 from supportable.evidence.read import Reading

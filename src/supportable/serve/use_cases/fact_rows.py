@@ -11,7 +11,7 @@ from posixpath import commonpath, dirname
 from typing import NamedTuple
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
-from supportable.answer.evaluation.questions import is_known
+from supportable.answer.evaluation.identity_questions import is_known
 from supportable.answer.parts import OpenQuestion
 from supportable.ask.follow_up.choices import has_options
 from supportable.ask.follow_up.next_question import NextQuestion
@@ -19,7 +19,7 @@ from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import USER_INPUT, Absent, Fact, Known, Source, UnclearInput, Unknown, Value
 from supportable.facts.fields import FIELDS, LISTINGS, sort_field_names
-from supportable.facts.unsettled import find_doubted
+from supportable.facts.unclear_inputs import find_doubted
 from supportable.report.fact_words import fact_label, is_derived, value_in_words
 from supportable.serve.sources.changes import listing_in_words
 from supportable.serve.use_cases.corrections import EVERY_ITEM

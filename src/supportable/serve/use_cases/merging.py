@@ -19,8 +19,8 @@ from supportable.evidence.node_reports.later_reports import place_reports
 from supportable.evidence.plain_values import Answers, with_answers
 from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
-from supportable.facts.asides import EvidenceExtras
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of, values_of
+from supportable.facts.extras import EvidenceExtras
 from supportable.facts.fact import ABSENT, PASTED_TEXT, Fact, ReportUse
 from supportable.facts.field_names import NODES, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import SOFTWARE, UNKNOWN_KEY

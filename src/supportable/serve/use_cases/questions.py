@@ -13,7 +13,7 @@ from itertools import takewhile
 from typing import Any
 
 from supportable.advisor import Advice
-from supportable.answer.evaluation.questions import is_known
+from supportable.answer.evaluation.identity_questions import is_known
 from supportable.answer.notes.hints import how_to_find
 from supportable.ask.follow_up.choices import choices_for
 from supportable.ask.follow_up.command_replies import OutputFacts, read_output

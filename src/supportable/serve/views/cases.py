@@ -17,7 +17,7 @@ from supportable.case.duties import actions
 from supportable.case.duties.answers import overall_of, stack_of, vendor_line
 from supportable.case.duties.case_policy import case_vendors
 from supportable.case.duties.components import describe_component
-from supportable.case.duties.relationships import is_third_party_cluster
+from supportable.case.duties.contracts import is_third_party_cluster
 from supportable.case.evidence import case_headline
 from supportable.case.letters.letter_due import letters_due
 from supportable.case.letters.letter_forms import LETTER_FORMATS

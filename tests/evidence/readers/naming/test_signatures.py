@@ -2,7 +2,7 @@
 
 import pytest
 
-from supportable.evidence.readers.naming.signatures import SIGNATURES, cluster_product
+from supportable.evidence.readers.naming.cluster_services import SIGNATURES, cluster_product
 from supportable.facts.fields import FIELDS
 
 

@@ -6,9 +6,9 @@ from prerequisites import EVIDENCE, needs_evidence
 from supportable.errors import UnreadableEvidence
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.pacemaker.corosync_conf import READER
 from supportable.evidence.readers.reader import Evidence
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import ABSENT, NameList, Observation
 
 SAMPLE = """\

@@ -5,9 +5,9 @@ import pytest
 from prerequisites import EVIDENCE, needs_evidence
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.pacemaker.crm_mon import READER
 from supportable.evidence.readers.reader import Evidence
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import NameList, Observation
 
 DC = '<current_dc present="true" version="2.1.5-9.el9-a3f44794f94" name="n1" with_quorum="true"/>'

@@ -6,10 +6,10 @@ from prerequisites import EVIDENCE, needs_evidence
 from supportable.errors import UnreadableEvidence
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.pacemaker.pacemaker_cib import READER
 from supportable.evidence.readers.pacemaker.pacemaker_values import parse_version
 from supportable.evidence.readers.reader import Evidence
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import ABSENT, NameList, Observation
 
 pytestmark = pytest.mark.quick

@@ -3,7 +3,7 @@
 from evidence_samples import HOSTNAMECTL, OS_RELEASE, PCS_CONFIG, PCS_STATUS, RPM
 from supportable import read_evidence
 from supportable.evidence.file_text import text_of
-from supportable.evidence.readers.parsing.parts import split_supportconfig
+from supportable.evidence.readers.parsing.supportconfig_parts import split_supportconfig
 from supportable.evidence.readers.reader import Evidence
 
 LINE = b"#==[ %s ]===================================#\n"

@@ -8,8 +8,8 @@ from supportable.evidence.concluding.finished_upgrades import with_finished_upgr
 from supportable.evidence.concluding.node_views import join_node_views
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import text_of
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.readers.reader import Evidence
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import NameList, NodeReport, Observation, Source
 
 PLAIN = "ClusterName=F1 Compressed=false IsClustered"

@@ -169,7 +169,7 @@ def test_names_in_exports_are_interpreted_without_guessing(table, text, meaning)
 
 def test_the_name_tables_agree_with_the_readers():
     """Service names and domain role numbers never map to a different value in an inventory than in evidence."""
-    from supportable.evidence.readers.naming.signatures import SIGNATURES
+    from supportable.evidence.readers.naming.cluster_services import SIGNATURES
     from supportable.evidence.readers.naming.windows_releases import DOMAIN_ROLES
 
     for signature in SIGNATURES:

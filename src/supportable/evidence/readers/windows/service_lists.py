@@ -12,8 +12,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from supportable.evidence.readers.naming.cluster_services import cluster_product
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.naming.signatures import cluster_product
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at, text_of
 from supportable.facts.fact import ABSENT, Observation
 

@@ -29,7 +29,7 @@ from supportable.evidence.readers.written.deployment_keys import (
 from supportable.evidence.readers.written.deployment_mentions import list_mentions
 from supportable.evidence.readers.written.deployment_recognition import recognises
 from supportable.evidence.readers.written.deployment_walk import DeploymentWalk
-from supportable.facts.asides import KeyNotes
+from supportable.facts.extras import KeyNotes
 from supportable.facts.fact import NameList, Observation, ParsedPhrase, SourceKind, UnclearInput
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.vocabulary import per_catalogue

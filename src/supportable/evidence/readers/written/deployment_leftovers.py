@@ -21,7 +21,7 @@ from supportable.evidence.names.single_values import explain_ambiguous_number
 from supportable.evidence.readers.written.deployment_facts import FactLocation, LeftoverKey, Leftovers, LeftoverValue, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import RewrittenFile
 from supportable.evidence.readers.written.deployment_mistakes import report_key, report_topic, report_value
-from supportable.evidence.readers.written.deployment_shorthand import record_witness_server
+from supportable.evidence.readers.written.deployment_site_names import record_witness_server
 from supportable.evidence.readers.written.deployment_text import list_open_variants, record_unread, record_value
 from supportable.evidence.readers.written.deployment_words import (
     doubt_beside_products,

@@ -33,7 +33,7 @@ from supportable.evidence.readers.written.deployment_keys import (
     is_null,
 )
 from supportable.evidence.readers.written.deployment_programs import record_programs
-from supportable.evidence.readers.written.deployment_shorthand import SiteAndWitnessNames
+from supportable.evidence.readers.written.deployment_site_names import SiteAndWitnessNames
 from supportable.facts.fact import ABSENT, NameList, Observation, ParsedPhrase, Source, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.facts.fields import (

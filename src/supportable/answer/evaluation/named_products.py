@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Order, Some, holds
 from supportable.facts.deployment import Values
 from supportable.facts.truth import TRUE

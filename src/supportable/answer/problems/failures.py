@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from supportable.answer.assuming.defaults import ASSUMED
 from supportable.answer.evaluation.evaluator import Evaluator
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import can_answer
 from supportable.answer.locations import location_of
 from supportable.answer.problem import Problem

@@ -6,7 +6,7 @@ from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import EvaluatedRules
 from supportable.answer.problems.fails_for_all import ANY_APPLICATION
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.policy.engine.life_cycle_rules import life_cycle_parts
 

@@ -15,7 +15,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from supportable.answer.problems.findings import describe_failure
+from supportable.answer.problems.failures import describe_failure
 from supportable.case.duties.actions import ACTS, HELP, PROVIDER
 from supportable.case.duties.rules import Duty
 from supportable.facts.component import CLUSTER_SERVICE, Component

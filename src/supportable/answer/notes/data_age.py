@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from supportable.answer.answer import PolicyDataAge
 from supportable.answer.evaluation.context import RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.newer_releases import numbered_life_cycles
 from supportable.answer.life_cycle.streams import roadmap_of
 from supportable.facts.deployment import Deployment

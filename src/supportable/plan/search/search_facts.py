@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Known, Value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import FactValue
+from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.model.cost_model import CostModel, FieldMove, Price, release_family
 from supportable.plan.search.requirements import RequirementSet
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases

@@ -16,7 +16,7 @@ from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.life_cycle.minor_fixes import choose_update
 from supportable.answer.next_step import Target
-from supportable.answer.problems.findings import Failure
+from supportable.answer.problems.failures import Failure
 from supportable.answer.programs.judged import JudgedProgram
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from supportable.answer.assuming.defaults import ASSUMED
 from supportable.answer.evaluation.context import ContextFor, RuleContext
-from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Source, Value, fact_for
 from supportable.facts.field_names import WORKLOAD_RELEASE

@@ -20,14 +20,14 @@ from supportable.answer.locations import UNNAMED
 from supportable.answer.notes.likely_system import system_name
 from supportable.answer.notes.ranking import QUESTIONS_MAX
 from supportable.answer.parts import OpenQuestion
-from supportable.answer.problems.trying import suppose_values
+from supportable.answer.problems.what_if import suppose_values
 from supportable.answer.status import NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import find_product
-from supportable.facts.asides import NO_MEMBER, OTHER_GROUP, EvidenceExtras, KeyNotes
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, Item, derive
+from supportable.facts.extras import NO_MEMBER, OTHER_GROUP, EvidenceExtras, KeyNotes
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, UnclearInput, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.single_server import implies_cluster, is_machine

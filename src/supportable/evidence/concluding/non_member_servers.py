@@ -11,9 +11,9 @@ from collections.abc import Mapping, Sequence
 
 from supportable.evidence.concluding.exchange_groups import keep_groups, list_groups
 from supportable.evidence.concluding.exchange_servers import find_meant_groups, find_meant_servers, list_servers, without_marks
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.node_reports.members import find_member, find_unlisted
-from supportable.facts.asides import OTHER_GROUP
+from supportable.evidence.records import EvidenceRecords
+from supportable.facts.extras import OTHER_GROUP
 from supportable.facts.fact import Observation, Source, SourceKind
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, TOPOLOGY, WORKLOAD_RELEASE
 

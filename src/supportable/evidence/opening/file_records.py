@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.evidence.dispatch import read_file, read_oversized
 from supportable.evidence.file_text import as_evidence, text_of_beginning
-from supportable.evidence.findings import EvidenceRecords
 from supportable.evidence.layouts.expected_items import describe_damaged, describe_lost_archive
 from supportable.evidence.names.own_names import OwnName, names_in_output
 from supportable.evidence.opening.integrity import ManifestVerifier
@@ -22,7 +21,8 @@ from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.reader_calls import WHOLE_FILE_READERS, FileResult
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, ReaderOutput, UnopenedFile
-from supportable.facts.asides import KeyNotes, Remark
+from supportable.evidence.records import EvidenceRecords
+from supportable.facts.extras import KeyNotes, Remark
 from supportable.facts.fact import INFERRED, SPARE_COPY, THIS_MACHINE, ArchiveLoss, NodeReport, Source, UnclearInput, UnreadFile
 from supportable.facts.namesakes import mark_namesake_entries
 
@@ -238,6 +238,6 @@ def _list_remarks(evidence: Evidence, result: FileResult, count: int) -> Iterabl
     if result.reader_names == ("deployment-file",):
         return ()
     # Imported lazily for fast startup: a deployment file needs none of it.
-    from supportable.evidence.opening.lines_in_words import REMARKS_MAX, remarks_in
+    from supportable.evidence.opening.remarks import REMARKS_MAX, remarks_in
 
     return islice(remarks_in(evidence, result), REMARKS_MAX - count) if count < REMARKS_MAX else ()
