@@ -16,7 +16,7 @@ from console_in_process import console_in_process
 from running_console import DAY
 from supportable import Advisor
 from supportable.answer.groups import Group
-from supportable.cli import check_each
+from supportable.cli.check import each as check_each
 from supportable.evidence.read import read_evidence, read_for_gate
 from supportable.facts.dates import add_days
 from supportable.report.system_rows import make_row

@@ -172,7 +172,7 @@ def test_there_are_no_import_cycles():
 
 def test_no_command_imports_the_table_of_commands():
     """The table imports its commands by name, which hides such a cycle from the test above."""
-    importers = [path.name for path in (SRC / "cli").glob("*.py") if "supportable.cli.commands" in imports(path)]
+    importers = [path.name for path in (SRC / "cli").rglob("*.py") if "supportable.cli.commands" in imports(path)]
 
     assert importers == ["__init__.py"]
 

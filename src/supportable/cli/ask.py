@@ -157,7 +157,7 @@ def _answer_about_change(words: str, options: argparse.Namespace) -> int | None:
     change_question = asked_change(words)
     if change_question is None or options.rule is not None or options.answer:
         return None
-    from supportable.cli.check_change import run_for_question
+    from supportable.cli.check.change import run_for_question
 
     return run_for_question(change_question, options, read_policy_query(options))
 

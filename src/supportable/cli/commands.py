@@ -138,7 +138,7 @@ def command_table() -> CommandTable:
 
 def subcommands_of(name: str) -> Mapping[str, Command]:
     """Return the subcommands of a group, or none if `name` is not a group."""
-    group: Mapping[str, Command] = import_module(f"supportable.cli.{name}").commands() if name in _GROUPS else {}
+    group: Mapping[str, Command] = import_module(_find_module(name)).commands() if name in _GROUPS else {}
     return group
 
 
@@ -169,13 +169,19 @@ def top_commands() -> dict[str, Command]:
 
 def _lazy_command(name: str, about: str, *, machine: bool = False) -> Command:
     """Return a command whose `arguments` and `run` are in the module of its name, which is imported only when the command is used."""
-    module = f"supportable.cli.{name}"
+    module = _find_module(name)
     return Command(
         about,
         lambda parser: import_module(module).arguments(parser),
         lambda options: int(import_module(module).run(options)),
         machine,
     )
+
+
+def _find_module(command: str) -> str:
+    """Return the name of a command's module. A command with several modules has a folder, and starts in its `commands.py`."""
+    has_folder = command in ("case", "check", "fleet", "policy", "serve")
+    return f"supportable.cli.{command}.commands" if has_folder else f"supportable.cli.{command}"
 
 
 def _group(_options: argparse.Namespace) -> int:

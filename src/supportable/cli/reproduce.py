@@ -17,7 +17,7 @@ from supportable.case.entries import find_author, now_in_utc
 from supportable.case.log.causes import attribution_of
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.log.state import reproduction_of
-from supportable.cli.case_shared import (
+from supportable.cli.case.shared import (
     TEXT_OR_JSON,
     case_arguments,
     case_reports,

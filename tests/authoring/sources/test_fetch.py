@@ -77,7 +77,7 @@ def new(command, tmp_path, monkeypatch):
     monkeypatch.setattr(socket, "getaddrinfo", lambda host, *more: resolve(host, *more) if host == "127.0.0.1" else pytest.fail(host))
     with HTTPServer(("127.0.0.1", 0), _Site) as server:
         made = Maintainer(command, tmp_path, server)
-        monkeypatch.setattr("supportable.cli.policy_freshness.today", lambda: made.day)
+        monkeypatch.setattr("supportable.cli.policy.freshness.today", lambda: made.day)
         monkeypatch.setattr("supportable.authoring.sources.watching.RAW_FILES", made.site)
         threading.Thread(target=server.serve_forever, args=(0.01,)).start()
         yield made

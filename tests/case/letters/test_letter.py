@@ -20,7 +20,7 @@ from supportable.case.letters.letter_parts import person_from
 from supportable.case.loading import load_case
 from supportable.case.log.command_types import CloseCase, PerformAct, RecordEntry, RetractEntry
 from supportable.case.log.state import ledger_of
-from supportable.cli.case_shared import pack_cache
+from supportable.cli.case.shared import pack_cache
 
 MAIL = Path(__file__).parents[2] / "scenarios" / "cases" / "mail.yaml"
 OPEN = f"case open {MAIL} --name c --issue 'The store stays offline' --related yes --ticket 4711 --as-of 2009-03-02 --at 2009-03-02"

@@ -8,7 +8,7 @@ from supportable.case import casework
 from supportable.case.entries import now_in_utc
 from supportable.case.loading import load_case
 from supportable.case.log.command_types import RecordEntry, RecordReply
-from supportable.cli.case_shared import pack_cache
+from supportable.cli.case.shared import pack_cache
 
 MAIL = Path(__file__).parents[2] / "scenarios" / "cases" / "mail.yaml"
 

@@ -164,13 +164,13 @@ def test_no_file_of_a_packet_has_an_address_or_a_phone_number(typed, talkative_c
 @pytest.mark.system("is one long scenario")
 @pytest.mark.skipif(os.name == "nt", reason="needs a pseudo-terminal")
 def test_a_terminal_shows_all_typed_text_and_can_leave_it_out(typed, talkative_case, monkeypatch):
-    from supportable.cli import case
+    from supportable.cli.case import commands
 
     def on_terminal(keys: str):
         keyboard, terminal = os.openpty()
         os.write(keyboard, keys.encode())
         with os.fdopen(terminal) as stdin, monkeypatch.context() as patch:
-            patch.setattr(case, "sys", SimpleNamespace(stdin=stdin, stderr=stdin))
+            patch.setattr(commands, "sys", SimpleNamespace(stdin=stdin, stderr=stdin))
             patch.setattr("builtins.input", lambda _: stdin.readline() or raise_eof())
             done = typed("case packet m -o p.zip --force")
         os.close(keyboard)

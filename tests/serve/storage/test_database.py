@@ -243,7 +243,7 @@ def test_no_password_is_printed(server, command, tmp_path):
 def test_sqlite_needs_no_psycopg(tmp_path):
     """Preparing, using and backing up a SQLite console imports no PostgreSQL driver."""
     program = f"""
-import sys, pathlib, supportable.cli.serve
+import sys, pathlib, supportable.cli.serve.commands
 from supportable.serve.storage import backup, folder, serving
 data = folder.Folder(pathlib.Path({str(tmp_path)!r}))
 with serving.serving(data, print):

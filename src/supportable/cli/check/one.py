@@ -37,7 +37,7 @@ def run(paths: Sequence[str], reading: Reading, options: argparse.Namespace, que
         judgement = add_answer_by_documents(judgement, query, reading)
     overviews = {}
     if judgement.empty and (reading.has_several_clusters or reading.inventories):
-        from supportable.cli.check_several import render_overviews
+        from supportable.cli.check.several import render_overviews
 
         overviews = render_overviews(paths, reading, formats, options, query)
     if options.report_wrong:

@@ -33,8 +33,8 @@ from supportable.case.packets import packets
 from supportable.case.rehearsal import rehearsal_setup
 from supportable.case.stores.store import CaseStore
 from supportable.case.summaries import with_present_step, with_store_in_commands
-from supportable.cli import case_advise, case_entries, case_letter
-from supportable.cli.case_shared import (
+from supportable.cli.case import advise, entries, letter
+from supportable.cli.case.shared import (
     FORMATS,
     TEXT_OR_JSON,
     case_arguments,
@@ -83,12 +83,12 @@ from supportable.policy.question import PolicyQuery
 def commands() -> Mapping[str, Command]:
     """Return the commands of `case`."""
     return {
-        **case_advise.commands(),
+        **advise.commands(),
         "open": Command("check a deployment and open a case for one issue", _open_arguments, _open),
         "list": Command("list cases, most urgent first", _list_arguments, _list),
         "show": Command("show a case and its history", case_arguments, _show),
         "next": Command("show what each party must, may and must not do now, and the next step", _next_arguments, _next),
-        **case_entries.commands(),
+        **entries.commands(),
         "conduct": Command("check compliance with the policy: actions not allowed, duties not met", _conduct_arguments, _conduct),
         "rehearse": Command("preview the possible outcomes of a case, before anything breaks", _rehearse_arguments, _rehearse),
         "verify": Command("check that nothing in a case was changed, removed or inserted", _verify_arguments, _verify),
@@ -96,7 +96,7 @@ def commands() -> Mapping[str, Command]:
         "packet": Command("write a redacted hand-over packet for another vendor", _packet_arguments, _packet),
         "import": Command("import an exported case, or update an existing copy of it", _import_arguments, _import),
         "files": Command("list the files attached to a case, or save them to a folder", _files_arguments, _files),
-        **case_letter.commands(),
+        **letter.commands(),
     }
 
 
@@ -122,7 +122,7 @@ def _open_arguments(parser: argparse.ArgumentParser) -> None:
         default=[],
         help="a suspected third-party component, by product, maker or kind (repeatable)",
     )
-    case_entries.kind_arguments(parser)
+    entries.kind_arguments(parser)
     judging_arguments(parser)
     entry_arguments(parser)
     # The positional arguments are paths, so trailing words must not be joined into one text.

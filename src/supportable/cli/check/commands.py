@@ -94,13 +94,13 @@ def _run(options: argparse.Namespace, outputs: Sequence[tuple[str, Path]]) -> in
 
     # Each mode is imported when it is used, so that `--help` and the other modes start fast.
     if options.change:
-        from supportable.cli import check_change
+        from supportable.cli.check import change
 
-        return check_change.run(options, query, outputs)
+        return change.run(options, query, outputs)
     if options.each:
-        from supportable.cli import check_each
+        from supportable.cli.check import each
 
-        return check_each.run(options, query, outputs)
+        return each.run(options, query, outputs)
     if options.skip_unrelated:
         raise UsageError("`--skip-unrelated` needs `--each`")
     return _check_together(options, query, outputs)
@@ -108,12 +108,12 @@ def _run(options: argparse.Namespace, outputs: Sequence[tuple[str, Path]]) -> in
 
 def _check_together(options: argparse.Namespace, query: PolicyQuery, outputs: Sequence[tuple[str, Path]]) -> int:
     """Read all paths as one deployment. If they turn out to be several, `--fail-on` treats them as `--each` does."""
-    from supportable.cli import check_one
+    from supportable.cli.check import one
     from supportable.evidence.read import read_evidence, read_for_gate
 
     reading = read_for_gate(options.paths) if options.fail_on else read_evidence(options.paths)
     if options.fail_on and reading.systems:
-        from supportable.cli import check_each
+        from supportable.cli.check import each as check_each
 
-        return check_each.run_on_reading(reading, options, query, outputs)
-    return check_one.run(options.paths, reading, options, query, outputs)
+        return each.run_on_reading(reading, options, query, outputs)
+    return one.run(options.paths, reading, options, query, outputs)

@@ -14,7 +14,7 @@ from collections import Counter
 from pathlib import Path
 
 from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_fail_on_with
-from supportable.cli.fleet_shared import (
+from supportable.cli.fleet.shared import (
     FORMAT_DEFAULT_HELP,
     choose_format,
     choose_report,

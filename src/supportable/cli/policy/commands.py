@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from supportable.authoring import packs as policies
-from supportable.cli import policy_feeds, policy_freshness
+from supportable.cli.policy import feeds, freshness
 from supportable.cli.question import documents_argument, load_extra_packs
 from supportable.cli.terminal import (
     FAILED,
@@ -44,7 +44,7 @@ def commands() -> Mapping[str, Command]:
         "coverage": Command(
             "show the rules that evidence reaches, a document's encoded sentences, or typical systems", _coverage_arguments, _coverage
         ),
-        "freshness": policy_freshness.FRESHNESS,
+        "freshness": freshness.FRESHNESS,
         "gaps": Command("find deployments for which no vendor is responsible", _gaps_arguments, _gaps),
         "diff": Command("compare two packs and show which deployments are affected", _diff_arguments, _diff),
         "table": Command("print a table of the documents in the packs, in Markdown", _table_arguments, _table),
@@ -52,8 +52,8 @@ def commands() -> Mapping[str, Command]:
         "import-dates": Command("create a pack of end dates from a table, endoflife.date or OpenEoX", _import_arguments, _import_dates),
         "export-dates": Command("export an imported life-cycle pack as OpenEoX Core 1.0 documents", _export_arguments, _export_dates),
         "import-catalogue": Command("create a pack from a hardware or certification catalogue", _catalogue_arguments, _import_catalogue),
-        "update": policy_feeds.UPDATE,
-        "publish": policy_feeds.PUBLISH,
+        "update": feeds.UPDATE,
+        "publish": feeds.PUBLISH,
         "schema": Command("print the JSON Schema of a file or output format", _schema_arguments, _schema),
     }
 

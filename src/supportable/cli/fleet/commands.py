@@ -20,9 +20,9 @@ from pathlib import Path
 
 from supportable.answer.gate import GateResult, groups_meet
 from supportable.answer.groups import Group
-from supportable.cli import fleet_over_time
 from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_fail_on_with
-from supportable.cli.fleet_shared import (
+from supportable.cli.fleet import over_time
+from supportable.cli.fleet.shared import (
     FORMAT_DEFAULT_HELP,
     choose_report,
     distinct_limit_argument,
@@ -60,9 +60,9 @@ def commands() -> Mapping[str, Command]:
         "init": Command("generate a starter mapping from the columns of an inventory", _init_arguments, _init),
         "normalise": Command("convert an inventory to normalised Parquet, for example for Spark", _normalise_arguments, _normalise),
         "check": Command("check every system in an inventory", _check_arguments, _check),
-        "diff": fleet_over_time.DIFF,
-        "plan": fleet_over_time.PLAN,
-        "forecast": fleet_over_time.FORECAST,
+        "diff": over_time.DIFF,
+        "plan": over_time.PLAN,
+        "forecast": over_time.FORECAST,
         "explain": Command("show the full result for one system in an inventory", _explain_arguments, _explain),
     }
     return {name: command._replace(run=partial(_interruptible, command.run)) for name, command in table.items()}
@@ -163,7 +163,7 @@ def _check(options: argparse.Namespace) -> int:
     choose_report(options, ("text", "json", "html"))
     _refuse_conflicting_options(options)
     if options.change:
-        from supportable.cli.fleet_change import check_fleet_change
+        from supportable.cli.fleet.change import check_fleet_change
 
         report, code = check_fleet_change(options, fleet_question(options), show_progress)
         save_or_print(report, options.report)

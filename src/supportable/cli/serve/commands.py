@@ -16,7 +16,7 @@ from threading import Thread
 from typing import TYPE_CHECKING
 
 from supportable.cli.question import load_extra_packs
-from supportable.cli.serve_data import (
+from supportable.cli.serve.data import (
     absolute_path,
     data_arguments,
     data_commands,
@@ -25,7 +25,7 @@ from supportable.cli.serve_data import (
     repeated_options,
     store_arguments,
 )
-from supportable.cli.serve_notify import NOTIFY_TEST
+from supportable.cli.serve.notify import NOTIFY_TEST
 from supportable.cli.terminal import MET, Command, parse_date, print_note, print_report, require_choice
 from supportable.errors import SupportableError, UsageError
 from supportable.files.installation import install_command, launch_command

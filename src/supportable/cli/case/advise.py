@@ -24,8 +24,8 @@ from supportable.case.entries import find_author, now_in_utc
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.output.json import SCHEMA, case_to_json
-from supportable.cli import case_entries
-from supportable.cli.case_shared import (
+from supportable.cli.case import entries
+from supportable.cli.case.shared import (
     TEXT_OR_JSON,
     case_reports,
     judging_arguments,
@@ -70,7 +70,7 @@ def _arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--demand", metavar="KIND", default="", help=f"the demand to reply to: {_DEMAND_KINDS}, or an action of `case act`")
     parser.add_argument("--mail", metavar="FILE", help="a saved mail from support (.eml, .msg or text), which may stand in for SYSTEM")
     parser.add_argument("--component", metavar="NAME", default="", help="the third-party product concerned, by product, maker or kind")
-    case_entries.kind_arguments(parser)
+    entries.kind_arguments(parser)
     parser.add_argument("--full", action="store_true", help="show all rules, steps and sources")
     parser.add_argument("--open", action="store_true", help="also open a case, and record the demand in it")
     parser.add_argument("--issue", metavar="TEXT", default="", help="with `--open`: what does not work (default: the mail's subject)")

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from supportable.answer.gate import GateResult
 from supportable.answer.groups import Group
-from supportable.cli import check_one
+from supportable.cli.check import one
 from supportable.cli.fail_on import note_unknown_passed
 from supportable.cli.given_system import spell_command
 from supportable.cli.repository import deployment_paths, systems_in
@@ -34,7 +34,7 @@ _MULTI_SYSTEM_FORMATS = {"json": "jsonl", "html": "markdown"}
 """The formats that hold one system, each with the closest that holds several."""
 
 
-def run(options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outputs) -> int:
+def run(options: argparse.Namespace, query: PolicyQuery, outputs: one.Outputs) -> int:
     """Check each path separately, write the reports, and return the worst exit code."""
     paths, waivers, skipped = deployment_paths(options.paths, skip_unrelated=options.skip_unrelated)
     for path in skipped:
@@ -51,7 +51,7 @@ def run(options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outp
         try:
             only_reading = read_for_gate(inputs[0].files)
             if not only_reading.systems:
-                code = check_one.run(inputs[0].files, only_reading, options, query, outputs)
+                code = one.run(inputs[0].files, only_reading, options, query, outputs)
                 _note_unused_waivers(paths, waivers, [paths] if code != MET else ())
                 return code
         except UsageError as error:
@@ -71,7 +71,7 @@ def run(options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outp
     return _conclude(system_list, options)
 
 
-def run_on_reading(reading: Reading, options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outputs) -> int:
+def run_on_reading(reading: Reading, options: argparse.Namespace, query: PolicyQuery, outputs: one.Outputs) -> int:
     """Like `run`, for paths that were already read together and turned out to hold several systems."""
     system_list = _start_list(options, query, outputs)
     system_list.check(join_paths(options.paths), reading)
@@ -79,7 +79,7 @@ def run_on_reading(reading: Reading, options: argparse.Namespace, query: PolicyQ
     return _conclude(system_list, options)
 
 
-def _start_list(options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outputs) -> SystemList:
+def _start_list(options: argparse.Namespace, query: PolicyQuery, outputs: one.Outputs) -> SystemList:
     """Return an empty list; raise `UsageError` if a report cannot hold it."""
     formats = {options.format} | {form for form, _ in outputs}
     for form, alternative in _MULTI_SYSTEM_FORMATS.items():
@@ -91,7 +91,7 @@ def _start_list(options: argparse.Namespace, query: PolicyQuery, outputs: check_
     return SystemList(formats, options, query)
 
 
-def _write_reports(system_list: SystemList, options: argparse.Namespace, outputs: check_one.Outputs) -> None:
+def _write_reports(system_list: SystemList, options: argparse.Namespace, outputs: one.Outputs) -> None:
     for form, file in outputs:
         save_text(file, system_list.render(form))
     if options.format != "text":

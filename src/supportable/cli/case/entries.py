@@ -48,7 +48,7 @@ from supportable.case.log.command_types import (
 from supportable.case.log.commands import EVERY_TIME, ROLES, VENDOR_REPLIES
 from supportable.case.log.date_input import local_time, parse_date
 from supportable.case.log.state import reproduction_of
-from supportable.cli.case_shared import (
+from supportable.cli.case.shared import (
     case_reports,
     component_argument,
     entry_arguments,

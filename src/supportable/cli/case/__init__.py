@@ -1,0 +1,1 @@
+"""`supportable case` and its commands."""

@@ -1,0 +1,1 @@
+"""`supportable check` and its modes."""

@@ -1,0 +1,1 @@
+"""`supportable fleet` and its commands."""

@@ -1,0 +1,1 @@
+"""`supportable policy` and its commands."""

@@ -1,0 +1,1 @@
+"""`supportable serve` and its commands."""
