@@ -12,7 +12,7 @@ from supportable.evidence.names.written import read_value
 from supportable.facts.fact import ABSENT
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
-from supportable.fleet.rows import deployment_with_doubts
+from supportable.fleet.rows.normal_form import deployment_with_doubts
 
 DAY = ("--as-of", "2026-12-27")
 ESU, OF_SYSTEM, OF_APPLICATION = "extended-security-updates", "nodes.os.extended_support", "workload.extended_support"

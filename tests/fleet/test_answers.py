@@ -9,7 +9,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.groups import Group
 from supportable.answer.parts import OpenQuestion
 from supportable.answer.problem import Problem
-from supportable.fleet.answers_compared import compare_answers
+from supportable.fleet.comparing.answers_compared import compare_answers
 
 pyarrow = pytest.importorskip("pyarrow")
 

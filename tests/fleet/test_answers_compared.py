@@ -9,8 +9,8 @@ from supportable.answer.answer import Answer
 from supportable.answer.groups import Group
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.facts.field_names import NODES, OS_MINOR_RELEASE, OS_RELEASE
-from supportable.fleet.answers_compared import compare_answers, compare_systems, find_failing
-from supportable.fleet.known_fields import lost_between
+from supportable.fleet.comparing.answers_compared import compare_answers, compare_systems, find_failing
+from supportable.fleet.comparing.known_fields import lost_between
 
 pytestmark = pytest.mark.quick
 

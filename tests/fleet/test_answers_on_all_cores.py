@@ -15,9 +15,10 @@ import pytest
 from answer_workers import reports, statuses_by_two_workers, use_two_workers
 from shipped import CACHE
 from supportable.errors import EngineError
-from supportable.fleet import judging, plan, plan_processes
+from supportable.fleet import judging
 from supportable.fleet.answered import ProgressMessage
 from supportable.fleet.engines import answer_processes, cores
+from supportable.fleet.planning import make, processes
 from supportable.plan.make import Request
 from topic_clusters import DAY, MAPPING, POWERHA, STATUSES, column, export
 
@@ -81,11 +82,11 @@ def test_workers_give_the_same_bytes_as_one_process(question, workers, monkeypat
 def test_workers_make_the_same_plans_as_one_process(question, workers, monkeypatch):
     """They know the user's pack too, and each plan is counted."""
     monkeypatch.setattr(answer_processes, "ROWS_PER_WORKER_MIN", 500)
-    alone = plan.plan_fleet_as_csv(question, Request(), lambda _: None, CACHE)
-    monkeypatch.setattr(plan_processes, "PLANS_PER_WORKER_MIN", 1)
+    alone = make.plan_fleet_as_csv(question, Request(), lambda _: None, CACHE)
+    monkeypatch.setattr(processes, "PLANS_PER_WORKER_MIN", 1)
     told = []
 
-    assert plan.plan_fleet_as_csv(question, Request(), told.append, CACHE) == alone
+    assert make.plan_fleet_as_csv(question, Request(), told.append, CACHE) == alone
     assert [worker.returncode is None for worker in workers] == [False, False]
     assert [step.done for step in told if str(step).endswith("planned")] == list(range(1, len(alone[0].plans) + 1))
 

@@ -8,7 +8,7 @@ from itertools import permutations, product
 from hypothesis import given
 from hypothesis import strategies as st
 
-from supportable.fleet.changes import COMBINATIONS, classify_level_change, split_by_cause
+from supportable.fleet.comparing.changes import COMBINATIONS, classify_level_change, split_by_cause
 from supportable.fleet.results import LEVEL_CHANGE_KINDS, NOT_THERE
 from supportable.pages.levels import LEVELS
 

@@ -23,7 +23,7 @@ from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.mapping.load import load_mapping
 from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.judging import FleetQuestion, check_fleet
-from supportable.fleet.rows import KEY, deployment_of_row
+from supportable.fleet.rows.normal_form import KEY, deployment_of_row
 from supportable.policy.engine.compile import CODE_UNKNOWN
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.load import prepare

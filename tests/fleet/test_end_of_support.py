@@ -7,7 +7,8 @@ from collections import Counter
 
 import pytest
 
-from supportable.fleet import judging, over_time
+from supportable.fleet import judging
+from supportable.fleet.comparing import over_time
 from supportable.fleet.judging import FleetQuestion
 
 pytestmark = pytest.mark.system("judges fleets")

@@ -8,10 +8,12 @@ import pytest
 
 from html_page import Page
 from supportable.answer.groups import Group
-from supportable.fleet import judging, over_time, plan
+from supportable.fleet import judging
 from supportable.fleet.actions import FirstTask, rank_actions
 from supportable.fleet.answered import PLANS_MAX
+from supportable.fleet.comparing import over_time
 from supportable.fleet.engines.answers import AnswerCollector
+from supportable.fleet.planning import make
 from supportable.fleet.reports import summary
 from supportable.plan.make import Request
 
@@ -74,7 +76,7 @@ def test_every_count_of_the_page_adds_up(checked):
 
 def test_the_actions_match_the_plan(fleet_question, checked):
     """They have the same steps, numbers of machines and hours as `fleet plan`."""
-    jobs = plan.plan_fleet(fleet_question, Request(), None, quietly, None).jobs
+    jobs = make.plan_fleet(fleet_question, Request(), None, quietly, None).jobs
     planned = {(action.steps, action.deployments, action.hours) for action in checked[0].actions.ranked if action.hours is not None}
 
     assert planned and planned == {(job.steps, job.deployments, job.hours) for job in jobs if job.by is None}

@@ -7,8 +7,8 @@ from itertools import combinations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from supportable.fleet import impact
-from supportable.fleet.impact import Change, ChangeRanker, LiftableGroup
+from supportable.fleet.planning import impact
+from supportable.fleet.planning.impact import Change, ChangeRanker, LiftableGroup
 
 CHANGES = [Change("look", "cluster.service"), *(Change("change", "workload.service_pack", number) for number in range(5))]
 WAYS = st.lists(st.frozensets(st.sampled_from(CHANGES), min_size=1, max_size=4), max_size=3).map(tuple)

@@ -6,8 +6,9 @@ import pytest
 
 from html_page import Page
 from supportable.answer.groups import Group
-from supportable.fleet import judging, over_time
-from supportable.fleet.answers_compared import SystemChange
+from supportable.fleet import judging
+from supportable.fleet.comparing import over_time
+from supportable.fleet.comparing.answers_compared import SystemChange
 from supportable.report.system_rows import SystemRow
 
 pytestmark = pytest.mark.system("judges a fleet by all packs")

@@ -17,9 +17,11 @@ from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
-from supportable.fleet import judging, over_time, plan
+from supportable.fleet import judging
+from supportable.fleet.comparing import over_time
 from supportable.fleet.inventory.doubts import with_doubts
-from supportable.fleet.rows import deployment_with_doubts
+from supportable.fleet.planning import make
+from supportable.fleet.rows.normal_form import deployment_with_doubts
 from supportable.plan.make import Request
 from supportable.plan.schedule.due_dates import without_node_names
 from supportable.policy.load import compiled_packs
@@ -127,12 +129,12 @@ def test_check_gives_each_cluster_its_answer(fleet, tmp_path):
 def test_a_plan_begins_with_the_answer(fleet, tmp_path):
     """This includes clusters that get no plan."""
     fleet_question, answers = fleet
-    found = plan.plan_fleet(fleet_question, Request(), tmp_path / "rows.jsonl", quietly, None)
+    found = make.plan_fleet(fleet_question, Request(), tmp_path / "rows.jsonl", quietly, None)
 
     assert {key: (row["status"], row["headline"], tuple(row["conditions"])) for key, row in rows_of(tmp_path / "rows.jsonl").items()} == {
         key: (answer.status, answer.headline, answer.conditions) for key, answer in answers.items()
     }
-    assert_opens_with_the_answers(lambda form: plan.render(found, form, 80), answers)
+    assert_opens_with_the_answers(lambda form: make.render(found, form, 80), answers)
 
 
 def test_a_forecast_begins_with_the_answer_and_gives_findings(fleet):

@@ -17,8 +17,8 @@ import prerequisites
 from sample_fleet import CLUSTERS, write_sample
 from shipped import CACHE
 from supportable.facts.dates import add_days
+from supportable.fleet.comparing.over_time import diff_fleets, forecast_fleet, render_forecast
 from supportable.fleet.judging import FleetQuestion, check_fleet
-from supportable.fleet.over_time import diff_fleets, forecast_fleet, render_forecast
 from supportable.fleet.results import NOT_THERE
 from supportable.pages.levels import LEVELS
 from supportable.pages.words import day_in_words

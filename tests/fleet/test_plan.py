@@ -13,10 +13,10 @@ from schema_checks import validator
 from shipped import shipped_packs
 from supportable.cli import main
 from supportable.evidence.read import read_evidence
-from supportable.fleet import plan as fleet_plan
 from supportable.fleet.judging import FleetQuestion
-from supportable.fleet.plan import plan_fleet, render
-from supportable.fleet.rows import deployment_of_row
+from supportable.fleet.planning import make as fleet_plan
+from supportable.fleet.planning.make import plan_fleet, render
+from supportable.fleet.rows.normal_form import deployment_of_row
 from supportable.plan.make import Planning, Request, load_model
 from supportable.plan.search.search_space import RequirementSet
 from supportable.policy.load import prepare

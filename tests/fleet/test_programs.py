@@ -15,8 +15,8 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence, Program
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import rows_in_effect
-from supportable.fleet.row_answers import RowAnswerer
-from supportable.fleet.rows import DOUBTS, INVENTORY, deployment_with_doubts, list_programs, program_mark
+from supportable.fleet.rows.answers import RowAnswerer
+from supportable.fleet.rows.normal_form import DOUBTS, INVENTORY, deployment_with_doubts, list_programs, program_mark
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.serve.sources.live_sources import evidence_of_row

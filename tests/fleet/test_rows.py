@@ -8,7 +8,7 @@ from hypothesis import given, settings
 from arrow_tables import row_of
 from strategies import deployments, packs
 from supportable.facts.fact import Unknown
-from supportable.fleet.rows import DOUBTS, deployment_of_row, deployment_with_doubts, unread_mark
+from supportable.fleet.rows.normal_form import DOUBTS, deployment_of_row, deployment_with_doubts, unread_mark
 from supportable.policy.engine.compile import compile_pack, listings_of
 
 pytestmark = pytest.mark.quick

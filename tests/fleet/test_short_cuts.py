@@ -9,9 +9,9 @@ import pytest
 from shipped import CACHE
 from supportable.answer import assessment
 from supportable.fleet import judging
-from supportable.fleet.configuration_plans import plan_configuration
-from supportable.fleet.row_answers import RowAnswerer
-from supportable.fleet.rows import DOUBTS, deployment_with_doubts, program_mark
+from supportable.fleet.planning.configuration_plans import plan_configuration
+from supportable.fleet.rows.answers import RowAnswerer
+from supportable.fleet.rows.normal_form import DOUBTS, deployment_with_doubts, program_mark
 from supportable.plan.make import Planning, Request
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery

@@ -9,14 +9,16 @@ from shipped import CACHE
 from supportable import checking
 from supportable.answer.groups import Group
 from supportable.errors import UsageError
-from supportable.fleet import judging, over_time, plan
+from supportable.fleet import judging
 from supportable.fleet.answered import Action, Actions
+from supportable.fleet.comparing import over_time
 from supportable.fleet.engines import answers
 from supportable.fleet.output import workbook
+from supportable.fleet.planning import make
 from supportable.fleet.reports import summary
 from supportable.fleet.reports.html import render_statement
-from supportable.fleet.sheet_rows import fill_with_answers
 from supportable.fleet.statement import ListedSystem, Section, list_statement
+from supportable.fleet.workbooks.sheet_rows import fill_with_answers
 from supportable.plan.make import Request
 from supportable.policy.load import load_all_packs
 
@@ -147,7 +149,7 @@ mail,mail2,Windows Server 2012 R2,Exchange 2016,WSFC
 ,fs01,Windows Server 2019,Tomcat 8.5.100,
 ,git01,Ubuntu 24.04,GitLab 18.4,
 """
-    plan.plan_fleet(ask(tmp_path, text), Request(), tmp_path / "a.xlsx", quiet, CACHE)
+    make.plan_fleet(ask(tmp_path, text), Request(), tmp_path / "a.xlsx", quiet, CACHE)
 
     book = openpyxl.load_workbook(tmp_path / "a.xlsx")
     header, *budget = book["Budget"].values
@@ -173,9 +175,9 @@ def test_the_top_actions_have_one_that_is_act_now():
 def test_no_page_opens_with_advice_on_the_mapping(tmp_path):
     question = ask(tmp_path, "Server,OS,Status\na,Windows Server 2025,Retired\nb,Acme OS,Live\n")
     forecast = over_time.forecast_fleet(question, "2028-01-05", quiet, CACHE)
-    planned = plan.plan_fleet(question, Request(), None, quiet, CACHE)
+    planned = make.plan_fleet(question, Request(), None, quiet, CACHE)
 
-    for page in (over_time.render_forecast(forecast, "html", 80), plan.render(planned, "html", 80)):
+    for page in (over_time.render_forecast(forecast, "html", 80), make.render(planned, "html", 80)):
         head, _, body = page.partition("<header>")[2].partition("</header>")
         assert "looks retired" in head and "mapping" not in head and "leave_out" in body
 

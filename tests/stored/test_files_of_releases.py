@@ -196,7 +196,7 @@ def test_the_released_mapping_gives_the_same_rows(run, tmp_path):
     """The mapping that `fleet init` proposed gives every value of the normal form that was stored with it."""
     from pyarrow.parquet import read_table
 
-    from supportable.fleet.rows import deployment_with_doubts
+    from supportable.fleet.rows.normal_form import deployment_with_doubts
 
     run("fleet", "normalise", "examples/fleet/inventory.csv", "--mapping", "proposed.yaml", "-o", "now.parquet")
     then, now = (read_table(tmp_path / name).to_pylist() for name in ("proposed.parquet", "now.parquet"))

@@ -8,7 +8,7 @@ import pyarrow as pa
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absent, Fact, Known
 from supportable.fleet.engines.arrow import schema_of
-from supportable.fleet.rows import KEY, absent_column, complete_column
+from supportable.fleet.rows.normal_form import KEY, absent_column, complete_column
 
 
 def table_of(deployments: Iterable[Deployment], schema: pa.Schema | None = None) -> pa.Table:

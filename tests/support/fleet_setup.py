@@ -11,9 +11,10 @@ import pytest
 
 from remembering import remember
 from supportable.facts import vocabulary
-from supportable.fleet import over_time, row_answers
+from supportable.fleet.comparing import over_time
 from supportable.fleet.engines import answers, derived, issuers, levels, patterns, snapshots
 from supportable.fleet.inventory.mapping import cell_values
+from supportable.fleet.rows import answers as row_answers
 
 _ONCE_PER_FLEET = {row_answers: "build_prechecks", answers: "RowDigester", over_time: "prepare"}
 _ONCE_PER_ISSUER = {

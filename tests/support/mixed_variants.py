@@ -17,7 +17,7 @@ from supportable.facts.short_term import long_term_only
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposing import NO_MAPPING, load_or_propose_mapping, open_unmapped
-from supportable.fleet.row_answers import RowAnswerer
+from supportable.fleet.rows.answers import RowAnswerer
 from supportable.upgrades.releases import is_later
 from variants import Values, Variant, is_valid, spell_out, systems, text_of
 

@@ -23,10 +23,12 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.written import read_value
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, VIRTUAL, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.fleet import judging, over_time, plan, rollout
+from supportable.fleet import judging, rollout
+from supportable.fleet.comparing import over_time
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.secret_removal import remove_secrets
-from supportable.fleet.row_answers import RowAnswerer
+from supportable.fleet.planning import make
+from supportable.fleet.rows.answers import RowAnswerer
 from supportable.pages.words import day_in_words
 from supportable.plan.make import Request
 from supportable.policy.load import compiled_packs
@@ -495,7 +497,7 @@ def test_each_urgent_system_is_in_the_plan_with_its_date(sweep, tmp_path):
     cases["soon"] = (("Windows Server 2016", "Payroll"), 2)
     question = save(tmp_path / "a.csv", [HEADER, *(row for name, (stack, nodes) in cases.items() for row in rows_of(name, *stack, nodes))])
 
-    planned, table = plan.plan_fleet_as_csv(question, Request(), quiet, CACHE)
+    planned, table = make.plan_fleet_as_csv(question, Request(), quiet, CACHE)
 
     due = {row["key"]: row["due"] for row in csv.DictReader(table.splitlines())}
     named = {key for keys in (*(job.all_keys for job in planned.jobs), *planned.without_plan.values()) for key in keys}

@@ -28,7 +28,7 @@ from supportable.report.system_rows import make_row
 
 if TYPE_CHECKING:
     from supportable.answer.problem import Problem
-    from supportable.fleet.plan_tasks import Task
+    from supportable.fleet.planning.tasks import Task
     from supportable.plan.make import Planning
 
 DAYS_AHEAD = 365
@@ -275,8 +275,8 @@ def fleet_actions(
 
 def _list_first_tasks(planning: Planning, deployment: Deployment, answer: Answer) -> list[FirstTask]:
     """Return the system's own first task, and those for its hosts."""
-    from supportable.fleet.configuration_plans import plan_configuration
     from supportable.fleet.engines.configurations import reorder_items
+    from supportable.fleet.planning.configuration_plans import plan_configuration
 
     listings = {name: reorder_items(listing, name, list(range(len(listing.items)))) for name, listing in deployment.listings.items()}
     work = plan_configuration(planning, deployment._replace(listings=listings), answer).work

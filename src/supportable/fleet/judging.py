@@ -27,7 +27,6 @@ from supportable.facts.deployment import derive
 from supportable.facts.fact import Source
 from supportable.files.arguments import as_day_or_period, as_path, as_paths, as_texts
 from supportable.fleet.actions import fleet_actions
-from supportable.fleet.answer_tables import answers_output
 from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STRICT_VERDICTS, Actions
 from supportable.fleet.engines.answer_processes import answer_on_all_cores
 from supportable.fleet.engines.answers import AnswerCollector
@@ -45,10 +44,11 @@ from supportable.fleet.left_out import write_left_out
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, open_output, refuse_shared_duckdb_file
 from supportable.fleet.results import FleetCheck
-from supportable.fleet.row_answers import Distribute
-from supportable.fleet.rows import KEY, deployment_with_doubts
+from supportable.fleet.rows.answers import Distribute
+from supportable.fleet.rows.normal_form import KEY, deployment_with_doubts
 from supportable.fleet.statement import FindAccepted
 from supportable.fleet.support_levels import LevelCounter, choose_engine, clause_texts, list_grouping_columns
+from supportable.fleet.workbooks.answer_tables import answers_output
 from supportable.pages.numbers import many, number
 from supportable.pages.words import joined, shortened
 from supportable.policy.engine.compile import Compiled
@@ -300,7 +300,7 @@ def explain_key(question: FleetQuestion, key: str, cache: Path | None) -> Judgem
 
 def _find_row(batches: Iterable[Any], name: str) -> Mapping[str, Any]:
     """Return the row with exactly this key, or else the only one that has the name as its key or as a node."""
-    from supportable.fleet.sheet_columns import list_machines
+    from supportable.fleet.workbooks.sheet_columns import list_machines
 
     folded_name = name.casefold()
     matching_rows: list[Mapping[str, Any]] = []

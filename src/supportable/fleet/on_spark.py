@@ -17,7 +17,6 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from supportable.errors import EngineError, Place
 from supportable.files.arguments import as_path, require_type
 from supportable.fleet import judging
-from supportable.fleet.answer_tables import answers_output
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.doubts import rows_in_effect
@@ -26,6 +25,7 @@ from supportable.fleet.inventory.lazy_libraries import parquet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet, report_of_normal
 from supportable.fleet.results import FleetCheck
 from supportable.fleet.support_levels import by_issuer_with_levels, clause_texts, list_grouping_columns, summarise_issuer
+from supportable.fleet.workbooks.answer_tables import answers_output
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import compiled_with_topics
 from supportable.policy.load import compiled_packs

@@ -17,7 +17,7 @@ from supportable.answer import groups
 from supportable.answer.gate import GateResult
 from supportable.answer.status import OPEN
 from supportable.fleet.answered import Actions, AnswerChange, EndOfSupport, FleetAnswers, ProblemCount
-from supportable.fleet.answers_compared import SystemChange, find_failing
+from supportable.fleet.comparing.answers_compared import SystemChange, find_failing
 from supportable.pages.levels import LEVELS, LevelCounts
 
 NOT_THERE = "not there"
@@ -165,7 +165,7 @@ class FleetForecast(NamedTuple):
 class Shares(NamedTuple):
     """The parts of a change caused by the inventory (`evidence`), the policy and the date (`calendar`).
 
-    They are measured in deployments and add up to the number that changed (Shapley values; see `fleet/changes.py`).
+    They are measured in deployments and add up to the number that changed (Shapley values; see `fleet/comparing/changes.py`).
     """
 
     evidence: Fraction

@@ -24,7 +24,7 @@ from supportable.facts.fact import Source
 from supportable.facts.single_server import assume_single_server
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.judging import FleetQuestion, Progress, opened_fleet
-from supportable.fleet.rows import KEY, deployment_with_doubts
+from supportable.fleet.rows.normal_form import KEY, deployment_with_doubts
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 

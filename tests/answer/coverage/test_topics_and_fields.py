@@ -26,8 +26,8 @@ from supportable.facts.topic_fields import TopicValue, topic_definitions
 from supportable.facts.updating import update_deployment
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.derived import possible_topics, with_derived
-from supportable.fleet.row_answers import RowAnswerer
-from supportable.fleet.rows import deployment_of_row
+from supportable.fleet.rows.answers import RowAnswerer
+from supportable.fleet.rows.normal_form import deployment_of_row
 from supportable.policy.engine.topics import topics_of, with_unused
 from supportable.policy.load import compiled_packs
 from supportable.policy.parsing.parse_vocabulary import parse_vocabularies

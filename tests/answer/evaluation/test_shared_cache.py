@@ -12,7 +12,7 @@ from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
 from supportable.answer.make import answer_in_context, answer_of
 from supportable.facts.deployment import derive
-from supportable.fleet.rows import deployment_of_row
+from supportable.fleet.rows.normal_form import deployment_of_row
 from supportable.policy.load import prepare
 from supportable.verdict.judge import judge
 

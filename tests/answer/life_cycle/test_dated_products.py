@@ -20,7 +20,7 @@ from supportable.facts.dates import next_date
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import use_only
-from supportable.fleet.rows import DOUBTS, deployment_with_doubts, uncovered_mark
+from supportable.fleet.rows.normal_form import DOUBTS, deployment_with_doubts, uncovered_mark
 from supportable.policy.parsing.parse_vocabulary import parse_vocabularies
 from supportable.policy.tables.release_dates import dated_releases
 

@@ -6,10 +6,10 @@ from arrow_tables import table_of
 from fleet_samples import a_fleet, a_pack, for_samples, in_turn
 from fleets import every_construct
 from supportable.facts.deployment import Deployment
-from supportable.fleet.configurations import FactCodes
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.configurations import ConfigurationCollector
 from supportable.fleet.engines.levels import TargetLevelJudge
+from supportable.fleet.planning.configurations import FactCodes
 from supportable.plan.make import load_model
 from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import RequirementSet, SearchSpace

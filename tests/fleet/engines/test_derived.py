@@ -18,7 +18,7 @@ from supportable.facts.scopes import fits
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.derived import derived_schema, possible_topics, with_derived
 from supportable.fleet.engines.row_digests import RowDigester
-from supportable.fleet.rows import deployment_of_row
+from supportable.fleet.rows.normal_form import deployment_of_row
 from supportable.policy.engine.topics import with_unused
 
 TOUCHED = list(

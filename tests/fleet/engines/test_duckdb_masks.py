@@ -11,11 +11,11 @@ from fleet_samples import sample_deployments, sample_of_all_fields, sample_packs
 from fleets import every_construct, merged, numbered, odd_fleet
 from shipped import shipped_packs
 from supportable.errors import EngineError
+from supportable.fleet.comparing.snapshots import join
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.duckdb_masks import make_duckdb_engine, regroup_batches
 from supportable.fleet.engines.snapshots import compile_moments
 from supportable.fleet.engines.tables import ClauseMasks, TableRunner
-from supportable.fleet.snapshots import join
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.load import prepare
 

@@ -148,7 +148,7 @@ def test_spark_answers_as_the_embedded_engine_does(asked, spark, monkeypatch):
     here = check_fleet(whole, None, lambda _: None, None)
     monkeypatch.setattr("supportable.fleet.engines.answers.CHUNK_ROWS", 3)
     monkeypatch.setattr("supportable.fleet.engines.spark_answers.CHUNKS_PER_TASK_MAX", 6)
-    monkeypatch.setattr("supportable.fleet.row_answers.RowAnswerer.answers", lambda *_: pytest.fail("the driver computed an answer"))
+    monkeypatch.setattr("supportable.fleet.rows.answers.RowAnswerer.answers", lambda *_: pytest.fail("the driver computed an answer"))
     there = on_spark.check_fleet(whole, None, lambda _: None, None, on_spark.Cluster(session=spark))
 
     assert here.answers is not None and sum(here.answers.statuses.values()) == 70

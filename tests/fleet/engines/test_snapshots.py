@@ -13,7 +13,8 @@ from arrow_tables import table_of
 from fleet_samples import a_dated_pack, a_fleet, for_samples
 from strategies import DAYS
 from supportable.facts.dates import add_days
-from supportable.fleet.changes import classify_level_change
+from supportable.fleet.comparing.changes import classify_level_change
+from supportable.fleet.comparing.snapshots import join
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.changes import ResponsibleClauses, side_of
 from supportable.fleet.engines.snapshots import (
@@ -27,7 +28,6 @@ from supportable.fleet.engines.snapshots import (
     states_of,
 )
 from supportable.fleet.engines.tables import TableRunner
-from supportable.fleet.snapshots import join
 from supportable.policy.engine.clauses import select
 from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.judge import judge

@@ -43,7 +43,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
 from supportable.fleet.engines import lookup
 from supportable.fleet.engines.tables import TableRunner, compile_tables, find_highest_ranks
-from supportable.fleet.rows import KEY, absent_column, complete_column, deployment_of_row
+from supportable.fleet.rows.normal_form import KEY, absent_column, complete_column, deployment_of_row
 from supportable.policy.engine.clauses import Pack, select
 from supportable.policy.engine.compile import compile_pack, listings_of
 from supportable.policy.engine.evaluate import evaluate

@@ -45,8 +45,9 @@ from supportable.cli.terminal import (
 )
 from supportable.errors import UsageError
 from supportable.files.cache import cache_folder
-from supportable.fleet import judging, over_time
+from supportable.fleet import judging
 from supportable.fleet.answered import NO_LIMIT
+from supportable.fleet.comparing import over_time
 from supportable.fleet.results import FleetDiff
 from supportable.pages.numbers import many
 from supportable.pages.words import printable
@@ -73,7 +74,7 @@ def _plan_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _plan(options: argparse.Namespace) -> int:
-    from supportable.fleet import plan
+    from supportable.fleet.planning import make as plan
     from supportable.plan import make
     from supportable.policy.engine.clauses import Level
 

@@ -1,6 +1,6 @@
 """Engines that evaluate a whole fleet. Each module needs optional libraries and is imported only when used.
 
-Rows arrive in Arrow batches, one row per deployment (`fleet/rows.py`). Start with `tables.py`, which evaluates all rules for a batch, or
+Rows arrive in Arrow batches, one row per deployment (`fleet/rows/normal_form.py`). Start with `tables.py`, which evaluates all rules for a batch, or
 with `answers.py`, which gives each row the answer of `check`.
 """
 

@@ -24,7 +24,7 @@ from typing import Any, Protocol
 from supportable.answer.answer import Answer
 from supportable.errors import EngineError
 from supportable.fleet.engines.cores import usable_cores
-from supportable.fleet.row_answers import RowAnswerer, Rows
+from supportable.fleet.rows.answers import RowAnswerer, Rows
 
 ROWS_PER_WORKER_MIN = 500
 """A worker is started only for this many rows, because its start costs as much as a few hundred answers."""

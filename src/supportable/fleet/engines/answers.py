@@ -25,8 +25,8 @@ from supportable.fleet.engines.answer_processes import answer_on_all_cores
 from supportable.fleet.engines.row_codes import row_at
 from supportable.fleet.engines.row_digests import RowDigester
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.row_answers import Distribute, RowAnswerer, Rows
-from supportable.fleet.rows import KEY, LABEL_SUFFIX, deployment_with_doubts
+from supportable.fleet.rows.answers import Distribute, RowAnswerer, Rows
+from supportable.fleet.rows.normal_form import KEY, LABEL_SUFFIX, deployment_with_doubts
 from supportable.fleet.statement import FindAccepted, ListedSystem, count_first_ends
 from supportable.pages.html import sentence
 from supportable.pages.numbers import number

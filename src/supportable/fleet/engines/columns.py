@@ -25,7 +25,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
 from supportable.fleet.engines.codes import mask_true
-from supportable.fleet.rows import absent_column
+from supportable.fleet.rows.normal_form import absent_column
 
 Flags = NDArray[np.bool_]
 _TYPES = {"integer": pa.int64(), "boolean": pa.bool_()}

@@ -22,12 +22,12 @@ from supportable.facts.fact import ABSENT, Source, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import placeholder_name
 from supportable.fleet.answered import KEYS_MAX
-from supportable.fleet.configurations import FactCodes
 from supportable.fleet.engines.codes import ValueNumberer, mask_true
 from supportable.fleet.engines.patterns import renumber_within_rows
 from supportable.fleet.engines.run_tables import unpack_items
-from supportable.fleet.plan_schedule import NAMED_MAX
-from supportable.fleet.rows import DOUBTS, KEY, LABEL_SUFFIX, absent_column, deployment_with_doubts
+from supportable.fleet.planning.configurations import FactCodes
+from supportable.fleet.planning.schedule import NAMED_MAX
+from supportable.fleet.rows.normal_form import DOUBTS, KEY, LABEL_SUFFIX, absent_column, deployment_with_doubts
 
 Codes = NDArray[np.uint32]
 

@@ -16,7 +16,7 @@ import pyarrow.compute as pc
 
 from supportable.fleet.engines.issuers import IssuerCounts, IssuerJudge
 from supportable.fleet.engines.patterns import Pattern
-from supportable.fleet.rows import KEY
+from supportable.fleet.rows.normal_form import KEY
 
 COUNTS_SCHEMA = pa.schema(
     [

@@ -39,7 +39,7 @@ from supportable.facts.topic_fields import topic_definitions
 from supportable.fleet.engines.codes import mask_true
 from supportable.fleet.engines.columns import FactBatch, FactColumns, as_array, as_flags
 from supportable.fleet.engines.topics import add_fields_of_topics, mark_unused
-from supportable.fleet.rows import absent_column, complete_column, topics_among
+from supportable.fleet.rows.normal_form import absent_column, complete_column, topics_among
 
 _UPGRADED = [field for fields in FIELDS_OF_LAYER.values() for field in fields]
 

@@ -25,9 +25,9 @@ from supportable.fleet.engines.arrow import check_columns
 from supportable.fleet.engines.cores import usable_cores
 from supportable.fleet.engines.run_tables import Words
 from supportable.fleet.engines.snapshots import MomentTables
+from supportable.fleet.engines.sql.query import CODES_IN_WORD, masks_query
 from supportable.fleet.engines.tables import ClauseMasks, CompiledTables
 from supportable.fleet.inventory.formats.interrupts import interruptible
-from supportable.fleet.sql import CODES_IN_WORD, masks_query
 
 try:
     import duckdb
@@ -66,7 +66,7 @@ def unpack_marks(words: list[NDArray[np.int64]], clauses: int) -> NDArray[np.uin
 
 
 def marks_to_masks(tables: CompiledTables, marks: NDArray[np.uint8]) -> ClauseMasks:
-    """Convert marks to masks. `_MARKS` in `fleet/sql.py` defines the marks; each mask is a formula over their three bits."""
+    """Convert marks to masks. `_MARKS` in `fleet/engines/sql/query.py` defines the marks; each mask is a formula over their three bits."""
     in_order = marks[:, list(tables.order)] if tables.order else marks
     low, middle, high = (_pack_into_words((in_order & bit) != 0, tables.words) for bit in (1, 2, 4))
     used = tables.used[:, None]

@@ -29,7 +29,7 @@ from supportable.fleet.answers_counted import DeploymentGroup, merge_groups
 from supportable.fleet.engines.program_ends import End, ProgramEnds
 from supportable.fleet.engines.row_codes import distinct_rows
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.rows import (
+from supportable.fleet.rows.normal_form import (
     DOUBTS,
     KEY,
     LABEL_SUFFIX,

@@ -21,7 +21,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.fleet.engines.codes import mask_true
 from supportable.fleet.engines.run_tables import unpack_items
-from supportable.fleet.rows import KEY, absent_column, complete_column
+from supportable.fleet.rows.normal_form import KEY, absent_column, complete_column
 
 _TYPES = {"integer": pa.int64(), "boolean": pa.bool_()}
 

@@ -21,6 +21,7 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
+from supportable.fleet.comparing.snapshots import join
 from supportable.fleet.engines.patterns import DECIDED, NOT_STORED, DecidingFacts, UndecidedPatterns, describe_deciding_facts, item_names
 from supportable.fleet.engines.snapshots import (
     STATES,
@@ -34,8 +35,7 @@ from supportable.fleet.engines.snapshots import (
     states_of,
 )
 from supportable.fleet.engines.tables import ClauseMasks, TableRunner
-from supportable.fleet.rows import KEY
-from supportable.fleet.snapshots import join
+from supportable.fleet.rows.normal_form import KEY
 from supportable.policy.engine.compile import Compiled
 
 _TEXT, _TEXTS = pa.string(), pa.list_(pa.string())

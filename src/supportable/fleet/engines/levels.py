@@ -15,12 +15,12 @@ from typing import Any
 import numpy as np
 import pyarrow as pa
 
+from supportable.fleet.comparing.snapshots import join
 from supportable.fleet.engines.configurations import ConfigurationCollector
 from supportable.fleet.engines.issuers import make_table_engine, name_levels
 from supportable.fleet.engines.snapshots import compile_moments, level_range_at
-from supportable.fleet.plan_results import TARGET_STATUSES
-from supportable.fleet.rows import KEY
-from supportable.fleet.snapshots import join
+from supportable.fleet.planning.results import TARGET_STATUSES
+from supportable.fleet.rows.normal_form import KEY
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled
 

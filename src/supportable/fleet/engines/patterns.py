@@ -25,6 +25,7 @@ from supportable.facts.conditions import Same
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import placeholder_name
+from supportable.fleet.comparing.snapshots import join
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.codes import ClassCoder, ValueNumberer
 from supportable.fleet.engines.filling import FillableRows
@@ -32,8 +33,7 @@ from supportable.fleet.engines.row_codes import row_at
 from supportable.fleet.engines.run_tables import unpack_items
 from supportable.fleet.engines.snapshots import LevelRange, MomentTables, compile_moments, level_range_at
 from supportable.fleet.engines.tables import ClauseMasks
-from supportable.fleet.rows import absent_column, columns_read, deployment_of_row
-from supportable.fleet.snapshots import join
+from supportable.fleet.rows.normal_form import absent_column, columns_read, deployment_of_row
 from supportable.policy.engine.clauses import Pack, conditions_read, fields_read
 from supportable.policy.engine.compile import Compiled
 from supportable.verdict.ambiguity import ambiguous_facts, read_both_ways
@@ -318,7 +318,7 @@ def _index_or_name(field: str, item: str | None, names_by_listing: Mapping[str, 
 
 
 def item_names(row: Mapping[str, Any], listings: Sequence[str]) -> dict[str, list[str]]:
-    """Return the item names of each listing of a row, as `fleet/rows.py` assigns them."""
+    """Return the item names of each listing of a row, as `fleet/rows/normal_form.py` assigns them."""
     names = {}
     for listing in listings:
         items = row.get(listing) or ()

@@ -19,7 +19,7 @@ from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.engines.row_codes import distinct_rows
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.rows import DOUBTS, INVENTORY, KEY, deployment_of_row, list_programs, list_unread_systems
+from supportable.fleet.rows.normal_form import DOUBTS, INVENTORY, KEY, deployment_of_row, list_programs, list_unread_systems
 from supportable.program_dates.records import Origin
 from supportable.program_dates.support import Standing
 

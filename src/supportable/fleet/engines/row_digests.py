@@ -21,7 +21,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.scopes import atoms_of
 from supportable.facts.single_server import implies_cluster
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.rows import DOUBTS, absent_column, complete_column, fields_bought
+from supportable.fleet.rows.normal_form import DOUBTS, absent_column, complete_column, fields_bought
 from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.topics import with_topics
 from supportable.policy.tables.causes import list_selecting_fields

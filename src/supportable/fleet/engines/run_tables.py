@@ -31,7 +31,7 @@ from supportable.fleet.engines.lookup_steps import (
     SizeCodes,
     TableCodes,
 )
-from supportable.fleet.rows import absent_column, complete_column
+from supportable.fleet.rows.normal_form import absent_column, complete_column
 
 BLOCK_ROWS = 16_384
 Words = NDArray[np.uint64]

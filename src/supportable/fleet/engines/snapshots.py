@@ -1,6 +1,6 @@
 """Turn the outcomes of clauses (a vendor's rules) into each row's level of support, at one or several moments.
 
-A *moment* is a date or a revision of the rules. The clauses of all moments are merged into one pack (`fleet/snapshots.py`), so a fleet is
+A *moment* is a date or a revision of the rules. The clauses of all moments are merged into one pack (`fleet/comparing/snapshots.py`), so a fleet is
 evaluated once. That gives `ClauseMasks`, with a bit for each row and clause, and each moment then looks only at the bits of its own clauses.
 
 Facts may be unknown, so a row has a range of levels. If one failed clause caps it at limited, and an unknown one would make it unsupported,
@@ -18,10 +18,10 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
+from supportable.fleet.comparing.snapshots import MergedPack
 from supportable.fleet.engines.row_codes import distinct_rows
 from supportable.fleet.engines.run_tables import Words
 from supportable.fleet.engines.tables import ClauseMasks, CompiledTables, compile_tables, find_highest_ranks, mask_of
-from supportable.fleet.snapshots import MergedPack
 from supportable.policy.engine.clauses import Level
 
 SILENT, PERHAPS_FULL = 6, 7

@@ -26,7 +26,7 @@ from supportable.errors import EngineError
 from supportable.facts import vocabulary
 from supportable.fleet.engines.spark_fleet import require_version, send_table
 from supportable.fleet.engines.spark_session import explain_errors
-from supportable.fleet.row_answers import PortableAnswerer, RowAnswerer, Rows
+from supportable.fleet.rows.answers import PortableAnswerer, RowAnswerer, Rows
 
 if TYPE_CHECKING:
     from pyspark.sql import SparkSession

@@ -46,7 +46,7 @@ from supportable.fleet.engines.codes import ClassCoder
 from supportable.fleet.engines.lookup import Formula, InputScope, compile_layer, formula_of
 from supportable.fleet.engines.lookup_steps import LookupLayer
 from supportable.fleet.engines.run_tables import BatchRun, ItemLayer, Words
-from supportable.fleet.rows import absent_column, columns_read, complete_column
+from supportable.fleet.rows.normal_form import absent_column, columns_read, complete_column
 from supportable.policy.engine.clauses import Clause, Pack, conditions_read
 from supportable.policy.engine.value_classes import ValueClasses, classes_read
 

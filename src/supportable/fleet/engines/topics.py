@@ -17,7 +17,7 @@ import pyarrow.compute as pc
 from supportable.facts.scopes import topic_test
 from supportable.facts.topic_fields import Setting, TopicDefinition, TopicValue, topic_definitions
 from supportable.fleet.engines.columns import FactBatch, FactColumns, Flags, as_flags
-from supportable.fleet.rows import DOUBTS, topics_among
+from supportable.fleet.rows.normal_form import DOUBTS, topics_among
 from supportable.policy.engine.topics import unused_value
 
 

@@ -1,7 +1,7 @@
 """Adds the `|doubts` column to the batches of a fleet, which have one row for each cluster or single machine.
 
 If two rows of a cluster disagree on a field such as `cluster.service`, or its cell is not recognised, the field is NULL like a missing
-one. But the inventory did state something, so no usual value may be assumed for it. `|doubts` marks such fields; see `fleet/rows.py`.
+one. But the inventory did state something, so no usual value may be assumed for it. `|doubts` marks such fields; see `fleet/rows/normal_form.py`.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from typing import Any
 from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet
-from supportable.fleet.rows import DOUBTS, KEY
+from supportable.fleet.rows.normal_form import DOUBTS, KEY
 
 
 def schema_with_doubts(fleet: MappedFleet | NormalFleet) -> Any:

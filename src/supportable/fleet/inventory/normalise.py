@@ -1,7 +1,7 @@
 """Converts an inventory to the normal form: Arrow record batches with one row for each deployment (a cluster, or a single machine).
 
 The rows `c1,db1,RHEL 8` and `c1,db2,RHEL 8` become one row with the key `c1` and a list of two nodes. The mapping says what each column
-of the inventory means. `fleet/rows.py` defines the columns of the result; the mapping's labels add `LABEL|label` columns.
+of the inventory means. `fleet/rows/normal_form.py` defines the columns of the result; the mapping's labels add `LABEL|label` columns.
 
 If the inventory has a row for each node, the result is sorted by key. Otherwise it keeps its order, with merged duplicates last.
 Whatever could not be read is counted in `tally`, which is complete only after all batches have been consumed.
@@ -35,7 +35,7 @@ from supportable.fleet.inventory.rows.unread_parts import (
     list_unread_sheets,
 )
 from supportable.fleet.left_out import list_missing_pages
-from supportable.fleet.rows import (
+from supportable.fleet.rows.normal_form import (
     INVENTORY,
     KEY,
     absent_column,

@@ -19,7 +19,7 @@ from supportable.answer.age import age_warnings
 from supportable.answer.gate import GateResult
 from supportable.answer.groups import Group
 from supportable.fleet.answered import KEYS_MAX, STRICT_VERDICTS
-from supportable.fleet.answers_compared import SystemChange
+from supportable.fleet.comparing.answers_compared import SystemChange
 from supportable.fleet.reports.headline import describe_skipped_rows
 from supportable.fleet.results import FleetDiff
 from supportable.pages.numbers import many, number

@@ -57,7 +57,6 @@ from supportable.fleet.results import (
     IssuerSummary,
     Shares,
 )
-from supportable.fleet.sheet_rows import list_sheet_rows
 from supportable.fleet.statement import (
     COUNTING_NOTE,
     ListedSystem,
@@ -66,6 +65,7 @@ from supportable.fleet.statement import (
     list_statement,
     write_headline_of,
 )
+from supportable.fleet.workbooks.sheet_rows import list_sheet_rows
 from supportable.pages.charts import BarSegment, bar
 from supportable.pages.html import render_html_page
 from supportable.pages.levels import by_level, sum_levels

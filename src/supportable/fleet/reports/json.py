@@ -15,7 +15,7 @@ from typing import Any
 from supportable.answer.gate import GateResult
 from supportable.answer.groups import Group
 from supportable.fleet.answered import KEYS_MAX, AnswerChange, DeploymentAnswer, EndOfSupport, FleetAnswers, ProblemCount
-from supportable.fleet.answers_compared import SystemChange
+from supportable.fleet.comparing.answers_compared import SystemChange
 from supportable.fleet.reports.words import CAUSES, total_causes
 from supportable.fleet.results import (
     ChangeDate,

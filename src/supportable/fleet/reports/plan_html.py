@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.fleet.advised import split_advice
 from supportable.fleet.answered import life_cycle_warnings
-from supportable.fleet.plan_results import FleetPlan
+from supportable.fleet.planning.results import FleetPlan
 from supportable.fleet.reports.plan_words import (
     CAUTION,
     EVERY_SYSTEM,

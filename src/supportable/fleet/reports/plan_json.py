@@ -9,9 +9,9 @@ from __future__ import annotations
 from typing import Any
 
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.fleet.impact import Change
-from supportable.fleet.plan_results import OUTCOMES, ChangeReport, FleetPlan, Lift, ValueCounts
-from supportable.fleet.plan_schedule import Job
+from supportable.fleet.planning.impact import Change
+from supportable.fleet.planning.results import OUTCOMES, ChangeReport, FleetPlan, Lift, ValueCounts
+from supportable.fleet.planning.schedule import Job
 from supportable.fleet.reports.json import counted_texts, data_quality, dump_document, status_counts_json
 from supportable.fleet.reports.plan_words import describe_change
 from supportable.plan.output.step_summary import StepSummary

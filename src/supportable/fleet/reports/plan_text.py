@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.fleet.answered import life_cycle_warnings
-from supportable.fleet.plan_results import FleetPlan
+from supportable.fleet.planning.results import FleetPlan
 from supportable.fleet.reports.plan_words import (
     CAUTION,
     EVERY_SYSTEM,

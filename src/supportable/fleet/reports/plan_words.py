@@ -19,10 +19,10 @@ from itertools import groupby
 from supportable.evidence.names import issuer_name
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.fleet.answered import NameCounts
-from supportable.fleet.configuration_plans import ENDS_EARLY, NOTHING_TO_DO, TOO_OLD, PlannedChanges
-from supportable.fleet.impact import Change
-from supportable.fleet.plan_results import OUTCOMES, ChangeReport, FleetPlan
-from supportable.fleet.plan_schedule import Job
+from supportable.fleet.planning.configuration_plans import ENDS_EARLY, NOTHING_TO_DO, TOO_OLD, PlannedChanges
+from supportable.fleet.planning.impact import Change
+from supportable.fleet.planning.results import OUTCOMES, ChangeReport, FleetPlan
+from supportable.fleet.planning.schedule import Job
 from supportable.fleet.reports.headline import (
     describe_answers,
     describe_hosts,

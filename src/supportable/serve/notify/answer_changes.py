@@ -13,8 +13,8 @@ from typing import NamedTuple
 
 from supportable.answer.endings import name_deadline
 from supportable.answer.groups import Group
-from supportable.fleet.answers_compared import ANSWER_CHANGE_KINDS
-from supportable.fleet.known_fields import describe_loss
+from supportable.fleet.comparing.answers_compared import ANSWER_CHANGE_KINDS
+from supportable.fleet.comparing.known_fields import describe_loss
 from supportable.pages.words import counted, day_in_words
 from supportable.serve.notify.causes import ChangeCause
 from supportable.serve.notify.disagreements import Disagreement, find_disagreements

@@ -16,7 +16,7 @@ from supportable.facts.deployment import Deployment, Listing, deployment_of, ite
 from supportable.facts.fact import Source
 from supportable.facts.field_names import NODES
 from supportable.facts.unclear_inputs import list_unclear_inputs
-from supportable.fleet.rows import deployment_with_doubts
+from supportable.fleet.rows.normal_form import deployment_with_doubts
 from supportable.serve.identifying.citations import Origin, is_live, origin_of, row_source
 from supportable.serve.identifying.identity import identity_of_row, node_names
 from supportable.serve.sources import combining

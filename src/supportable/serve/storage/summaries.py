@@ -32,8 +32,8 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence
 from supportable.fleet.answered import ENDED, IN_SUPPORT, refined_status
-from supportable.fleet.answers_compared import ANSWER_CHANGE_KINDS, change_between, has_only_older_doubts, weigh_groups
-from supportable.fleet.known_fields import KnownFields, describe_loss, known_fields, lost_fields
+from supportable.fleet.comparing.answers_compared import ANSWER_CHANGE_KINDS, change_between, has_only_older_doubts, weigh_groups
+from supportable.fleet.comparing.known_fields import KnownFields, describe_loss, known_fields, lost_fields
 from supportable.pages.status import CONDITIONAL, LABELS, TONES, label_of, plain_status, shown_status
 from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Basis

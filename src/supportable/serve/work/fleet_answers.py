@@ -23,8 +23,8 @@ from supportable.fleet.inventory.columns.secret_columns import PSEUDONYM
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.reports.headline import data_caveats, describe_no_release
-from supportable.fleet.row_programs import is_about_machine
-from supportable.fleet.rows import DOUBTS, KEY, LABEL_SUFFIX, deployment_of_row, list_programs
+from supportable.fleet.rows.normal_form import DOUBTS, KEY, LABEL_SUFFIX, deployment_of_row, list_programs
+from supportable.fleet.rows.programs import is_about_machine
 from supportable.pages.numbers import many
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery

@@ -34,8 +34,8 @@ from supportable.fleet.inventory.proposing import open_unmapped, refuse_untitled
 from supportable.fleet.inventory.rows.filled_cells import count_usable_values
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.secret_removal import remove_secrets
-from supportable.fleet.rows import KEY
-from supportable.fleet.sheet_columns import list_machines
+from supportable.fleet.rows.normal_form import KEY
+from supportable.fleet.workbooks.sheet_columns import list_machines
 from supportable.pages.numbers import many
 from supportable.policy.question import PolicyQuery
 from supportable.serve.refusals import changed_meanwhile
@@ -170,16 +170,16 @@ def write_report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until:
     fleet_question = write_fleet_files(fleet, question)._replace(overdue=overdue, find_accepted=lambda key, _: accepted.get(key, {}))
     book = Path("+report.xlsx") if kind.endswith("workbook") else None  # no upload can have this name
     if kind == "forecast":
-        from supportable.fleet import over_time
+        from supportable.fleet.comparing import over_time
 
         coming = over_time.forecast_fleet(fleet_question, until, report_progress, cache)
         return {form: over_time.render_forecast(coming, form, 80) for form in ("html", "json", "ics")}
     if kind.startswith("plan"):
-        from supportable.fleet import plan
+        from supportable.fleet.planning import make
         from supportable.plan.make import Request
 
-        planned = plan.plan_fleet(fleet_question, Request(), book, report_progress, cache)
-        return {"xlsx": book.read_bytes()} if book else {form: plan.render(planned, form, 80) for form in ("html", "json")}
+        planned = make.plan_fleet(fleet_question, Request(), book, report_progress, cache)
+        return {"xlsx": book.read_bytes()} if book else {form: make.render(planned, form, 80) for form in ("html", "json")}
     if book:
         judging.check_fleet(fleet_question, None, report_progress, cache, answers=book)
         return {"xlsx": book.read_bytes()}

@@ -17,12 +17,12 @@ from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.contracts import drop_expired_contracts
 from supportable.fleet.output.workbook import open_workbook
-from supportable.fleet.plan_schedule import list_work
-from supportable.fleet.plan_sheets import PlannedSystem, add_plans
+from supportable.fleet.planning.schedule import list_work
+from supportable.fleet.planning.sheets import PlannedSystem, add_plans
 from supportable.fleet.reports.html import render_statement
-from supportable.fleet.rows import DOUBTS, topics_among
-from supportable.fleet.sheet_rows import fill_with_answers
+from supportable.fleet.rows.normal_form import DOUBTS, topics_among
 from supportable.fleet.statement import ListedSystem
+from supportable.fleet.workbooks.sheet_rows import fill_with_answers
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.report.system_rows import PARTLY_CHECKED

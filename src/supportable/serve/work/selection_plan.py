@@ -17,12 +17,12 @@ from typing import Any, NamedTuple
 from supportable.evidence.read import Reading
 from supportable.facts.fact import Source
 from supportable.facts.field_names import HYPERVISOR_VERSION, NODE_FIELD_OF, OS_MINOR_RELEASE, OS_RELEASE
-from supportable.fleet.configuration_plans import NOT_SEARCHED, ConfigurationPlan, plan_configuration
-from supportable.fleet.configurations import FactCodes, without_names
-from supportable.fleet.plan import CONFIGURATIONS_MAX
-from supportable.fleet.plan_schedule import Configuration, Job, list_work
+from supportable.fleet.planning.configuration_plans import NOT_SEARCHED, ConfigurationPlan, plan_configuration
+from supportable.fleet.planning.configurations import FactCodes, without_names
+from supportable.fleet.planning.make import CONFIGURATIONS_MAX
+from supportable.fleet.planning.schedule import Configuration, Job, list_work
 from supportable.fleet.reports import plan_words
-from supportable.fleet.rows import deployment_with_doubts, topics_among
+from supportable.fleet.rows.normal_form import deployment_with_doubts, topics_among
 from supportable.pages.numbers import many
 from supportable.plan.make import Planning, Request
 from supportable.policy.engine.topics import topics_of

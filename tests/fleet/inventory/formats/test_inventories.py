@@ -27,7 +27,7 @@ from supportable.files.installation import install_command
 from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.normalise import MappedFleet
-from supportable.fleet.rows import deployment_of_row
+from supportable.fleet.rows.normal_form import deployment_of_row
 
 ABSENT_WORD = "not there"
 LISTINGS = ("nodes", "contracts")

@@ -13,7 +13,7 @@ from supportable.errors import InventoryError, MappingError
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.mapping.load import list_choices, read_mapping
-from supportable.fleet.rows import deployment_with_doubts
+from supportable.fleet.rows.normal_form import deployment_with_doubts
 
 pytestmark = pytest.mark.system("reads inventories")
 

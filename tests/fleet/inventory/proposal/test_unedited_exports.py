@@ -20,7 +20,7 @@ from supportable.fleet.inventory.formats.opening import open_inventory, open_map
 from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
-from supportable.fleet.rows import deployment_with_doubts
+from supportable.fleet.rows.normal_form import deployment_with_doubts
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import judge

@@ -16,7 +16,7 @@ from supportable.evidence.readers.naming.windows_releases import server_builds
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.proposing import NO_MAPPING, load_or_propose_mapping
-from supportable.fleet.rows import deployment_with_doubts
+from supportable.fleet.rows.normal_form import deployment_with_doubts
 
 pytestmark = pytest.mark.system("judges fleets")
 

@@ -15,7 +15,7 @@ from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT,
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.mapping.load import read_mapping
-from supportable.fleet.rows import deployment_with_doubts
+from supportable.fleet.rows.normal_form import deployment_with_doubts
 
 pytestmark = pytest.mark.system("judges fleets")
 

@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 
 from arrow_tables import row_of
 from strategies import deployments
-from supportable.fleet.merged_rows import merge_rows
-from supportable.fleet.rows import deployment_of_row
+from supportable.fleet.rows.merging import merge_rows
+from supportable.fleet.rows.normal_form import deployment_of_row
 
 
 @given(deployments())

@@ -7,7 +7,7 @@ import json
 import pytest
 
 from supportable.fleet import judging
-from supportable.fleet.plan import plan_fleet
+from supportable.fleet.planning.make import plan_fleet
 from supportable.plan.make import Request
 
 DAY = "2026-12-18"

@@ -38,7 +38,7 @@ from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, Column, InventoryMapping
 from supportable.fleet.inventory.report import InventoryTally, is_shown
-from supportable.fleet.rows import INVENTORY
+from supportable.fleet.rows.normal_form import INVENTORY
 from supportable.redaction.text import SECRET, redact_with_accounts
 
 _ACCOUNT_NAME = rf"(^|\s)({ACCOUNTS}):?$"

@@ -4,7 +4,7 @@ The line `cluster_sw: cluster.service` under `columns` becomes a `Column`, which
 
 - A *deployment* is one cluster or single machine. A *listing* is a list in it, such as `nodes`, and an *item* is one member.
 - A *topic* is something that a system uses, such as `uses.antivirus`.
-- The *normal form* is the table that results, with one row per deployment (`fleet/rows.py`).
+- The *normal form* is the table that results, with one row per deployment (`fleet/rows/normal_form.py`).
 
 Unrecognised text is never guessed or treated as absent. `None`, `null` and `n/a` usually have no meaning unless the mapping gives one.
 `none` in lower case says that there is no such thing, but not in a column with a name table. A column of free text keeps all these words.

@@ -28,7 +28,7 @@ from supportable.fleet.inventory.mapping.known_exports import find_desktop, unco
 from supportable.fleet.inventory.proposal.column_lines import EMPTY_CELL, ColumnLine
 from supportable.fleet.inventory.proposal.draft import NAMES_LISTED, MappingDraft
 from supportable.fleet.inventory.report import is_shown
-from supportable.fleet.rows import INVENTORY
+from supportable.fleet.rows.normal_form import INVENTORY
 from supportable.pages.numbers import many
 from supportable.policy.tables.exports import exports
 

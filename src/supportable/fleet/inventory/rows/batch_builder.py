@@ -1,4 +1,4 @@
-"""Build the Arrow batches of the *normal form*: the table with one row per deployment (a cluster or machine) that `fleet/rows.py` defines.
+"""Build the Arrow batches of the *normal form*: the table with one row per deployment (a cluster or machine) that `fleet/rows/normal_form.py` defines.
 
 What goes in are `FieldCells`, the values of one field for all rows. A mapping for the name and the system of each node gives columns such as
 `key`, `nodes` (a list of structs, one per node) and `nodes|complete` (whether no node is missing). Such a list is called a *listing*.
@@ -22,7 +22,7 @@ from supportable.fleet.inventory.mapping.cell_values import may_be_absent
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, Column, InventoryMapping, is_name_of_item
 from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.everywhere import FleetWideFacts, find_unstated_rows
-from supportable.fleet.rows import DOUBTS, INFERRED_MARK, KEY, absent_column, complete_column, deployment_with_doubts
+from supportable.fleet.rows.normal_form import DOUBTS, INFERRED_MARK, KEY, absent_column, complete_column, deployment_with_doubts
 
 
 class BatchBuilder:

@@ -17,7 +17,7 @@ from supportable.fleet.inventory.cells import FieldCells, encoded_column, format
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import CellFacts
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping, listing_of
-from supportable.fleet.rows import absent_column
+from supportable.fleet.rows.normal_form import absent_column
 
 _ON_WINDOWS: dict[object, bool] = {"mscs": True, "pacemaker": False}
 """Whether cluster software runs only on Windows or never does; a list of all machines contains both kinds."""

@@ -18,7 +18,7 @@ from supportable.fleet.inventory.lazy_libraries import numpy, pc
 from supportable.fleet.inventory.mapping.cell_values import with_subject
 from supportable.fleet.inventory.mapping.model import Column
 from supportable.fleet.inventory.report import InventoryTally
-from supportable.fleet.rows import unread_mark
+from supportable.fleet.rows.normal_form import unread_mark
 
 
 def select_extra_cells(

@@ -24,8 +24,8 @@ from supportable.fleet.inventory.rows.listed_items import read_listings
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.rows.node_rows import NodeRows, find_run_starts
 from supportable.fleet.inventory.rows.side_applications import clear_side_rows
-from supportable.fleet.merged_rows import merge_rows
-from supportable.fleet.rows import KEY, disputed_mark, mark_versions
+from supportable.fleet.rows.merging import merge_rows
+from supportable.fleet.rows.normal_form import KEY, disputed_mark, mark_versions
 
 
 def batches_of_deployments(fleet: MappedRows) -> Iterator[Any]:

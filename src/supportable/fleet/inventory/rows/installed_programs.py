@@ -16,7 +16,7 @@ from supportable.fleet.inventory.mapping.installed_software import has_dates, is
 from supportable.fleet.inventory.mapping.model import Column
 from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_version
-from supportable.fleet.rows import INVENTORY
+from supportable.fleet.rows.normal_form import INVENTORY
 
 
 def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: ProgramMarks, tally: InventoryTally) -> Any:

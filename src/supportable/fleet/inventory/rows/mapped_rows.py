@@ -5,7 +5,7 @@
 `grouping.py` calls both, and merges the rows that have the same key.
 
 Reading also fills the `tally`, from which the report is made: skipped rows, unrecognised texts, and the *doubts* of each key. A doubt is
-a short mark for something unclear, such as the name of a field on which two columns disagree (`fleet/rows.py` lists the forms).
+a short mark for something unclear, such as the name of a field on which two columns disagree (`fleet/rows/normal_form.py` lists the forms).
 """
 
 from __future__ import annotations
@@ -57,7 +57,7 @@ from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_v
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
 from supportable.fleet.inventory.rows.retired_rows import RetiredRows
 from supportable.fleet.inventory.rows.translator import ColumnTranslator, TranslatedColumn
-from supportable.fleet.rows import CONFIGURED_MARK
+from supportable.fleet.rows.normal_form import CONFIGURED_MARK
 
 INCOMPLETE_CODE, COMPLETE_CODE = FIRST_VALUE_CODE, FIRST_VALUE_CODE + 1
 """The codes for an incomplete and a complete listing."""

@@ -27,7 +27,7 @@ from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.lazy_libraries import pc
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 from supportable.fleet.inventory.report import InventoryTally
-from supportable.fleet.rows import unread_mark
+from supportable.fleet.rows.normal_form import unread_mark
 from supportable.policy.tables.exports import exports
 
 

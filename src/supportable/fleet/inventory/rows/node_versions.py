@@ -28,7 +28,7 @@ from supportable.facts.node_releases import list_finer_fields
 from supportable.fleet.inventory.cells import FieldCells, differing_runs, fill_unknown_cells, keep_cells_where, stated_rows
 from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
-from supportable.fleet.rows import INSTANCE_FIELDS, disputed_mark, mark_versions
+from supportable.fleet.rows.normal_form import INSTANCE_FIELDS, disputed_mark, mark_versions
 
 _NOT_SHARED = {APPLICATION_EXTENDED_SUPPORT: WORKLOAD_RELEASE, SERVICE_PACK: VERSION}
 """An empty cell normally takes the value of the cluster's other rows. For these fields it does not, if its row has the second field.

@@ -17,7 +17,7 @@ from supportable.fleet.inventory.formats.workspace import require_libraries
 from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
 from supportable.fleet.inventory.report import InventoryReport, InventoryTally, make_report
 from supportable.fleet.left_out import read_left_out
-from supportable.fleet.rows import KEY
+from supportable.fleet.rows.normal_form import KEY
 from supportable.pages.numbers import many
 
 ROWS_AT_ONCE = 1 << 16

@@ -1,4 +1,4 @@
-"""Record the programs of each row in the tally, as marks on the key of its cluster or machine (`fleet/rows.py`).
+"""Record the programs of each row in the tally, as marks on the key of its cluster or machine (`fleet/rows/normal_form.py`).
 
 In a cluster, a program with dates belongs to the node in whose row it stands. Whether all nodes have it is known only when their rows
 are merged, so it waits here until then. A program without dates never names a node, and so keeps no two systems apart.
@@ -16,7 +16,7 @@ from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 from supportable.fleet.inventory.report import InventoryTally
-from supportable.fleet.rows import INVENTORY, program_mark
+from supportable.fleet.rows.normal_form import INVENTORY, program_mark
 
 
 class ProgramMarks:

@@ -41,7 +41,7 @@ from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.mentioned_releases import find_role, holds_names, may_hold_software, search_cell
 from supportable.fleet.inventory.rows.misleading_rows import list_exact_texts
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
-from supportable.fleet.rows import INVENTORY, program_mark
+from supportable.fleet.rows.normal_form import INVENTORY, program_mark
 
 _SOFTWARE_FIELDS = {WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR, "cluster.witness.os.release"}
 _VERSION = (

@@ -23,7 +23,7 @@ from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.mapping.model import NODE_NAME
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
-from supportable.fleet.rows import INVENTORY, KEY
+from supportable.fleet.rows.normal_form import INVENTORY, KEY
 
 _UNSTATED = -1
 

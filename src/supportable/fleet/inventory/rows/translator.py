@@ -4,7 +4,7 @@ Python reads each distinct text once, and Arrow and numpy spread the result over
 never leave Arrow.
 
 What is not understood is counted in the tally for the report, and gives *doubts*: marks that go with the row's system, so that its answer
-assumes no default in their place (`fleet/rows.py` lists their forms).
+assumes no default in their place (`fleet/rows/normal_form.py` lists their forms).
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import Column, ListedCell
 from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.program_columns import SideCell
-from supportable.fleet.rows import INVENTORY, assumed_mark, uncovered_mark, unread_mark
+from supportable.fleet.rows.normal_form import INVENTORY, assumed_mark, uncovered_mark, unread_mark
 from supportable.redaction.text import WORDS, redact_with_accounts
 
 _REMEMBERED_AT_MOST = 100_000

@@ -18,16 +18,6 @@ from supportable.answer.answer import Answer
 from supportable.answer.groups import URGENT, Group
 from supportable.errors import UsageError, unknown_word
 from supportable.facts.field_names import NODES
-from supportable.fleet.configuration_plans import (
-    ENDS_EARLY,
-    NOT_COVERED_OUTCOME,
-    NOT_SEARCHED,
-    NOTHING_TO_DO,
-    TOO_OLD,
-    ConfigurationPlan,
-    with_urgent_work,
-)
-from supportable.fleet.configurations import FactCodes
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.formats.workspace import require_libraries
@@ -43,9 +33,19 @@ from supportable.fleet.judging import (
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, is_workbook, open_output
 from supportable.fleet.output.workbook import Sheets, open_workbook
-from supportable.fleet.plan_processes import plan_on_all_cores
-from supportable.fleet.plan_results import OUTCOMES, TARGET_STATUSES, FleetPlan, count_outcomes, list_blockers, rank_changes
-from supportable.fleet.plan_schedule import (
+from supportable.fleet.planning.configuration_plans import (
+    ENDS_EARLY,
+    NOT_COVERED_OUTCOME,
+    NOT_SEARCHED,
+    NOTHING_TO_DO,
+    TOO_OLD,
+    ConfigurationPlan,
+    with_urgent_work,
+)
+from supportable.fleet.planning.configurations import FactCodes
+from supportable.fleet.planning.processes import plan_on_all_cores
+from supportable.fleet.planning.results import OUTCOMES, TARGET_STATUSES, FleetPlan, count_outcomes, list_blockers, rank_changes
+from supportable.fleet.planning.schedule import (
     Configuration,
     count_scheduled,
     count_systems_by_text,
@@ -54,12 +54,12 @@ from supportable.fleet.plan_schedule import (
     list_work,
     without_plan,
 )
-from supportable.fleet.plan_sheets import PlannedSystem, add_plans
+from supportable.fleet.planning.sheets import PlannedSystem, add_plans
 from supportable.fleet.reports.plan_words import describe_row_changes, name_item
-from supportable.fleet.sheet_columns import NameCollector
-from supportable.fleet.sheet_rows import fill_with_answers
 from supportable.fleet.statement import ListedSystem
 from supportable.fleet.support_levels import by_issuer
+from supportable.fleet.workbooks.sheet_columns import NameCollector
+from supportable.fleet.workbooks.sheet_rows import fill_with_answers
 from supportable.pages.words import joined
 from supportable.plan.make import Planning, Request
 from supportable.plan.output.words import list_real_names

@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from fractions import Fraction
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from supportable.fleet.changes import COMBINATIONS, split_by_cause
+from supportable.fleet.comparing.changes import COMBINATIONS, split_by_cause
 from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.results import LEVEL_CHANGE_KINDS, ClauseReason, LevelChange, Shares
 from supportable.pages.levels import LEVELS

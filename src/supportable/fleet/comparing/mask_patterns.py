@@ -15,7 +15,7 @@ from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.lazy_libraries import numpy, parquet, pyarrow
 from supportable.fleet.judging import Progress
-from supportable.fleet.rows import KEY, columns_read
+from supportable.fleet.rows.normal_form import KEY, columns_read
 
 if TYPE_CHECKING:
     from supportable.fleet.engines.snapshots import MomentTables

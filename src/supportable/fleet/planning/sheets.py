@@ -13,11 +13,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.answer.groups import URGENT, Group
-from supportable.fleet.configuration_plans import NOT_SEARCHED, NOTHING_TO_DO, ConfigurationPlan
 from supportable.fleet.output.workbook import HOSTS_SHEET, HostsRow, SheetRow, Sheets
-from supportable.fleet.plan_budget import list_budget
-from supportable.fleet.plan_schedule import Job
-from supportable.fleet.plan_tasks import Task
+from supportable.fleet.planning.budget import list_budget
+from supportable.fleet.planning.configuration_plans import NOT_SEARCHED, NOTHING_TO_DO, ConfigurationPlan
+from supportable.fleet.planning.schedule import Job
+from supportable.fleet.planning.tasks import Task
 from supportable.fleet.reports.headline import describe_waiting
 from supportable.fleet.reports.plan_words import describe_reasons, name_item
 from supportable.pages.words import day_in_words, joined

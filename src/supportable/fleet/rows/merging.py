@@ -1,4 +1,4 @@
-"""Merges rows of the normal form (see `rows.py`) that have the same key, and so describe the same deployment.
+"""Merges rows of the normal form (see `normal_form.py`) that have the same key, and so describe the same deployment.
 
 A fact that only some rows state is kept. A fact on which rows disagree is unknown. A listing, such as the nodes, on which they disagree
 is unknown as a whole, also if they disagree only on whether it is complete.
@@ -11,7 +11,7 @@ from typing import Any
 
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.versions import version_key
-from supportable.fleet.rows import KEY, absent_column, complete_column
+from supportable.fleet.rows.normal_form import KEY, absent_column, complete_column
 
 _ABSENT, _COMPLETE = absent_column(""), complete_column("")
 

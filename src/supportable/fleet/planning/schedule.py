@@ -12,8 +12,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.fleet.answered import KEYS_MAX, STATUSES, NameCounts, SharedHostUpgrade, rank_counts, share_hosts
-from supportable.fleet.configuration_plans import ConfigurationPlan
-from supportable.fleet.plan_tasks import Task
+from supportable.fleet.planning.configuration_plans import ConfigurationPlan
+from supportable.fleet.planning.tasks import Task
 from supportable.pages.words import joined, printable
 from supportable.plan.output.step_summary import StepSummary
 

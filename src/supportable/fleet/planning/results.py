@@ -14,9 +14,9 @@ from typing import Any, NamedTuple
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import LISTINGS
 from supportable.fleet.answered import FleetAnswers
-from supportable.fleet.configuration_plans import ConfigurationPlan, PlannedChanges
-from supportable.fleet.impact import Change, ChangeRanker, LiftableGroup, Round
-from supportable.fleet.plan_schedule import Configuration, Job, count_systems_by_text
+from supportable.fleet.planning.configuration_plans import ConfigurationPlan, PlannedChanges
+from supportable.fleet.planning.impact import Change, ChangeRanker, LiftableGroup, Round
+from supportable.fleet.planning.schedule import Configuration, Job, count_systems_by_text
 from supportable.fleet.results import Ranked
 from supportable.plan.model.cost_model import CostModel
 

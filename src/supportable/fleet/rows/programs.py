@@ -1,4 +1,4 @@
-"""Adds to the deployment of a row the programs that its `|doubts` list (`rows.py`).
+"""Adds to the deployment of a row the programs that its `|doubts` list (`normal_form.py`).
 
 The row's own columns have at most one application, and may lack the operating system. A program takes such an empty place: `CentOS 7`
 under `Role` becomes the system of a machine that has no other.

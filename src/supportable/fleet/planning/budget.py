@@ -11,9 +11,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from supportable.answer.groups import URGENT
-from supportable.fleet.configuration_plans import ConfigurationPlan
 from supportable.fleet.output.workbook import BudgetRow
-from supportable.fleet.plan_tasks import ReleaseMove
+from supportable.fleet.planning.configuration_plans import ConfigurationPlan
+from supportable.fleet.planning.tasks import ReleaseMove
 from supportable.fleet.statement import ListedSystem
 from supportable.pages.numbers import many
 from supportable.report.system_rows import ROWS_MAX, list_names

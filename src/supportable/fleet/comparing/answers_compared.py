@@ -26,7 +26,7 @@ from supportable.answer.problems.comparing import find_new_or_worse, find_same_p
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.fleet.answered import KEYS_MAX, AnswerChange
-from supportable.fleet.known_fields import describe_loss
+from supportable.fleet.comparing.known_fields import describe_loss
 from supportable.report.row_causes import worst_finding
 from supportable.report.system_rows import SystemRow, make_row
 

@@ -13,7 +13,7 @@ from typing import Any
 from supportable.answer.problems.failures import describe_failure
 from supportable.facts.deployment import Deployment, derive
 from supportable.fleet.results import ChangeDate, ClauseReason, IssuerForecast
-from supportable.fleet.rows import KEY, deployment_with_doubts
+from supportable.fleet.rows.normal_form import KEY, deployment_with_doubts
 from supportable.plan.schedule.due_dates import without_node_names
 from supportable.policy.engine.clauses import Clause, Pack, PackSelector
 

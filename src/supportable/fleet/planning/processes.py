@@ -17,9 +17,9 @@ from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.fleet.answered import ProgressMessage
-from supportable.fleet.configuration_plans import ConfigurationPlan, plan_configuration
 from supportable.fleet.engines.answer_processes import run_in_workers
 from supportable.fleet.engines.cores import usable_cores
+from supportable.fleet.planning.configuration_plans import ConfigurationPlan, plan_configuration
 from supportable.pages.numbers import number
 from supportable.plan.make import Planning, Request
 from supportable.policy.question import PolicyQuery

@@ -34,8 +34,8 @@ def answers_output(output: str | Path | None, as_of: str) -> Iterator[AnswerWrit
     require_libraries()
     if is_workbook(output):
         from supportable.fleet.output.workbook import open_workbook
-        from supportable.fleet.sheet_columns import NameCollector
-        from supportable.fleet.sheet_rows import fill_with_answers
+        from supportable.fleet.workbooks.sheet_columns import NameCollector
+        from supportable.fleet.workbooks.sheet_rows import fill_with_answers
 
         names = NameCollector()
         with open_workbook(Path(output), as_of) as sheets:

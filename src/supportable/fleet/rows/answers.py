@@ -1,6 +1,6 @@
 """Gives each normalised row of a fleet the answer that `check` would give, in this process, a worker process or a Spark executor.
 
-A row is a dictionary such as `{"key": "db1", "cluster.name": "moss"}` (see `rows.py`). A *pack* is a set of one vendor's rules. Most packs
+A row is a dictionary such as `{"key": "db1", "cluster.name": "moss"}` (see `normal_form.py`). A *pack* is a set of one vendor's rules. Most packs
 cannot apply to a given row, and a few quick tests (*prechecks*) show which. These are replaced by placeholders, to save time.
 """
 
@@ -16,7 +16,7 @@ from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.make import answer_in_context
 from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment, derive
-from supportable.fleet.rows import deployment_with_doubts
+from supportable.fleet.rows.normal_form import deployment_with_doubts
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled, compile_pack
 from supportable.policy.engine.prechecks import build_prechecks, facts_for_selection

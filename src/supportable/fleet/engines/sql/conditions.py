@@ -1,4 +1,4 @@
-"""Translates the conditions of vendors' rules into SQL expressions over the columns of a fleet. `sql.py` assembles the query.
+"""Translates the conditions of vendors' rules into SQL expressions over the columns of a fleet. `query.py` assembles the query.
 
 A truth value is 0 (false), 1 (unknown) or 2 (true), and never NULL. So "and" is `least`, "or" is `greatest`, and "not" is `2 - x`.
 Expressions are strings, and one that is only digits is a constant, which is folded away where possible:
@@ -6,7 +6,7 @@ Expressions are strings, and one that is only digits is a constant, which is fol
 >>> least(["a", "2", "b"]), least(["a", "0"])
 ('least(a, b)', '0')
 
-Only `Same` compares the values themselves. Other conditions on a field read its *class code* (see `sql_classes.py`). The expressions use
+Only `Same` compares the values themselves. Other conditions on a field read its *class code* (see `classes.py`). The expressions use
 these columns, made in three stages:
 
 1. `v0`, `v1`, ...: the sort key of each version.
@@ -46,10 +46,10 @@ from supportable.facts.conditions import (
     walk,
 )
 from supportable.facts.fields import FIELDS
-from supportable.fleet import sql_syntax
-from supportable.fleet.matrix_walk import compile_walk
-from supportable.fleet.rows import absent_column, complete_column
-from supportable.fleet.sql_classes import class_code
+from supportable.fleet.engines.sql import syntax
+from supportable.fleet.engines.sql.classes import class_code
+from supportable.fleet.engines.sql.matrix_walk import compile_walk
+from supportable.fleet.rows.normal_form import absent_column, complete_column
 from supportable.policy.engine.value_classes import UNKNOWN_CLASS, ValueClasses, classes_read
 
 _DEPTH_MAX = 20
@@ -105,10 +105,10 @@ def _write_call(function: str, parts: list[str], neutral: str) -> str:
 def table_of_two(table: tuple[tuple[int, ...], ...], row: str, column: str) -> str:
     """Return the entry of a table of three by three."""
     if row.isdigit():
-        return sql_syntax.lookup(table[int(row)], column)
+        return syntax.lookup(table[int(row)], column)
     if column.isdigit():
-        return sql_syntax.lookup(tuple(line[int(column)] for line in table), row)
-    return sql_syntax.lookup(tuple(chain.from_iterable(table)), f"3 * {row} + {column}")
+        return syntax.lookup(tuple(line[int(column)] for line in table), row)
+    return syntax.lookup(tuple(chain.from_iterable(table)), f"3 * {row} + {column}")
 
 
 class ConditionWriter:
@@ -135,7 +135,7 @@ class ConditionWriter:
     def read(self, name: str) -> str:
         """Return a column of an earlier stage."""
         self._columns_read[name] = None
-        return sql_syntax.identifier(name)
+        return syntax.identifier(name)
 
     def traced(self, column: ColumnWriter) -> tuple[str, tuple[str, ...]]:
         """Return the expression of a column, and the columns that it reads."""
@@ -224,7 +224,7 @@ class ConditionWriter:
     # Class codes of values
 
     def _write_sort_key(self, field: str) -> str:
-        return sql_syntax.version(self.read(field))
+        return syntax.version(self.read(field))
 
     def _write_deployment_code(self, field: str) -> str:
         value = self.read(field) if field in self.columns.whole else None
@@ -234,11 +234,11 @@ class ConditionWriter:
 
     def _write_item_code(self, field: str) -> str:
         members = self.columns.items[FIELDS[field].listing or ""]
-        value = sql_syntax.member("item", field) if field in members else None
-        absent = sql_syntax.member("item", absent_column(field)) if absent_column(field) in members else None
+        value = syntax.member("item", field) if field in members else None
+        absent = syntax.member("item", absent_column(field)) if absent_column(field) in members else None
         if value is None or FIELDS[field].kind != "version":
             return class_code(self.classes[field], value, absent, value)
-        return sql_syntax.let("version", sql_syntax.version(value), class_code(self.classes[field], value, absent, "version"))
+        return syntax.let("version", syntax.version(value), class_code(self.classes[field], value, absent, "version"))
 
     def _write_item_codes(self, listing: str) -> str:
         """Return the list of the items' codes: a number for each item, or a struct of numbers where one is too small."""
@@ -247,8 +247,8 @@ class ConditionWriter:
             if FIELDS[field].listing == listing:
                 words.setdefault(place.word, []).append(f"({self._write_item_code(field)}) * {1 << place.first}")
         sums = [" + ".join(terms) for terms in words.values()]
-        body = sums[0] if len(sums) == 1 else sql_syntax.struct_of({f"w{word}": text for word, text in zip(words, sums, strict=True)})
-        return sql_syntax.map_items(self.read(listing), "item", body)
+        body = sums[0] if len(sums) == 1 else syntax.struct_of({f"w{word}": text for word, text in zip(words, sums, strict=True)})
+        return syntax.map_items(self.read(listing), "item", body)
 
     def _code(self, field: str, listing: str | None) -> str:
         """Return the class code of a field; inside a listing, that of the current item."""
@@ -259,8 +259,8 @@ class ConditionWriter:
             return str(UNKNOWN_CLASS)
         place = self.item_bits[field]
         has_one_word = all(place.word == 0 for name, place in self.item_bits.items() if FIELDS[name].listing == field_listing)
-        word = "item" if has_one_word else sql_syntax.member("item", f"w{place.word}")
-        return sql_syntax.shifted(word, str(place.first), (1 << place.bits) - 1)
+        word = "item" if has_one_word else syntax.member("item", f"w{place.word}")
+        return syntax.shifted(word, str(place.first), (1 << place.bits) - 1)
 
     # Conditions
 
@@ -274,7 +274,7 @@ class ConditionWriter:
             case Always(truth):
                 return str(int(truth))
             case Is(field) | Order(field) | Present(field):
-                return sql_syntax.pick(self.classes[field].truths[condition], self._code(field, listing))
+                return syntax.pick(self.classes[field].truths[condition], self._code(field, listing))
             case All(parts):
                 return least(self._truth(part, listing) for part in parts)
             case Any(parts):
@@ -286,11 +286,11 @@ class ConditionWriter:
                 complete = self._read_complete(inner_listing)
                 further_items = f"CASE WHEN {complete} THEN 2 ELSE 1 END"
                 no_items = f"CASE WHEN {complete} THEN {int(if_empty)} ELSE 1 END"
-                items = self._write_over_items(inner_listing, part, sql_syntax.smallest)
+                items = self._write_over_items(inner_listing, part, syntax.smallest)
                 return f"CASE WHEN {self._read_size(inner_listing)} = 0 THEN {no_items} ELSE {least([items, further_items])} END"
             case Some(inner_listing, part):
                 further_items = f"CASE WHEN {self._read_complete(inner_listing)} THEN 0 ELSE 1 END"
-                items = self._write_over_items(inner_listing, part, sql_syntax.largest)
+                items = self._write_over_items(inner_listing, part, syntax.largest)
                 return f"CASE WHEN {self._read_size(inner_listing)} = 0 THEN {further_items} ELSE {greatest([items, further_items])} END"
             case Same(field):
                 return self._write_same(field)
@@ -304,10 +304,10 @@ class ConditionWriter:
         body = self._truth(part, listing)
         if "item" not in body:
             return body  # It does not read the SQL variable `item`, so it is the same for all items.
-        return join(sql_syntax.map_items(self.read(f"p{self.listing_numbers[listing]}"), "item", body))
+        return join(syntax.map_items(self.read(f"p{self.listing_numbers[listing]}"), "item", body))
 
     def _write_size(self, listing: str) -> str:
-        return f"coalesce({sql_syntax.size(self.read(listing))}, 0)" if listing in self.columns.whole else "0"
+        return f"coalesce({syntax.size(self.read(listing))}, 0)" if listing in self.columns.whole else "0"
 
     def _write_complete(self, listing: str) -> str:
         name = complete_column(listing)
@@ -341,22 +341,22 @@ class ConditionWriter:
         if listing not in self.columns.whole:
             # The fleet has no column for the list, which is therefore empty.
             return f"CASE WHEN {complete} THEN 2 ELSE 1 END"
-        value = sql_syntax.member("item", field) if field in members else "NULL"
+        value = syntax.member("item", field) if field in members else "NULL"
         when_branches = ""
         if field in members:
             is_version = FIELDS[field].kind == "version"
             # A text without a version in it has no order key; all such texts count as one value.
-            value_as_text = f"coalesce({sql_syntax.version(value)}, '?')" if is_version else f"CAST({value} AS VARCHAR)"
+            value_as_text = f"coalesce({syntax.version(value)}, '?')" if is_version else f"CAST({value} AS VARCHAR)"
             when_branches = f" WHEN {value} IS NOT NULL THEN concat('=', {value_as_text})"
         if absent_column(field) in members:
-            when_branches += f" WHEN {sql_syntax.member('item', absent_column(field))} THEN 'absent'"
+            when_branches += f" WHEN {syntax.member('item', absent_column(field))} THEN 'absent'"
         if not when_branches:
             # The items have no column for the field, so each value is unknown.
             return f"CASE WHEN {complete} AND {size} < 2 THEN 2 ELSE 1 END"
-        item_texts = sql_syntax.map_items(self.read(listing), "item", f"CASE{when_branches} END")
-        has_unknown = sql_syntax.largest(sql_syntax.map_items(item_texts, "shown", "CASE WHEN shown IS NULL THEN 1 ELSE 0 END"))
+        item_texts = syntax.map_items(self.read(listing), "item", f"CASE{when_branches} END")
+        has_unknown = syntax.largest(syntax.map_items(item_texts, "shown", "CASE WHEN shown IS NULL THEN 1 ELSE 0 END"))
         return (
-            f"CASE WHEN {sql_syntax.smallest(item_texts)} <> {sql_syntax.largest(item_texts)} THEN 0 "
+            f"CASE WHEN {syntax.smallest(item_texts)} <> {syntax.largest(item_texts)} THEN 0 "
             f"WHEN {complete} AND {size} < 2 THEN 2 WHEN NOT {complete} OR {has_unknown} = 1 THEN 1 ELSE 2 END"
         )
 
@@ -377,7 +377,7 @@ class ConditionWriter:
                 index = str(int(state) * column.size + int(code))
             else:
                 index = f"{state} * {column.size} + {code}"
-            state = sql_syntax.lookup(table, index)
+            state = syntax.lookup(table, index)
         return state  # The last table holds truths instead of states.
 
     def _write_matrix_formula(self, matrix: Matrix, listing: str | None) -> str:

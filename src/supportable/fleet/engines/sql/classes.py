@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from supportable.facts.fact import Value
 from supportable.facts.versions import VersionKey
-from supportable.fleet import sql_syntax
+from supportable.fleet.engines.sql import syntax
 from supportable.policy.engine.value_classes import UNKNOWN_CLASS, ValueClasses
 
 _CHAIN_MAX = 8
@@ -52,10 +52,10 @@ def class_code(classes: ValueClasses, value: str | None, absent: str | None, ord
 
 def _literal(value: Value | VersionKey) -> str:
     if isinstance(value, tuple):
-        return sql_syntax.literal(sql_syntax.version_text(value))
+        return syntax.literal(syntax.version_text(value))
     if isinstance(value, bool):
         return "TRUE" if value else "FALSE"
-    return str(value) if isinstance(value, int) else sql_syntax.literal(value)
+    return str(value) if isinstance(value, int) else syntax.literal(value)
 
 
 def _write_cases(cases: _Cases, otherwise: str) -> str:

@@ -22,20 +22,21 @@ from supportable.answer.answer import Answer
 from supportable.errors import UsageError, unknown_word
 from supportable.facts.contracts import CONTRACTS
 from supportable.facts.deployment import derive
-from supportable.fleet.answers_compared import compare_answers, compare_systems
-from supportable.fleet.changes import COMBINATIONS
+from supportable.fleet.comparing.answers_compared import compare_answers, compare_systems
+from supportable.fleet.comparing.changes import COMBINATIONS
+from supportable.fleet.comparing.forecast_findings import with_findings
+from supportable.fleet.comparing.known_fields import lost_between
+from supportable.fleet.comparing.level_changes import add_shares, count_levels, find_level_changes, rank_reasons
+from supportable.fleet.comparing.mask_patterns import BatchObserver, collect_patterns, masks_of_side, pair_patterns, save_masks
+from supportable.fleet.comparing.snapshots import join
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
-from supportable.fleet.forecast_findings import with_findings
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.formats.opening import open_mapped
 from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposing import load_or_propose_mapping
 from supportable.fleet.judging import FleetQuestion, Progress, make_answer_collector
-from supportable.fleet.known_fields import lost_between
-from supportable.fleet.level_changes import add_shares, count_levels, find_level_changes, rank_reasons
-from supportable.fleet.mask_patterns import BatchObserver, collect_patterns, masks_of_side, pair_patterns, save_masks
 from supportable.fleet.results import (
     AttributedChange,
     ChangeDate,
@@ -46,7 +47,6 @@ from supportable.fleet.results import (
     IssuerDiff,
     IssuerForecast,
 )
-from supportable.fleet.snapshots import join
 from supportable.fleet.support_levels import issuers_of_fleets
 from supportable.pages.levels import LEVELS
 from supportable.policy.engine.clauses import Pack, PackSelector

@@ -21,8 +21,8 @@ from supportable.answer.programs.main_program import with_named_programs
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.fleet.impact import Change
-from supportable.fleet.plan_tasks import Task, is_end_of_hosts, list_tasks, list_work, make_plain_step
+from supportable.fleet.planning.impact import Change
+from supportable.fleet.planning.tasks import Task, is_end_of_hosts, list_tasks, list_work, make_plain_step
 from supportable.pages.html import sentence
 from supportable.pages.words import day_in_words, printable
 from supportable.plan.make import Planning

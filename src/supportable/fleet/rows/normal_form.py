@@ -66,7 +66,7 @@ from supportable.facts.item_names import placeholder_name
 from supportable.facts.namesakes import mark_namesakes
 from supportable.facts.programs import Presence, Program
 from supportable.facts.vocabulary import per_catalogue
-from supportable.fleet.row_programs import UNRECOGNISED, with_row_programs
+from supportable.fleet.rows.programs import UNRECOGNISED, with_row_programs
 from supportable.policy.engine.clauses import Pack, fields_in, fields_read
 
 KEY = "key"

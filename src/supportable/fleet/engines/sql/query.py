@@ -4,12 +4,12 @@ A clause says when it `applies`, and what it then `requires`. For each row, the 
 and packs 21 marks into a 64-bit *word*. A pack with 30 clauses thus gives the columns `word_0` and `word_1`.
 
 A truth value is 0 (false), 1 (unknown) or 2 (true), and never NULL: DuckDB's `least` and `greatest` ignore NULL, so using it for
-"unknown" would silently give wrong results. NULL is handled in one place, where a value becomes its class code (`sql_classes.py`).
+"unknown" would silently give wrong results. NULL is handled in one place, where a value becomes its class code (`classes.py`).
 
 The query consists of nested SELECTs, the *stages*. Each adds columns that later stages read: value codes, conditions shared by several
 clauses, and the marks of a bounded number of clauses. Columns that no later stage reads are dropped. From the inside out:
 
-1. The stages of `sql_conditions.py`, whose columns are called `v0`, `f0`, `c0` and so on.
+1. The stages of `conditions.py`, whose columns are called `v0`, `f0`, `c0` and so on.
 2. For every 210 clauses, one stage with their marks and one with their ten words. These columns are called `o0`, `o1`, ...
 3. The outer SELECT, which renames the words.
 """
@@ -20,8 +20,8 @@ from collections.abc import Sequence
 from functools import partial
 
 from supportable.facts.conditions import Condition, intern_condition
-from supportable.fleet import sql_syntax
-from supportable.fleet.sql_conditions import ColumnWriter, ConditionWriter, TableColumns, table_of_two
+from supportable.fleet.engines.sql import syntax
+from supportable.fleet.engines.sql.conditions import ColumnWriter, ConditionWriter, TableColumns, table_of_two
 from supportable.policy.engine.clauses import Pack
 
 CODES_IN_WORD = 21
@@ -72,7 +72,7 @@ def _shared_conditions(pack: Pack, columns: TableColumns) -> tuple[list[tuple[Co
 def _write_mark(conditions: ConditionWriter, applies: Condition, requires: Condition | None) -> str:
     truth = conditions.truth(applies)
     if requires is None:
-        return sql_syntax.lookup(_APPLIES_ALONE, truth)
+        return syntax.lookup(_APPLIES_ALONE, truth)
     return table_of_two(_MARKS, truth, conditions.truth(requires))
 
 
@@ -113,7 +113,7 @@ class _Stages:
         needed: list[str] = []
         for name, column in results:
             expression, inputs = self.conditions.traced(column)
-            outer_selection.append(f"{expression} AS {sql_syntax.identifier(name)}")
+            outer_selection.append(f"{expression} AS {syntax.identifier(name)}")
             needed += inputs
         query = f"{source} AS stage_0"
         for number, selection in enumerate(self._list_selections(needed), 1):
@@ -129,11 +129,11 @@ class _Stages:
             if not computed_columns:
                 continue
             passed_on = [name for name in needed if name not in stage]
-            selection = [sql_syntax.identifier(name) for name in passed_on]
+            selection = [syntax.identifier(name) for name in passed_on]
             needed = dict.fromkeys(passed_on)
             for name in computed_columns:
                 expression, inputs = stage[name]
-                selection.append(f"{expression} AS {sql_syntax.identifier(name)}")
+                selection.append(f"{expression} AS {syntax.identifier(name)}")
                 needed.update(dict.fromkeys(inputs))
             selections.append(", ".join(selection))
         return selections[::-1]

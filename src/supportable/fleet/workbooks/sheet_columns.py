@@ -15,7 +15,7 @@ from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet
-from supportable.fleet.rows import KEY, LABEL_SUFFIX
+from supportable.fleet.rows.normal_form import KEY, LABEL_SUFFIX
 from supportable.fleet.statement import ListedSystem
 from supportable.redaction.text import redact
 

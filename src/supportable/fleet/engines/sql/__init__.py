@@ -1,0 +1,1 @@
+"""Compiles a pack into one DuckDB query. Start with `query.py`."""

@@ -1,0 +1,1 @@
+"""The table or workbook of `fleet check --answers`."""
