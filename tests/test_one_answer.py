@@ -21,13 +21,13 @@ from evidence_table import _bundles
 from running_console import DAY, REUSE_WORKERS, Console
 from sampling import PARTS as PARTS_OF_SYSTEMS
 from sampling import Part
-from supportable import checking
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.stack_words import describe_stack
 from supportable.authoring.work_lists import SYSTEMS
 from supportable.case import casework
 from supportable.case.duties.answers import for_another_party
 from supportable.case.output.reports import reporter
+from supportable.checking import check
 from supportable.evidence.exported_values import values_from
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.dates import next_date
@@ -99,7 +99,7 @@ def checked(origin, request, tmp_path_factory, sweep) -> list[Checked]:
     packs, found = load.compiled_packs(QUESTION), {}
     for name, path in paths.items():
         reading = read_evidence([path])
-        judgement = checking.check_reading(reading, QUESTION, packs=packs, suggest_rule=False)
+        judgement = check.check_reading(reading, QUESTION, packs=packs, suggest_rule=False)
         if judgement.answer is not None:
             found.setdefault(outcomes(judgement), Checked(name, path, reading, judgement))
     assert len(found) > (3 if origin is Part.SAMPLE else 10) and len({entry.expected[0] for entry in found.values()}) > 1

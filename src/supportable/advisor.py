@@ -24,7 +24,7 @@ from supportable.ask.follow_up.next_question import NextQuestion, questions_left
 from supportable.ask.reply import reply
 from supportable.ask.starter_file.writing import questions_for_file, write_starter_file
 from supportable.case.advice.asked import with_demand_advice
-from supportable.checking import check_reading
+from supportable.checking.check import check_reading
 from supportable.evidence.names import issuer_called
 from supportable.evidence.plain_values import Answers, with_answers
 from supportable.evidence.system_arguments import System, as_reading

@@ -7,7 +7,7 @@ import pytest
 from evidence_samples import PATRONI_LIST, PCS_STATUS, WSREP
 from supportable.advisor import Advice, Advisor
 from supportable.answer.evaluation.evaluator import SharedCache
-from supportable.checking import interpret_remarks
+from supportable.checking.check import interpret_remarks
 from supportable.evidence.read import read_files
 from supportable.serve.renewing.quick_check import check_quickly
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json

@@ -7,7 +7,7 @@ import pytest
 from answer.systems import DAY
 from command_runs import this_process
 from shipped import CACHE
-from supportable.checking import check
+from supportable.checking.check import check
 
 SYSTEM = 'NAME="Red Hat Enterprise Linux"\nID="rhel"\nVERSION_ID="9.6"\n'
 MEMBERS = ("elm", "fir")

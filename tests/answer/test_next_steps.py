@@ -11,12 +11,12 @@ import yaml
 
 from schema_checks import validator
 from shipped import CACHE
-from supportable import checking
 from supportable.answer.make import answer_of
 from supportable.answer.output.next_step_words import next_entries
 from supportable.authoring.work_lists import SYSTEMS
 from supportable.change.applying import apply_change
 from supportable.change.parts import Change
+from supportable.checking import check
 from supportable.evidence.names import name_of
 from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading
@@ -41,7 +41,7 @@ def policies(day):
 
 def judged(deployment, day=DAY):
     packs, question = policies(day)
-    return checking.check_reading(Reading(deployment, (), ()), question, packs=packs, suggest_rule=False)
+    return check.check_reading(Reading(deployment, (), ()), question, packs=packs, suggest_rule=False)
 
 
 def cluster(system, service="WSFC", workload=None, settings=None, **node):

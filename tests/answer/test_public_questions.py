@@ -9,7 +9,7 @@ import yaml
 
 from prerequisites import INPUTS
 from supportable import Advisor
-from supportable.checking import check
+from supportable.checking.check import check
 
 ADVISOR = Advisor()
 QUESTIONS_FILE = INPUTS / "questions/with-deployments.yaml"

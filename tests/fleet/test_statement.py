@@ -6,8 +6,8 @@ import openpyxl
 import pytest
 
 from shipped import CACHE
-from supportable import checking
 from supportable.answer.groups import Group
+from supportable.checking import check
 from supportable.errors import UsageError
 from supportable.fleet import judging
 from supportable.fleet.answered import Action, Actions
@@ -98,7 +98,7 @@ def test_a_waived_end_is_still_listed_as_ended(tmp_path):
         f"waivers:\n- {{clause: {clause.id}, issuer: centos, reference: L-1, approver: e, reason: f, clause_digest: '{clause.digest}',"
         " granted: 2026-01-01, until: 2027-12-31+01:00}\n"
     )
-    answer = checking.check([tmp_path / "a.yaml", tmp_path / "w.yaml"], as_of=DAY, known=DAY, cache=CACHE).answer
+    answer = check.check([tmp_path / "a.yaml", tmp_path / "w.yaml"], as_of=DAY, known=DAY, cache=CACHE).answer
 
     (row,) = list_statement([ListedSystem("old", "", answer)])
     assert row.entry[:3] == (Section.ENDED, "CentOS 7", "2024-06-30") and "until 31 December 2027 (L-1)" in row.entry.note

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from supportable.checking import check
+from supportable.checking.check import check
 
 LISTED = "hardware: {catalog_listing: cluster-system}"
 WINDOWS_2003 = "os: {release: windows-server-2003, edition: enterprise}"

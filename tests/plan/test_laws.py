@@ -17,11 +17,11 @@ import checklist_laws
 import plan_laws
 from sampling import PARTS, Part
 from shipped import CACHE, shipped_packs
-from supportable import checking
 from supportable.answer.answer import Answer
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.ask.starter_file.writing import write_starter_file
 from supportable.authoring.coverage.systems import parse_systems
+from supportable.checking import check
 from supportable.errors import SupportableError
 from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading, read_evidence
@@ -100,7 +100,7 @@ def planning(day: str, topics: frozenset[str]) -> make.Planning:
 
 
 def checked(deployment: Deployment, day: str) -> Answer | None:
-    return checking.check_reading(Reading(deployment, (), ()), question(day), packs=packs(day), suggest_rule=False).answer
+    return check.check_reading(Reading(deployment, (), ()), question(day), packs=packs(day), suggest_rule=False).answer
 
 
 def case(name: str, deployment: Deployment, day: str = DAY) -> Case:

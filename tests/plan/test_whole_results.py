@@ -4,7 +4,7 @@ import pytest
 
 import plan_laws
 from shipped import CACHE
-from supportable import checking
+from supportable.checking import check as checking
 from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading
 from supportable.plan import make

@@ -10,7 +10,7 @@ from shipped import CACHE, shipped_packs
 from supportable.answer.judgement import Judgement
 from supportable.authoring.sources.citations import citations_of
 from supportable.authoring.work_lists import load_systems
-from supportable.checking import check
+from supportable.checking.check import check
 from supportable.policy.cache import Cache
 from supportable.policy.engine.topics import with_all_topics
 from supportable.policy.load import compiled_packs

@@ -10,10 +10,10 @@ import pytest
 
 from judgements import whole_decision
 from shipped import shipped_packs
-from supportable import checking
 from supportable.answer.judgement import Judgement
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.authoring.testing.examples import example_deployment
+from supportable.checking import check
 from supportable.evidence.read import read_evidence
 from supportable.facts.conditions import Matrix
 from supportable.facts.dates import NO_DATE
@@ -98,7 +98,7 @@ def test_every_format_is_identical_whether_or_not_packs_are_skipped(cache, story
     """Skipping packs changes no report, and a text report loads none of them; with a waiver, no pack is skipped."""
     evidence = [ROOT / "tests" / "scenarios" / story / "evidence"]
     for _ in range(2):
-        lazy = checking.check(evidence, as_of=DAYS[0], known=DAYS[1], cache=cache)
+        lazy = check.check(evidence, as_of=DAYS[0], known=DAYS[1], cache=cache)
     reading = read_evidence(evidence)
     packs = compiled_packs(question(cache))
     standings = check_waivers(
@@ -119,8 +119,8 @@ def test_the_text_explains_why_no_pack_applies(cache, tmp_path):
     """An uncovered deployment gets the same report from packs that were not loaded."""
     file = tmp_path / "d.yaml"
     file.write_text(SILENT)
-    _, lazy = (checking.check([file], as_of=DAYS[0], known=DAYS[1], cache=cache) for _ in range(2))
-    plain = checking.check_reading(read_evidence([file]), question(cache), packs=compiled_packs(question(cache)))
+    _, lazy = (check.check([file], as_of=DAYS[0], known=DAYS[1], cache=cache) for _ in range(2))
+    plain = check.check_reading(read_evidence([file]), question(cache), packs=compiled_packs(question(cache)))
     assert not any(verdict.applies for verdict in lazy.verdicts) and any(verdict.skipped_packs for verdict in lazy.verdicts)
     assert render(lazy, "text") == render(plain, "text")
     by_issuer = [render(judgement._replace(answer=None), "text") for judgement in (lazy, plain)]

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from deciding_once import Searches
 from shipped import CACHE
 from supportable.answer.judgement import Judgement
-from supportable.checking import check
+from supportable.checking.check import check
 from supportable.facts.deployment import Listing
 from supportable.facts.fact import Absent, Fact, Known
 from supportable.facts.fields import FIELDS, LISTINGS

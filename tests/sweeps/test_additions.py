@@ -15,6 +15,7 @@ import pytest
 
 from supportable import Advisor
 from supportable.answer.make import answer_of
+from supportable.checking.several_systems import judge_systems
 from supportable.errors import DeploymentFileError
 from supportable.evidence.exported_values import values_from
 from supportable.evidence.names import name_of
@@ -26,7 +27,6 @@ from supportable.facts.component_tables import products_in
 from supportable.facts.derived import is_derived
 from supportable.facts.field_names import ORDINARY_PARTS
 from supportable.facts.scopes import fits
-from supportable.several_systems import judge_systems
 from variants import systems
 from worded_examples import list_failing, write_file
 

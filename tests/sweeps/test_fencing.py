@@ -18,7 +18,7 @@ import pytest
 from fenced_clusters import DISK, FAULTS, HEALTHY, NODES, POWER, VICTIM, Case, Design, list_cases, write_cib, write_corosync_conf
 from prerequisites import program
 from shipped import CACHE
-from supportable.checking import check
+from supportable.checking.check import check
 
 pytestmark = pytest.mark.system("a sweep that needs pcs, crmsh and Pacemaker")
 

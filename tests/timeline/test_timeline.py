@@ -16,9 +16,9 @@ import pytest
 
 from html_page import Page
 from recorded import check_recording
-from supportable import checking
 from supportable.authoring.showing.clause_dates import row_status
 from supportable.authoring.showing.schemas import schema
+from supportable.checking import check
 from supportable.cli import main
 from supportable.evidence.read import read_evidence
 from supportable.facts.dates import add_days
@@ -70,7 +70,7 @@ def test_each_date_agrees_with_check(name, known):
     days += [add_days(days[0], -1)]
     for day in days:
         told = {course.issuer: state_of(span.verdict) for course in found.strict.courses if (span := course.on(day)) is not None}
-        checked = checking.check([evidence], as_of=day, known=day if known == EACH_DAY else known, cache=CACHE)
+        checked = check.check([evidence], as_of=day, known=day if known == EACH_DAY else known, cache=CACHE)
         assert told == {verdict.issuer: state_of(verdict) for verdict in checked.verdicts}
         assert [period_key(period.answer) for period in found.periods if period.has(day)] == [period_key(checked.answer)]
     assert all(cause.events for course in found.strict.courses for turn in course.turns for cause in turn.causes)
@@ -162,7 +162,7 @@ def test_each_row_of_the_stack_has_a_bar_that_agrees_with_check():
     for number, row in enumerate(rows):
         for span in row.spans:
             for day in filter(None, (span.first, span.last)):
-                answer = checking.check_reading(read_evidence(files), TODAY._replace(as_of=day)).answer
+                answer = check.check_reading(read_evidence(files), TODAY._replace(as_of=day)).answer
                 assert answer.stack[number].status.replace("-", " ") == span.status
     assert make.render(found, "html").count('<svg class="bar"') == len(rows) + 1
 
@@ -272,7 +272,7 @@ def test_text_and_page_begin_today_and_the_past_is_optional(tmp_path, capsys):
     file = tmp_path / "d.yaml"
     file.write_text("workload: other\ncluster: {service: pacemaker}\nnodes: [{name: a, os: RHEL 9}, {name: b, os: RHEL 9}]\n")
     found = make.timeline_of([file], TODAY)
-    headline = checking.check_reading(read_evidence([file]), TODAY).answer.headline
+    headline = check.check_reading(read_evidence([file]), TODAY).answer.headline
 
     told = [(period.last, period.answer.status) for period in found.coming]
     assert told == [("2032-05-31", "supported"), ("2036-05-31", "open"), (None, "not-supported")]

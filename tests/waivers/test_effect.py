@@ -9,7 +9,7 @@ import yaml
 
 from command_runs import without_verdicts
 from shipped import CACHE
-from supportable.checking import check
+from supportable.checking.check import check
 from supportable.report.rendering import render
 
 DAY = "2026-12-29"

@@ -45,7 +45,7 @@ from supportable.authoring.maintenance import typical_systems
 from supportable.authoring.packs import named_folders, run_examples, without_examples
 from supportable.authoring.scaffold import list_tasks
 from supportable.authoring.work_lists import load_document_cases, load_work_lists
-from supportable.checking import check_reading
+from supportable.checking.check import check_reading
 from supportable.errors import Place
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment

@@ -25,7 +25,7 @@ from supportable.ask.demands.questions import find_asked_demand
 from supportable.ask.demands.whole_text import read_asked_demand
 from supportable.ask.system_description import read_description
 from supportable.change.asked import asked_change, cluster_asked
-from supportable.checking import interpret_remarks
+from supportable.checking.check import interpret_remarks
 from supportable.errors import ErrorDetail, SupportableError, UsageError
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.plain_values import Answers

@@ -41,13 +41,13 @@ from supportable.case.stores.places import open_store
 from supportable.case.stores.store import CaseStore, Erasure
 from supportable.case.stores.store import verify_case as verify_stored
 from supportable.case.summaries import summarise_case
+from supportable.checking.instances import keep_worst_instance
 from supportable.errors import CaseConflict, CaseError, ErrorDetail, Place, UsageError, reason_of
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.component import Component
 from supportable.facts.snapshot import snapshot_of
 from supportable.facts.third_party import components_of
 from supportable.files.decoding import decode
-from supportable.instances import keep_worst_instance
 from supportable.pages.words import id_from_name
 from supportable.policy import packs as pack_store
 from supportable.policy.engine.compile import Compiled

@@ -26,6 +26,7 @@ from supportable.case.log.events import canonical_json
 from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
 from supportable.case.log.timeline import entries_of
 from supportable.case.stores.store import CaseStore
+from supportable.checking.instances import keep_worst_instance
 from supportable.errors import CaseError
 from supportable.evidence.read import Reading
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -35,7 +36,6 @@ from supportable.facts.scopes import truth_for
 from supportable.facts.snapshot import snapshot_of
 from supportable.facts.third_party import components_of, drop_words_of_absence
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
-from supportable.instances import keep_worst_instance
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import Verdict
 

@@ -21,6 +21,7 @@ from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import AddEvidence, EntryDetails
 from supportable.case.log.events import canonical_json
 from supportable.case.stores.store import CaseStore
+from supportable.checking.instances import keep_worst_instance
 from supportable.errors import SupportableError
 from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
@@ -28,7 +29,6 @@ from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment
 from supportable.facts.snapshot import snapshot_of
 from supportable.facts.third_party import components_of
-from supportable.instances import keep_worst_instance
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.question import PolicyQuery
 

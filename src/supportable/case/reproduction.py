@@ -11,7 +11,6 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable import checking
 from supportable.answer.judgement import Judgement
 from supportable.case import casework
 from supportable.case.environments import LEVEL_BY_STATUS, judge_environment
@@ -20,6 +19,7 @@ from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails, RecordEntry, RecordTrials
 from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
 from supportable.case.stores.store import CaseStore
+from supportable.checking import check
 from supportable.errors import CaseError
 from supportable.trials.decision import UNDECIDED, TrialDecision, decide
 from supportable.trials.goal import TrialThresholds, check_goal
@@ -49,7 +49,7 @@ def run_lab(
     trials = perform(lab, folder, _make_stop_condition(lab.goal), on_progress, now)
     environments = []
     for lab_environment in lab.environments:
-        judgement = checking.check([lab_environment.deployment], as_of=today, known=today, cache=cache)
+        judgement = check.check([lab_environment.deployment], as_of=today, known=today, cache=cache)
         environments.append(_describe_environment(judgement, lab_environment.name, lab_environment.role))
     # The end of support is overlooked only if the system with the issue is past it too.
     if not any(environment.apart_from_end for environment in environments if environment.role == "subject"):

@@ -14,7 +14,7 @@ from supportable.answer.make import complete_decision, judge_strictly
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.change.parts import Reason
-from supportable.checking import interpret_remarks
+from supportable.checking.check import interpret_remarks
 from supportable.evidence.names.keys import label
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment

@@ -18,6 +18,7 @@ from supportable.change.platforms import replacements_for
 from supportable.change.result import compare_ends, compare_results, effect_of
 from supportable.change.sequence import make_changes
 from supportable.change.upgrade import Upgrade
+from supportable.checking.instances import rank_instances
 from supportable.errors import UsageError
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
@@ -26,7 +27,6 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.vocabulary import added_vocabularies, use_only
 from supportable.files.arguments import Texts, as_integer, as_several, as_texts, require_type
-from supportable.instances import rank_instances
 from supportable.policy.question import PolicyQuery
 
 if TYPE_CHECKING:

@@ -164,8 +164,8 @@ def _answer_about_change(words: str, options: argparse.Namespace) -> int | None:
 
 def _reply_by_documents(words: str, options: argparse.Namespace) -> Judgement:
     """Return what `check --document` says about the system that the words describe."""
-    from supportable import checking
     from supportable.ask.deployments.reading import parse
+    from supportable.checking import check
     from supportable.evidence.names.typed_secrets import redact_typed
     from supportable.evidence.plain_values import with_answers
     from supportable.evidence.read import Reading
@@ -176,7 +176,7 @@ def _reply_by_documents(words: str, options: argparse.Namespace) -> Judgement:
         raise UsageError("`--document` checks one system, and the question names several", hint="ask about each of them")
     question = parsed.dated_question(question)
     reading = Reading(with_answers(parsed.deployment, _parse_answers(options.answer)), read=(), unread=())
-    return checking.add_answer_by_documents(checking.check_reading(reading, question, issuers=options.issuer), question, reading)
+    return check.add_answer_by_documents(check.check_reading(reading, question, issuers=options.issuer), question, reading)
 
 
 def _reply(words: str, options: argparse.Namespace) -> Judgement:

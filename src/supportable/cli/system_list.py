@@ -15,7 +15,8 @@ from xml.etree.ElementTree import Element
 
 from supportable.answer.gate import GateResult, answer_meets
 from supportable.answer.judgement import Judgement
-from supportable.checking import check_reading
+from supportable.checking.check import check_reading
+from supportable.checking.several_systems import judge_systems
 from supportable.cli.given_system import find_file
 from supportable.cli.repository import evidence_paths, repository_path
 from supportable.cli.terminal import colour, print_note, set_progress, width
@@ -30,7 +31,6 @@ from supportable.report import json_lines, junit, markdown, sarif
 from supportable.report.alerts import describe_beyond_limits
 from supportable.report.rendering import one_line, render
 from supportable.report.system_rows import SystemRow, make_row, render_paths
-from supportable.several_systems import judge_systems
 
 _UNREAD_MAX = 5
 

@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from supportable.answer.judgement import Judgement
 from supportable.answer.make import answer_of
-from supportable.checking import check_reading
+from supportable.checking.check import check_reading
 from supportable.errors import UsageError, unknown_word
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import derive

@@ -14,14 +14,14 @@ from supportable.answer.evaluation.same_facts import identify_facts
 from supportable.answer.moved_deployment import with_new_releases
 from supportable.answer.programs.main_program import with_named_programs
 from supportable.answer.recommendation import YEARS as YEARS
-from supportable.checking import check_reading
+from supportable.checking.check import check_reading
+from supportable.checking.instances import rank_instances
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.dates import years_after as years_after
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
-from supportable.instances import rank_instances
 from supportable.plan.model.loading import load_model as load_model
 from supportable.plan.model.option_values import parse_field_name as parse_field_name
 from supportable.plan.model.option_values import parse_field_values as parse_field_values

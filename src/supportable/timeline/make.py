@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from supportable.answer.make import answer_of
-from supportable.checking import check_reading
+from supportable.checking.check import check_reading
+from supportable.checking.instances import keep_worst_instance
 from supportable.errors import unknown_word
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.instances import leave_application_open
-from supportable.instances import keep_worst_instance
 from supportable.policy.engine.topics import topics_of, with_topics
 from supportable.policy.load import compiled_packs, load_all_packs
 from supportable.policy.question import PolicyQuery

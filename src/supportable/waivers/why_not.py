@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from supportable.answer.judgement import Judgement
 from supportable.answer.status import Status
-from supportable.checking import check_reading
+from supportable.checking.check import check_reading
 from supportable.errors import UsageError, nearest
 from supportable.evidence.names import issuer_name
 from supportable.evidence.read import Reading, read_evidence

@@ -10,7 +10,7 @@ from answer.systems import DAY
 from schema_checks import validator
 from shipped import CACHE
 from supportable.answer.steps import qualifiers
-from supportable.checking import check
+from supportable.checking.check import check
 from supportable.report.rendering import render
 
 WARNING = "Warning: Fencing (STONITH) is disabled"

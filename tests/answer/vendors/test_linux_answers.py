@@ -7,7 +7,7 @@ import pytest
 from headline_rule import summary_of
 from supportable import Advisor
 from supportable.answer.make import answer_of
-from supportable.checking import check
+from supportable.checking.check import check
 
 DAY = "2026-12-18"
 ADVISOR = Advisor()

@@ -6,7 +6,7 @@ import pytest
 
 from evidence_samples import PATRONI_LIST
 from supportable import Advisor
-from supportable.checking import interpret_remarks
+from supportable.checking.check import interpret_remarks
 from supportable.evidence.read import read_files
 from supportable.evidence.updating import with_reading
 from supportable.report.rendering import render

@@ -9,7 +9,7 @@ import pytest
 from shipped import shipped_packs
 from supportable.answer.make import answer_of
 from supportable.authoring.testing.examples import example_deployment
-from supportable.checking import check
+from supportable.checking.check import check
 from supportable.errors import Place
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.policy.engine.clauses import Example

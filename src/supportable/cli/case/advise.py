@@ -263,13 +263,13 @@ def _offer_reply(table: DemandTable, options: argparse.Namespace) -> str:
 
 def _judge(reading: Reading, options: argparse.Namespace) -> Judgement:
     """Return the reply of `ask` to a description, or else that of `check`."""
-    from supportable import checking
     from supportable.ask.reply import reply
+    from supportable.checking import check
     from supportable.search.index import index_for
 
     text, question = _read_description(options), read_policy_query(options)
     if not text or question.documents:
-        return checking.add_answer_by_documents(checking.check_reading(reading, question), question, reading)
+        return check.add_answer_by_documents(check.check_reading(reading, question), question, reading)
     return reply(text, question, packs=compiled_packs, index=index_for(question, os.environ), given={}).finish()
 
 

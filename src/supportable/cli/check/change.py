@@ -10,11 +10,11 @@ import argparse
 from collections.abc import Sequence
 from pathlib import Path
 
-from supportable import checking
 from supportable.answer.gate import answer_meets
 from supportable.change.asked import AskedChange, cluster_asked
 from supportable.change.make import FORMATS, CheckedChange, compare_change
 from supportable.change.parts import Effect
+from supportable.checking import check
 from supportable.cli.terminal import MET, NOT_MET, UNDECIDED, colour, exit_code, print_report, width
 from supportable.errors import UsageError
 from supportable.evidence.read import Reading, read_evidence
@@ -34,7 +34,7 @@ EXIT_CODES = {Effect.BETTER: MET, Effect.SAME: MET, Effect.WORSE: NOT_MET, Effec
 def run(options: argparse.Namespace, question: PolicyQuery, outputs: Sequence[tuple[str, Path]]) -> int:
     """Print the comparison, write the requested files, and return the exit code."""
     _refuse_other_options(options, [options.format, *(form for form, _ in outputs)])
-    comparison = _compare(checking.interpret_remarks(read_evidence(options.paths)), options.change, options, question)
+    comparison = _compare(check.interpret_remarks(read_evidence(options.paths)), options.change, options, question)
     for form, path in outputs:
         save_text(path, _report(comparison, form, full=options.full))
     _print(comparison, options)

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from supportable.answer.gate import GateResult, answer_meets
 from supportable.answer.judgement import Judgement
-from supportable.checking import add_answer_by_documents, check_reading
+from supportable.checking.check import add_answer_by_documents, check_reading
 from supportable.cli.fail_on import note_unknown_passed
 from supportable.cli.given_system import spell_command
 from supportable.cli.terminal import MET, colour, exit_code, print_note, print_report, width, write_draft

@@ -19,7 +19,7 @@ from supportable.answer.make import with_extras
 from supportable.answer.notes.evidence import evidence_notes
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
-from supportable.checking import interpret_remarks
+from supportable.checking.check import interpret_remarks
 from supportable.evidence.read import Reading
 from supportable.facts.contracts import with_active_contracts
 from supportable.policy.engine.compile import Compiled

@@ -8,6 +8,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from pathlib import Path
 
+from supportable.checking.instances import keep_worst_instance
 from supportable.evidence.layouts.manifest import MANIFEST, Manifest, parse_manifest
 from supportable.evidence.opening.walking import LoadedFile, open_files
 from supportable.evidence.read import Reading, read_files
@@ -15,7 +16,6 @@ from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import Namesakes
 from supportable.files.decoding import decode
 from supportable.files.parse_errors import describe_parse_error
-from supportable.instances import keep_worst_instance
 from supportable.policy.question import PolicyQuery
 from supportable.serve.identifying.citations import report_folder
 from supportable.serve.identifying.nodes import name_unnamed_machine

@@ -12,7 +12,7 @@ import pyarrow
 
 from supportable.answer.answer import Answer
 from supportable.answer.make import answer_of
-from supportable.checking import check_reading
+from supportable.checking.check import check_reading
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.contracts import drop_expired_contracts

@@ -14,12 +14,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from supportable.answer.make import answer_of
-from supportable.checking import check_reading, interpret_remarks
+from supportable.checking.check import check_reading, interpret_remarks
+from supportable.checking.instances import keep_worst_instance
 from supportable.errors import ContradictionError, SupportableError, UsageError
 from supportable.evidence.opening.stray_inventories import how_to_check
 from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading, read_files
-from supportable.instances import keep_worst_instance
 from supportable.policy.question import PolicyQuery
 from supportable.report.rendering import render
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_to_json, has_facts

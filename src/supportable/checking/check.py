@@ -50,7 +50,7 @@ def check_reading(
 
     if reading.instances:
         # Imported lazily for fast startup: most clusters have one instance.
-        from supportable.instances import check_instances
+        from supportable.checking.instances import check_instances
 
         return check_instances(reading, packs, query, issuers)
 
