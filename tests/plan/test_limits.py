@@ -8,7 +8,7 @@ import pytest
 
 from schema_checks import validator
 from supportable import Advisor, SupportableError, check_change, read_files
-from supportable.change.requested import read_request
+from supportable.change.plan_request.requested import read_request
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import make
 from supportable.plan.output.summary import summary_of

@@ -12,7 +12,7 @@ import pytest
 
 from console_in_process import console_in_process
 from supportable import Advisor, check_change, plan_upgrade, read_files
-from supportable.change.requested import read_request
+from supportable.change.plan_request.requested import read_request
 from supportable.errors import UsageError
 from supportable.mcp.tools import Tools
 from supportable.plan import apply, make

@@ -6,7 +6,7 @@ import shlex
 import pytest
 
 from schema_checks import validator
-from supportable.change.requested import read_request
+from supportable.change.plan_request.requested import read_request
 from supportable.plan.make import Request
 from supportable.policy.question import PolicyQuery
 

@@ -3,7 +3,7 @@
 import pytest
 
 from supportable import SupportableError
-from supportable.change.requested import read_request
+from supportable.change.plan_request.requested import read_request
 from supportable.policy.question import PolicyQuery
 from supportable.serve.use_cases.upgrade_requests import read_description
 

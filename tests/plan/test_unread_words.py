@@ -9,7 +9,7 @@ import yaml
 
 from schema_checks import validator
 from supportable import Advisor, plan_upgrade, read_files
-from supportable.change.requested import read_request
+from supportable.change.plan_request.requested import read_request
 from supportable.plan import make
 from supportable.policy.question import PolicyQuery
 

@@ -24,7 +24,7 @@ from supportable.ask.added_facts import context_facts
 from supportable.ask.demands.kinds import DEMAND_WORDS
 from supportable.browser.subject import SHORTER, TEXT_ALONE, BoxContent
 from supportable.change.make import compare_change
-from supportable.change.requested import read_request
+from supportable.change.plan_request.requested import read_request
 from supportable.errors import UsageError
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.read import Reading

@@ -16,7 +16,7 @@ from supportable.errors import UsageError
 from supportable.files.installation import shell_word
 
 if TYPE_CHECKING:
-    from supportable.change.requested import RequestedPlan
+    from supportable.change.plan_request.requested import RequestedPlan
     from supportable.evidence.read import Reading
     from supportable.policy.question import PolicyQuery
 
@@ -79,7 +79,7 @@ def read_requested_plan(arguments: Sequence[str], question: PolicyQuery) -> Requ
     """Read today's system, a target and limits from a description; `None` for files."""
     if not is_description(arguments):
         return None
-    from supportable.change.requested import read_request
+    from supportable.change.plan_request.requested import read_request
 
     return read_request(" ".join(arguments), question)
 

@@ -3,7 +3,7 @@
 import pytest
 
 from supportable import Advisor
-from supportable.change.requested import read_request
+from supportable.change.plan_request.requested import read_request
 from supportable.language.moves import is_move_finished
 from supportable.serve.use_cases.upgrade_requests import read_description
 

@@ -7,7 +7,7 @@ typed phrases (`words`), marked by the source `_REQUEST`. `find_request` reads i
 from __future__ import annotations
 
 from supportable.ask.deployments.reading import deployment_of_words, parse
-from supportable.change.requested import RequestedPlan, read_request
+from supportable.change.plan_request.requested import RequestedPlan, read_request
 from supportable.errors import UsageError
 from supportable.evidence.names.descriptions import describe_values
 from supportable.facts.deployment import Deployment

@@ -26,7 +26,7 @@ from supportable.serve.storage.knowledge import StoredEvidence, evidence_to_json
 
 if TYPE_CHECKING:
     from supportable.case.mail.mail_facts import MailFacts
-    from supportable.change.requested import RequestedPlan
+    from supportable.change.plan_request.requested import RequestedPlan
     from supportable.plan.model.option_values import AllowedValues
     from supportable.serve.storage.selection import Selection
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from supportable.change.named_releases import CLAUSE_END, NamedRelease, read_levels
+from supportable.change.plan_request.named_releases import CLAUSE_END, NamedRelease, read_levels
 from supportable.evidence.names.parsing import mentions_in
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.written_dates import MONTH_NAME

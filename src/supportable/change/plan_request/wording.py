@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from supportable.change.named_releases import CLAUSE_END, NamedRelease
+from supportable.change.plan_request.named_releases import CLAUSE_END, NamedRelease
 from supportable.language.moves import is_move_finished
 
 WISH = re.compile(

@@ -16,8 +16,8 @@ from collections.abc import Iterator, Sequence
 
 from supportable.ask.deployments.reading import ParsedQuestion, parse
 from supportable.ask.text.bare_releases import family_name
-from supportable.change.bare_numbers import NUMBER, PAIRING, UPDATE, read_bare_number
-from supportable.change.named_releases import NamedRelease, list_levels, read_levels
+from supportable.change.plan_request.bare_numbers import NUMBER, PAIRING, UPDATE, read_bare_number
+from supportable.change.plan_request.named_releases import NamedRelease, list_levels, read_levels
 from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.parsing import mentions_in
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE

@@ -14,9 +14,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.ask.deployments.reading import parse
-from supportable.change.finding_releases import find_releases
-from supportable.change.named_releases import LEVELS_BY_PART, LevelValues, NamedRelease
-from supportable.change.wording import FROM, WISH, is_aimed_at, is_asked_for, is_former, may_be_wanted, words_before
+from supportable.change.plan_request.finding_releases import find_releases
+from supportable.change.plan_request.named_releases import LEVELS_BY_PART, LevelValues, NamedRelease
+from supportable.change.plan_request.wording import FROM, WISH, is_aimed_at, is_asked_for, is_former, may_be_wanted, words_before
 from supportable.errors import UsageError
 from supportable.facts.builds import VERSION
 from supportable.facts.deployment import Deployment

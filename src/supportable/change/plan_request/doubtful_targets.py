@@ -10,9 +10,9 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.change.named_releases import CLAUSE_END, NamedRelease
-from supportable.change.targets import RequestedMove, TargetCandidates, aim_target
-from supportable.change.wording import DENIAL, WISH, is_aimed_at, is_asked_for, is_wished
+from supportable.change.plan_request.named_releases import CLAUSE_END, NamedRelease
+from supportable.change.plan_request.targets import RequestedMove, TargetCandidates, aim_target
+from supportable.change.plan_request.wording import DENIAL, WISH, is_aimed_at, is_asked_for, is_wished
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
 from supportable.facts.fields import FIELDS

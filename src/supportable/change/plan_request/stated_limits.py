@@ -12,9 +12,9 @@ from typing import NamedTuple
 
 from supportable.ask.deployments.reading import parse
 from supportable.change.applying import node_views
-from supportable.change.finding_releases import find_releases
-from supportable.change.named_releases import LevelValues
-from supportable.change.targets import list_new_values
+from supportable.change.plan_request.finding_releases import find_releases
+from supportable.change.plan_request.named_releases import LevelValues
+from supportable.change.plan_request.targets import list_new_values
 from supportable.evidence.names import name_of
 from supportable.evidence.names.main_application import make_main, read_program
 from supportable.facts.deployment import Deployment

@@ -17,11 +17,11 @@ from typing import NamedTuple
 from supportable.ask.deployments.reading import parse
 from supportable.ask.system_description import name_system, read_description
 from supportable.change.applying import node_views
-from supportable.change.doubtful_targets import LEAD_IN, DoubtfulTarget, find_doubtful_targets
-from supportable.change.named_releases import CLAUSE_END, LevelValues
-from supportable.change.stated_limits import LimitKind, ReadLimit, read_limit, split_limits
-from supportable.change.targets import GAP, RequestedMove, aim_target, split_targets
-from supportable.change.wording import DENIAL
+from supportable.change.plan_request.doubtful_targets import LEAD_IN, DoubtfulTarget, find_doubtful_targets
+from supportable.change.plan_request.named_releases import CLAUSE_END, LevelValues
+from supportable.change.plan_request.stated_limits import LimitKind, ReadLimit, read_limit, split_limits
+from supportable.change.plan_request.targets import GAP, RequestedMove, aim_target, split_targets
+from supportable.change.plan_request.wording import DENIAL
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
 from supportable.facts.dates import NO_DATE
