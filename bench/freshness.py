@@ -22,7 +22,7 @@ from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import unquote
 
-from supportable.authoring.packs import named_folders, without_examples
+from supportable.authoring.commands.packs import named_folders, without_examples
 from supportable.authoring.sources import review_report, watching
 from supportable.authoring.sources.baselines import baseline_of
 from supportable.authoring.sources.changes import ReviewItemKind, items_to_review

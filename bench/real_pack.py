@@ -15,8 +15,8 @@ from typing import Any, NamedTuple
 import zen
 from zen_formulas import expression_of, facts_of, implications
 
+from supportable.authoring.commands.work_lists import load_systems
 from supportable.authoring.testing.examples import example_deployment
-from supportable.authoring.work_lists import load_systems
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.policy.engine.clauses import Pack, fields_read, select

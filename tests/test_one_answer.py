@@ -23,7 +23,7 @@ from sampling import PARTS as PARTS_OF_SYSTEMS
 from sampling import Part
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.stack_words import describe_stack
-from supportable.authoring.work_lists import SYSTEMS
+from supportable.authoring.commands.work_lists import SYSTEMS
 from supportable.case import casework
 from supportable.case.duties.answers import for_another_party
 from supportable.case.output.reports import reporter

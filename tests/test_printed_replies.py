@@ -17,7 +17,7 @@ from supportable.answer.output.follow_up import InputAddition, OpenPoint
 from supportable.answer.output.next_step_words import list_purchases
 from supportable.answer.output.reply_entries import list_open_points
 from supportable.answer.status import VERDICT
-from supportable.authoring.work_lists import load_systems
+from supportable.authoring.commands.work_lists import load_systems
 from supportable.cli.commands import command_table
 from supportable.cli.terminal import FAILED, USAGE_ERROR, build_parser
 from supportable.evidence.read import read_files

@@ -12,7 +12,7 @@ import yaml
 from prerequisites import INPUTS
 from shipped import shipped_packs
 from supportable import Advisor, deployment_from, read_evidence
-from supportable.authoring.work_lists import load_systems
+from supportable.authoring.commands.work_lists import load_systems
 from supportable.errors import DeploymentFileError
 from supportable.evidence.names import name_of
 from supportable.evidence.names.index import ways_to_write

@@ -11,7 +11,7 @@ from sampling import PARTS, Part
 from supportable import Advisor
 from supportable.answer.gate import GateResult, answer_meets
 from supportable.answer.groups import Group
-from supportable.authoring.work_lists import load_systems
+from supportable.authoring.commands.work_lists import load_systems
 from supportable.evidence.plain_values import with_answers
 from supportable.evidence.read import read_evidence, read_files
 from supportable.facts.fields import FIELDS

@@ -13,7 +13,7 @@ from schema_checks import validator
 from shipped import CACHE
 from supportable.answer.make import answer_of
 from supportable.answer.output.next_step_words import next_entries
-from supportable.authoring.work_lists import SYSTEMS
+from supportable.authoring.commands.work_lists import SYSTEMS
 from supportable.change.applying import apply_change
 from supportable.change.parts import Change
 from supportable.checking import check

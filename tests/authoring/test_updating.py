@@ -7,7 +7,7 @@ import shutil
 
 import pytest
 
-from supportable.authoring.updating import update_packs
+from supportable.authoring.commands.updating import update_packs
 from supportable.errors import SupportableError
 from supportable.facts.dates import add_days
 from supportable.policy.folders.pack_files import SHIPPED, revision_of

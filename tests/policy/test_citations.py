@@ -8,8 +8,8 @@ from pathlib import Path
 from citations import HINT, can_be_confirmed, excused, poorly_cited, reached
 from shipped import CACHE, shipped_packs
 from supportable.answer.judgement import Judgement
+from supportable.authoring.commands.work_lists import load_systems
 from supportable.authoring.sources.citations import citations_of
-from supportable.authoring.work_lists import load_systems
 from supportable.checking.check import check
 from supportable.policy.cache import Cache
 from supportable.policy.engine.topics import with_all_topics

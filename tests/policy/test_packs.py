@@ -6,7 +6,7 @@ import pytest
 
 from shipped import shipped_packs
 from supportable.authoring.checks.topic_flaws import missing_examples
-from supportable.authoring.packs import policy_coverage, run_examples
+from supportable.authoring.commands.packs import policy_coverage, run_examples
 from supportable.case.advice.alternatives import SMALLER_STEPS
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Absent, Source

@@ -209,7 +209,7 @@ def _explain_arguments(parser: argparse.ArgumentParser) -> None:
 def _explain(options: argparse.Namespace) -> int:
     if options.why_not is not None:
         return int(import_module("supportable.cli.why_not").run(options))
-    from supportable.authoring.packs import explain
+    from supportable.authoring.commands.packs import explain
 
     if (unused := _find_argument_for_evidence(options)) is not None:
         hint = "for evidence, use `supportable explain --why-not full PATH...`"

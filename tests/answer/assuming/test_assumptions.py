@@ -8,7 +8,7 @@ from functools import cache
 import pytest
 
 from supportable import Advisor
-from supportable.authoring.work_lists import load_systems
+from supportable.authoring.commands.work_lists import load_systems
 from supportable.evidence.plain_values import deployment_from, with_answers
 from supportable.facts.fields import family_of
 

@@ -14,7 +14,7 @@ from command_runs import json_answer
 from sampling import Part
 from shipped import CACHE
 from supportable import Advisor
-from supportable.authoring.work_lists import load_systems
+from supportable.authoring.commands.work_lists import load_systems
 from supportable.errors import PackError
 from supportable.evidence.plain_values import deployment_from
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, values_of

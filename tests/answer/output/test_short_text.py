@@ -18,7 +18,7 @@ from supportable.answer.output.problem_words import list_problems
 from supportable.answer.output.rule_text import painter
 from supportable.answer.parts import Rule
 from supportable.answer.status import OPEN, RULES
-from supportable.authoring.work_lists import load_systems
+from supportable.authoring.commands.work_lists import load_systems
 from supportable.evidence.read import read_files
 from supportable.pages.words import day_in_words, wrap_lines
 

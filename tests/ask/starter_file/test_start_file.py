@@ -13,7 +13,7 @@ from supportable import Advisor, deployment_from, read_files
 from supportable.answer.parts import OpenQuestion
 from supportable.ask.deployments.reading import deployment_of_words
 from supportable.ask.starter_file.writing import write_starter_file
-from supportable.authoring.work_lists import load_systems
+from supportable.authoring.commands.work_lists import load_systems
 from supportable.evidence.read import read_evidence
 from supportable.facts.fact import ABSENT
 

@@ -7,7 +7,7 @@ import pytest
 from judgements import clause, document, pack
 from supportable.authoring.checks.flaws import NOTE
 from supportable.authoring.checks.release_gaps import release_gaps
-from supportable.authoring.lint import _missing_messages
+from supportable.authoring.commands.lint import _missing_messages
 from supportable.facts.conditions import All, Every, InMatrix, Is, Matrix, Row, Some
 from supportable.facts.dates import ValidityPeriod
 from supportable.facts.truth import UNKNOWN

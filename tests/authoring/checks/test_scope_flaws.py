@@ -7,7 +7,7 @@ import re
 
 import pytest
 
-from supportable.authoring.lint import policy_lint
+from supportable.authoring.commands.lint import policy_lint
 from supportable.errors import PackError
 from two_packs import write_pack
 

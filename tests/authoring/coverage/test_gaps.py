@@ -9,10 +9,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from shipped import shipped_packs
+from supportable.authoring.commands.packs import not_found_of_makers
 from supportable.authoring.coverage.example_systems import REQUIRED_FIELDS, witness_of
 from supportable.authoring.coverage.gaps import find_gaps, silent_makers
 from supportable.authoring.coverage.gaps_report import deployment_file, render, render_json
-from supportable.authoring.packs import not_found_of_makers
 from supportable.case.duties.actions import ACTS
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_file import READER

@@ -8,11 +8,11 @@ import shutil
 import pytest
 
 from shipped import CACHE
-from supportable.authoring import lint, maintenance
+from supportable.authoring.commands import lint, maintenance
+from supportable.authoring.commands.maintenance import typical_systems
+from supportable.authoring.commands.work_lists import load_systems
 from supportable.authoring.coverage.systems import parse_systems
 from supportable.authoring.coverage.systems_report import summary
-from supportable.authoring.maintenance import typical_systems
-from supportable.authoring.work_lists import load_systems
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.policy.folders.pack_files import SHIPPED

@@ -15,8 +15,8 @@ import pytest
 import time_machine
 
 from command_runs import without_verdicts
+from supportable.authoring.commands.updating import files_of, undo_updates
 from supportable.authoring.feeds.commands import needs_revision, update_from_feed
-from supportable.authoring.updating import files_of, undo_updates
 from supportable.policy.folders.pack_files import SHIPPED, revision_of
 from supportable.policy.folders.updates import is_signed, updated_packs
 
@@ -240,9 +240,9 @@ def test_an_interruption_at_any_point_leaves_the_old_or_the_new_packs(feed, tmp_
     """The installed packs are always complete and signed, and running the command again finishes the job."""
     monkeypatch.setattr("supportable.authoring.feeds.commands.TemporaryDirectory", lambda: nullcontext(tmp_path))
     # Parsing changes nothing on disk, and would be most of the time of each round.
-    monkeypatch.setattr("supportable.authoring.updating.change_lines", lambda *_: ())
-    monkeypatch.setattr("supportable.authoring.updating._load_pack_in_use", lambda _: None)
-    monkeypatch.setattr("supportable.authoring.updating._load_and_check", lambda *_: None)
+    monkeypatch.setattr("supportable.authoring.commands.updating.change_lines", lambda *_: ())
+    monkeypatch.setattr("supportable.authoring.commands.updating._load_pack_in_use", lambda _: None)
+    monkeypatch.setattr("supportable.authoring.commands.updating._load_and_check", lambda *_: None)
     old = feed.installed()
     feed.publish(2033)
     new = [] if undo else [files_of(feed.pack)]

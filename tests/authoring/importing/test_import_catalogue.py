@@ -11,8 +11,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from supportable.authoring.imports import import_catalogue
-from supportable.authoring.packs import run_examples
+from supportable.authoring.commands.imports import import_catalogue
+from supportable.authoring.commands.packs import run_examples
 from supportable.errors import CatalogueError
 from supportable.facts.assembly import assemble
 from supportable.facts.fact import NameList, Observation, Source

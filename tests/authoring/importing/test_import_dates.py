@@ -11,11 +11,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from answer.systems import deployment
+from supportable.authoring.commands.packs import run_examples
 from supportable.authoring.importing.life_cycle_files import read_tree
 from supportable.authoring.importing.life_cycle_packs import MADE_BY, pack_files
 from supportable.authoring.importing.life_cycle_products import PRODUCTS
 from supportable.authoring.importing.life_cycles import LifeCycle, ReleaseRow, parse_life_cycle
-from supportable.authoring.packs import run_examples
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems
 from supportable.policy.engine.documents import DATES_UPDATED

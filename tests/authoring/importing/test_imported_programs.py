@@ -8,7 +8,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable.answer.programs.dates_in_use import table_in_use
-from supportable.authoring.imports import import_dates
+from supportable.authoring.commands.imports import import_dates
 from supportable.errors import SupportableError
 from supportable.facts.catalogue import Scope
 from supportable.policy.vocabularies import open_scope

@@ -7,10 +7,10 @@ import pytest
 from authoring.sources.test_freshness import git
 from shipped import shipped_packs
 from supportable import Advisor
+from supportable.authoring.commands.imports import import_dates
+from supportable.authoring.commands.maintenance import compare_documents
+from supportable.authoring.commands.packs import run_examples
 from supportable.authoring.importing.life_cycle_packs import MADE_BY
-from supportable.authoring.imports import import_dates
-from supportable.authoring.maintenance import compare_documents
-from supportable.authoring.packs import run_examples
 from supportable.facts.dates import add_days
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.packs import load_pack

@@ -9,8 +9,8 @@ import pytest
 
 from doc_examples import ROOT
 from supportable.authoring.checks.date_flaws import copies_in
+from supportable.authoring.commands.imports import import_dates
 from supportable.authoring.importing import life_cycle_products
-from supportable.authoring.imports import import_dates
 from supportable.errors import SupportableError
 from supportable.evidence.names.secondary import is_secondary
 from supportable.facts.catalogue import Scope

@@ -10,11 +10,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from shipped import shipped_packs
+from supportable.authoring.commands.packs import run_examples
 from supportable.authoring.importing.life_cycle_packs import pack_files
 from supportable.authoring.importing.life_cycle_products import PRODUCTS
 from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle, ReleaseRow, merge_openeox
 from supportable.authoring.importing.openeox import EARLIER_SCHEMA, SCHEMA, document_of, file_name, parse_document, rows_of
-from supportable.authoring.packs import run_examples
 from supportable.facts.dates import NO_DATE
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from supportable.authoring.commands.imports import import_dates
 from supportable.authoring.importing.own_products import gather_products, skip_built_in
 from supportable.authoring.importing.own_tables import read_table
-from supportable.authoring.imports import import_dates
 from supportable.errors import SupportableError
 from supportable.evidence.names import issuer_name, name_of, parse_names
 from supportable.evidence.names.newer import newer_releases_in

@@ -17,7 +17,7 @@ from command_runs import without_verdicts
 from schema_checks import validator
 from shipped import shipped_packs
 from supportable.authoring.checks.default_flaws import default_flaws
-from supportable.authoring.lint import policy_lint
+from supportable.authoring.commands.lint import policy_lint
 from supportable.errors import PackError
 from supportable.facts import derived
 from supportable.facts.catalogue import PROCESS

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 
 from shipped import shipped_packs
-from supportable.authoring.work_lists import load_scopes
+from supportable.authoring.commands.work_lists import load_scopes
 
 CENTRAL = (
     "exchange-virtualization",

@@ -13,9 +13,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from supportable.authoring.commands.updating import PackFiles, checked_packs, files_of, is_future, packs_in, update_packs
 from supportable.authoring.feeds import fetching, keys, publishing
 from supportable.authoring.sources.pack_heads import with_next_revision
-from supportable.authoring.updating import PackFiles, checked_packs, files_of, is_future, packs_in, update_packs
 from supportable.errors import SupportableError, UsageError
 from supportable.files.decoding import decode
 from supportable.files.save import save_text

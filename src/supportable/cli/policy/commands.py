@@ -13,7 +13,7 @@ import os
 from collections.abc import Mapping
 from pathlib import Path
 
-from supportable.authoring import packs as policies
+from supportable.authoring.commands import packs as policies
 from supportable.cli.policy import feeds, freshness
 from supportable.cli.question import documents_argument, load_extra_packs
 from supportable.cli.terminal import (
@@ -105,7 +105,7 @@ def _witness_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _lint(options: argparse.Namespace) -> int:
     require_choice(options.format, ("text", "json"), "format of `policy lint`")
-    from supportable.authoring.lint import policy_lint
+    from supportable.authoring.commands.lint import policy_lint
 
     result = policy_lint(
         options.names,
@@ -141,7 +141,7 @@ def _coverage_arguments(parser: argparse.ArgumentParser) -> None:
 def _coverage(options: argparse.Namespace) -> int:
     require_choice(options.format, ("text", "json") if options.systems else ("text",), "format of `policy coverage`")
     if options.systems:
-        from supportable.authoring.maintenance import systems_coverage
+        from supportable.authoring.commands.maintenance import systems_coverage
 
         if options.document or options.source:
             raise UsageError("`--systems` does not take a document", hint="omit the document and `--source`")
@@ -149,7 +149,7 @@ def _coverage(options: argparse.Namespace) -> int:
         print_report(text)
         return MET if is_complete else NOT_MET
     if not options.source and not options.document:
-        from supportable.authoring.maintenance import rules_coverage
+        from supportable.authoring.commands.maintenance import rules_coverage
 
         print_report(rules_coverage(options.pack, width(), cache_folder(os.environ)))
         return MET
@@ -204,8 +204,8 @@ def _new_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _new(options: argparse.Namespace) -> int:
-    from supportable.authoring.new import new_pack
-    from supportable.authoring.scaffold import DocumentInfo
+    from supportable.authoring.commands.new import new_pack
+    from supportable.authoring.commands.scaffold import DocumentInfo
 
     if not options.output:
         raise UsageError("no output folder given", hint="specify it with `-o FOLDER`")
@@ -233,7 +233,7 @@ def _diff_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _diff(options: argparse.Namespace) -> int:
-    from supportable.authoring.new import diff_packs
+    from supportable.authoring.commands.new import diff_packs
 
     require_choice(options.format, ("text", "json"), "format of `policy diff`")
     result = diff_packs(options.before, options.after, _as_of(options), options.format, width())
@@ -251,7 +251,7 @@ def _table_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _table(options: argparse.Namespace) -> int:
-    from supportable.authoring.maintenance import pack_table
+    from supportable.authoring.commands.maintenance import pack_table
 
     require_choice(options.format, ("markdown",), "format of `policy table`")
     text = pack_table(options.pack, cache_folder(os.environ))
@@ -279,7 +279,7 @@ def _import_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _import_dates(options: argparse.Namespace) -> int:
-    from supportable.authoring.imports import import_dates
+    from supportable.authoring.commands.imports import import_dates
 
     if not options.output:
         raise UsageError("no output folder given", hint="specify it with `-o DIR`")
@@ -297,7 +297,7 @@ def _export_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _export_dates(options: argparse.Namespace) -> int:
-    from supportable.authoring.imports import export_dates
+    from supportable.authoring.commands.imports import export_dates
 
     require_choice(options.format, ("openeox",), "format of `policy export-dates`")
     if not options.output:
@@ -313,7 +313,7 @@ def _catalogue_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _import_catalogue(options: argparse.Namespace) -> int:
-    from supportable.authoring.imports import import_catalogue
+    from supportable.authoring.commands.imports import import_catalogue
 
     if not options.mapping:
         raise UsageError("no mapping given", hint="describe the columns with `--mapping FILE`; examples/catalogue has a sample")

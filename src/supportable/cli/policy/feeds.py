@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from supportable.authoring import feeds
-from supportable.authoring.packs import named_folders
+from supportable.authoring.commands.packs import named_folders
 from supportable.cli.terminal import MET, Command, print_report, today
 from supportable.errors import UsageError
 from supportable.policy.folders.installed_dates import dates_file
@@ -55,8 +55,8 @@ def _update_dates(options: argparse.Namespace) -> UpdateOutcome:
 
 
 def _update(options: argparse.Namespace) -> int:
+    from supportable.authoring.commands.updating import undo_updates, update_packs
     from supportable.authoring.dates.commands import undo_dates, unused_dates
-    from supportable.authoring.updating import undo_updates, update_packs
 
     if options.dates:
         outcome = _update_dates(options)

@@ -44,7 +44,7 @@ def _run(options: argparse.Namespace) -> int:
 
 
 def _review(options: argparse.Namespace) -> int:
-    from supportable.authoring.reviewing import Reviewer, Selection
+    from supportable.authoring.commands.reviewing import Reviewer, Selection
     from supportable.authoring.sources import review_report
     from supportable.authoring.sources.review import ReviewState
 
@@ -80,7 +80,7 @@ def _review(options: argparse.Namespace) -> int:
 
 
 def _compare_clones(options: argparse.Namespace) -> int:
-    from supportable.authoring.maintenance import freshness
+    from supportable.authoring.commands.maintenance import freshness
 
     sources = Path(options.sources) if options.sources else None
     text, worst = freshness(options.names, options.pack, sources, options.format, width())

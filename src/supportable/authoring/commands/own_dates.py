@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from supportable.authoring.commands.packs import check_generated_pack
 from supportable.authoring.importing.life_cycle_files import refuse_to_replace, save_pack
 from supportable.authoring.importing.life_cycles import SkippedCycle
 from supportable.authoring.importing.own_packs import ImportDates, own_pack_files
@@ -24,7 +25,6 @@ from supportable.authoring.importing.own_products import (
     identifier_of,
     skip_built_in,
 )
-from supportable.authoring.packs import check_generated_pack
 from supportable.errors import ErrorDetail, LifeCycleError, Place, UsageError
 from supportable.files.yaml_checks import Problems
 from supportable.pages.words import counted, day_in_words

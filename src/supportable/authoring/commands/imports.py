@@ -13,6 +13,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
+from supportable.authoring.commands.own_dates import OwnInputs, import_own
+from supportable.authoring.commands.packs import check_generated_pack, named_packs
 from supportable.authoring.importing import catalogue_packs
 from supportable.authoring.importing.catalogue_files import read_mapping, read_rows
 from supportable.authoring.importing.catalogues import parse_entries, parse_mapping
@@ -26,8 +28,6 @@ from supportable.authoring.importing.own_life_cycles import is_own_product, read
 from supportable.authoring.importing.own_packs import ImportDates
 from supportable.authoring.importing.own_products import on_one_line
 from supportable.authoring.importing.own_tables import is_table, read_table
-from supportable.authoring.own_dates import OwnInputs, import_own
-from supportable.authoring.packs import check_generated_pack, named_packs
 from supportable.authoring.sources.checkouts import checkout_around
 from supportable.errors import CatalogueError, ErrorDetail, LifeCycleError, Place, UsageError
 from supportable.facts.catalogue import Scope

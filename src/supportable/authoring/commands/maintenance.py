@@ -13,8 +13,9 @@ from pathlib import Path
 
 from supportable.authoring.checks.outdated import newest_day
 from supportable.authoring.checks.reading_flaws import read_revision
+from supportable.authoring.commands.packs import named_folders, without_examples
+from supportable.authoring.commands.work_lists import load_scopes, load_systems
 from supportable.authoring.coverage.systems import SystemOutcome, answer_systems
-from supportable.authoring.packs import named_folders, without_examples
 from supportable.authoring.sources.checkouts import Checkout, checkout_of, find_checkouts
 from supportable.authoring.sources.freshness import (
     CHANGED,
@@ -27,7 +28,6 @@ from supportable.authoring.sources.freshness import (
     ManualDocument,
     compare_document,
 )
-from supportable.authoring.work_lists import load_scopes, load_systems
 from supportable.errors import UsageError
 from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack

@@ -15,7 +15,7 @@ from datetime import date
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.authoring.packs import named_folders, without_examples
+from supportable.authoring.commands.packs import named_folders, without_examples
 from supportable.authoring.sources.citations import citations_of
 from supportable.authoring.sources.downloads import SIZE_MAX, Download, Downloader
 from supportable.authoring.sources.locks import LOCK_FILE, LockEntry, lock_text, parse_lock

@@ -40,11 +40,11 @@ from supportable.authoring.checks.topic_flaws import (
 )
 from supportable.authoring.checks.trap_flaws import trap_flaws
 from supportable.authoring.checks.wording import wording_flaws
+from supportable.authoring.commands.maintenance import typical_systems
+from supportable.authoring.commands.packs import named_folders, run_examples, without_examples
+from supportable.authoring.commands.scaffold import list_tasks
+from supportable.authoring.commands.work_lists import load_document_cases, load_work_lists
 from supportable.authoring.coverage.evidence_reach import find_detectable_facts, list_undetectable_topics
-from supportable.authoring.maintenance import typical_systems
-from supportable.authoring.packs import named_folders, run_examples, without_examples
-from supportable.authoring.scaffold import list_tasks
-from supportable.authoring.work_lists import load_document_cases, load_work_lists
 from supportable.checking.check import check_reading
 from supportable.errors import Place
 from supportable.evidence.read import Reading

@@ -13,9 +13,9 @@ from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
+from supportable.authoring.commands.scaffold import WorkListEntry, parse_work_list
 from supportable.authoring.coverage.product_scopes import ProductScope, parse_scopes
 from supportable.authoring.coverage.systems import TypicalSystem, parse_systems
-from supportable.authoring.scaffold import WorkListEntry, parse_work_list
 from supportable.authoring.testing.document_cases import DocumentCase, parse_document_cases
 from supportable.errors import PackError, SupportableError, reason_of
 from supportable.files.decoding import decode

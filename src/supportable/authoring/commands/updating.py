@@ -12,8 +12,8 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path, PurePosixPath
 
+from supportable.authoring.commands.packs import run_examples
 from supportable.authoring.comparing.update_report import change_lines
-from supportable.authoring.packs import run_examples
 from supportable.authoring.testing.examples import STALE_EXAMPLE
 from supportable.errors import ErrorDetail, PackError, Place, SupportableError, UsageError, reason_of
 from supportable.evidence.opening.walking import LoadedFile, open_bundle

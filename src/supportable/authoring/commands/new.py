@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.authoring.scaffold import DocumentInfo, first_files
+from supportable.authoring.commands.scaffold import DocumentInfo, first_files
 from supportable.errors import SupportableError, UsageError, reason_of
 from supportable.files.decoding import decode
 from supportable.policy.folders.pack_writing import write_folder

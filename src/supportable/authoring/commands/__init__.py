@@ -1,0 +1,1 @@
+"""What the `policy` commands do. Each returns its text, which `cli/policy/` prints."""
