@@ -60,14 +60,14 @@ if TYPE_CHECKING:
     from supportable.evidence.read import Reading, read_evidence, read_files
     from supportable.facts.deployment import Deployment
     from supportable.facts.fact import Absence, Absent, Known, Unknown
+    from supportable.lookup.coverage import Coverage
+    from supportable.lookup.fields import FoundField
+    from supportable.lookup.rules import RuleDetails
+    from supportable.lookup.versions import Versions
     from supportable.plan.library import UpgradePlan, plan_upgrade
     from supportable.policy.engine.clauses import Basis, Level, Pack
     from supportable.policy.engine.fixes import Impact
     from supportable.policy.load import load_packs, prepare
-    from supportable.reference.coverage import Coverage
-    from supportable.reference.fields import FoundField
-    from supportable.reference.rules import RuleDetails
-    from supportable.reference.versions import Versions
     from supportable.support_case import Case, CaseEntry
     from supportable.verdict.judge import Finding, Verdict
     from supportable.verdict.library import judge, judge_prepared

@@ -45,16 +45,16 @@ from supportable.files.arguments import (
     wrong_type,
 )
 from supportable.files.cache import cache_folder
+from supportable.lookup.coverage import Coverage, coverage_of
+from supportable.lookup.fields import FoundField, find_fields
+from supportable.lookup.rule_catalogue import NamedProduct, RuleCatalogue, build_catalogue, find_named_product
+from supportable.lookup.rules import RuleDetails, rule_details
+from supportable.lookup.versions import Versions, look_up_versions
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.folders.updates import updated_packs, updates_folder
 from supportable.policy.load import compiled_packs, load_all_packs
 from supportable.policy.question import PolicyQuery
 from supportable.policy.vocabularies import open_scope
-from supportable.reference.coverage import Coverage, coverage_of
-from supportable.reference.fields import FoundField, find_fields
-from supportable.reference.rule_catalogue import NamedProduct, RuleCatalogue, build_catalogue, find_named_product
-from supportable.reference.rules import RuleDetails, rule_details
-from supportable.reference.versions import Versions, look_up_versions
 from supportable.report.rendering import render
 from supportable.search.index import index_for
 from supportable.search.ranking import search

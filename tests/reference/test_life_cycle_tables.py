@@ -9,9 +9,9 @@ from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Known
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.truth import FALSE, TRUE
+from supportable.lookup.life_cycles import life_cycles_in
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.tables.products import minor_release_rules
-from supportable.reference.life_cycles import life_cycles_in
 
 pytestmark = pytest.mark.quick
 

@@ -19,9 +19,9 @@ from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Is, Matrix, Order, Row, holds
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
+from supportable.lookup.life_cycles import ProductLifeCycle, ReleaseDates, is_current_row, life_cycles_in, table_roles
 from supportable.policy.engine.clauses import Pack, matrices_read
 from supportable.policy.engine.topics import with_all_topics
-from supportable.reference.life_cycles import ProductLifeCycle, ReleaseDates, is_current_row, life_cycles_in, table_roles
 
 _PRODUCT_AND_OS_FIELDS = ("workload.", "nodes.os.")
 FILLERS = frozenset(

@@ -6,7 +6,7 @@ import pytest
 
 from shipped import shipped_packs
 from supportable import Advisor
-from supportable.reference.life_cycles import life_cycles_in
+from supportable.lookup.life_cycles import life_cycles_in
 
 INPUTS = Path(__file__).parents[2] / "inputs" / "stacks"
 DAY = "2026-12-30"

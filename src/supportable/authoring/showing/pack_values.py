@@ -18,6 +18,7 @@ from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Matrix
 from supportable.facts.fields import TOPIC_PREFIX
 from supportable.files.arguments import require_type
+from supportable.lookup.life_cycles import life_cycles_in
 from supportable.pages.html import render_html_page
 from supportable.pages.parts import FILTERS
 from supportable.pages.words import day_in_words
@@ -25,7 +26,6 @@ from supportable.policy.engine.clauses import Clause, Pack, Tier, TopicRule
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document
 from supportable.policy.engine.topics import all_topic_clauses, describe_ruling
-from supportable.reference.life_cycles import life_cycles_in
 
 SCHEMA = "supportable/packs/1"
 

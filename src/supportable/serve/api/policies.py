@@ -11,7 +11,7 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.answer.output.json import rule_to_json
-from supportable.reference.life_cycles import ReleaseDates
+from supportable.lookup.life_cycles import ReleaseDates
 from supportable.serve import clock
 from supportable.serve.api.replies import PAGING, TENANT_PATH, page_of_keys, reply
 from supportable.serve.policies import search_releases, search_table_rows

@@ -12,7 +12,7 @@ from starlette.responses import Response
 from supportable.answer.status import SUPPORTED
 from supportable.ask.deployments.reading import parse
 from supportable.language.phrases import WHICH
-from supportable.reference.life_cycles import ProductLifeCycle
+from supportable.lookup.life_cycles import ProductLifeCycle
 from supportable.serve import clock
 from supportable.serve.policies import FILLERS, Policies, phrases_of, search_releases, search_table_rows
 from supportable.serve.refusals import not_found

@@ -20,12 +20,12 @@ from supportable.facts.deployment import Deployment, deployment_of, item_of
 from supportable.facts.fact import Fact, Known
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
+from supportable.lookup.release_pairs import ReleasePair, are_one_product, pair_of, rules_on_pair
+from supportable.lookup.rule_catalogue import CatalogueEntry, NamedProduct, RuleCatalogue, singles_out
 from supportable.policy.engine.clauses import Clause, Pack, fields_in, matrices_read
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.question import PolicyQuery
-from supportable.reference.release_pairs import ReleasePair, are_one_product, pair_of, rules_on_pair
-from supportable.reference.rule_catalogue import CatalogueEntry, NamedProduct, RuleCatalogue, singles_out
 from supportable.search.entries import table_row
 from supportable.search.scope import compare_scope
 

@@ -15,12 +15,12 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.scopes import topic_test
 from supportable.facts.truth import FALSE, TRUE
+from supportable.lookup.rule_catalogue import CatalogueEntry, NamedProduct, RuleCatalogue
+from supportable.lookup.versions import describe_rows
 from supportable.pages.words import source_age_in_words
 from supportable.policy.engine.clauses import TopicRule, matrices_read
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.question import PolicyQuery
-from supportable.reference.rule_catalogue import CatalogueEntry, NamedProduct, RuleCatalogue
-from supportable.reference.versions import describe_rows
 from supportable.search.query import SearchQuery
 from supportable.search.ranking import complete_for_query
 from supportable.verdict.words import CONFIDENCE_WORDS

@@ -21,7 +21,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS, Field
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.tokens import stem_of
-from supportable.reference.rule_catalogue import NamedProduct, RuleCatalogue
+from supportable.lookup.rule_catalogue import NamedProduct, RuleCatalogue
 from supportable.search.query import search_word_list, words_of
 from supportable.search.scope import SCOPE_FIELDS
 

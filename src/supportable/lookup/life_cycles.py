@@ -24,10 +24,10 @@ from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.facts.versions import version_key
+from supportable.lookup.row_releases import family_name, fixed_values, lowest_values, release_field, releases_of_row
 from supportable.policy.engine.clauses import Clause, Level, Pack, Tier, matrices_read
 from supportable.policy.tables.products import minor_release_rules, minor_releases
 from supportable.policy.tables.required_questions import UNRELEASED
-from supportable.reference.row_releases import family_name, fixed_values, lowest_values, release_field, releases_of_row
 
 NOT_RELEASED, SUPPORTED, ENDS_SOON, PAID, LIMITED, ENDED = "not-out", "supported", "ends-soon", "paid", "limited", "ended"
 SOON = timedelta(days=365)

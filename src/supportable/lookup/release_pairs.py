@@ -17,10 +17,10 @@ from supportable.facts.fact import Known, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
+from supportable.lookup.rule_catalogue import NamedProduct
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.engine.topics import topic_clauses
-from supportable.reference.rule_catalogue import NamedProduct
 
 
 class ReleasePair(NamedTuple):
