@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.folders.pack_files import pack_folders, revision_of
 
 

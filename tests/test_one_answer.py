@@ -33,7 +33,7 @@ from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.dates import next_date
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
-from supportable.pages.status import CONDITIONAL, LABELS, TONES, label_of, shown_status
+from supportable.formatting.status import CONDITIONAL, LABELS, TONES, label_of, shown_status
 from supportable.plan import make as plans
 from supportable.policy import load
 from supportable.policy.engine.clauses import Level

@@ -30,8 +30,8 @@ from supportable.facts.deployment import Values
 from supportable.facts.fact import ABSENT, TYPED_TEXT, UnreadFile
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.files.arguments import as_day, as_text
+from supportable.formatting.words import shortened
 from supportable.language.phrases import END_OF_SUPPORT, MOST_NODES, WHICH
-from supportable.pages.words import shortened
 from supportable.search.query import TEXT_MAX
 
 _SENTENCES_MAX = 30

@@ -15,8 +15,8 @@ from supportable.answer.age import installed_life_cycles_date, stale_from
 from supportable.answer.output.entries import describe_closing
 from supportable.authoring.checks.reading_flaws import read_revision
 from supportable.facts.dates import add_days
+from supportable.formatting.words import day_in_words
 from supportable.mcp.tools import Tools
-from supportable.pages.words import day_in_words
 from supportable.policy.engine.documents import DATES_UPDATED
 from supportable.policy.tables.release_dates import source_dates
 

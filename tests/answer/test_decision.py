@@ -10,7 +10,7 @@ from named_releases import release_names
 from supportable import Advisor
 from supportable.answer.combining import combine_candidates, combine_systems
 from supportable.answer.steps.put_into_words import put_into_words
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 
 DAY = "2026-12-29"
 IN_A_YEAR = "2027-12-29"

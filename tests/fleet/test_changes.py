@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from supportable.fleet.comparing.changes import COMBINATIONS, classify_level_change, split_by_cause
 from supportable.fleet.results import LEVEL_CHANGE_KINDS, NOT_THERE
-from supportable.pages.levels import LEVELS
+from supportable.formatting.levels import LEVELS
 
 STATES = st.fixed_dictionaries({mix: st.sampled_from("abc") for mix in COMBINATIONS})
 

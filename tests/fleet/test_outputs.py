@@ -34,7 +34,7 @@ from prerequisites import POSTGRESQL, needs_postgresql, program
 from supportable.errors import OutputError, UsageError
 from supportable.fleet.output.cells import csv_lines
 from supportable.fleet.output.outputs import open_output
-from supportable.pages.spreadsheet import escape_formula
+from supportable.formatting.spreadsheet import escape_formula
 
 pytestmark = pytest.mark.system("starts slow processes")
 
@@ -263,7 +263,7 @@ import duckdb, psycopg, pyarrow.compute, pyarrow.dataset, pyarrow.parquet
 pyarrow.array([])  # The first array imports pandas, where that is installed.
 from supportable.errors import SupportableError
 from supportable.fleet.output import databases as fleet_databases, files as fleet_files, outputs
-from supportable.pages.spreadsheet import escape_formula
+from supportable.formatting.spreadsheet import escape_formula
 from supportable.fleet.output.cells import csv_lines
 from supportable.fleet.output.outputs import open_output
 

@@ -20,8 +20,8 @@ from supportable.facts.dates import add_days
 from supportable.fleet.comparing.over_time import diff_fleets, forecast_fleet, render_forecast
 from supportable.fleet.judging import FleetQuestion, check_fleet
 from supportable.fleet.results import NOT_THERE
-from supportable.pages.levels import LEVELS
-from supportable.pages.words import day_in_words
+from supportable.formatting.levels import LEVELS
+from supportable.formatting.words import day_in_words
 from supportable.policy.folders.pack_files import SHIPPED
 
 KNOWN = "2026-11-25"

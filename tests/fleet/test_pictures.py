@@ -14,9 +14,9 @@ from hypothesis import strategies as st
 from fleet_answers import counts, days_ahead, forecasts, levels, some_levels
 from supportable.fleet.reports.pictures import LABEL_GAP_MIN, curve
 from supportable.fleet.results import ChangeDate, IssuerForecast, LevelChange
-from supportable.pages.charts import AXIS_MOST, bar, percent
-from supportable.pages.levels import LevelCounts, by_level, keep_largest
-from supportable.pages.numbers import format_tenths, number
+from supportable.formatting.charts import AXIS_MOST, bar, percent
+from supportable.formatting.levels import LevelCounts, by_level, keep_largest
+from supportable.formatting.numbers import format_tenths, number
 
 FIRST = date(2026, 11, 25)
 

@@ -29,9 +29,9 @@ from supportable.fleet.reports import text as fleet_text
 from supportable.fleet.reports.text import GROUPS_SHOWN, SHOWN
 from supportable.fleet.reports.words import round_causes, total_causes
 from supportable.fleet.results import FleetCheck, FleetDiff, FleetForecast
-from supportable.pages.levels import keep_largest
-from supportable.pages.numbers import number
-from supportable.pages.words import day_in_words, printable
+from supportable.formatting.levels import keep_largest
+from supportable.formatting.numbers import number
+from supportable.formatting.words import day_in_words, printable
 
 REAL = (fleet_answers.check(), fleet_answers.forecast(), fleet_answers.diff())
 ANSWERS = {

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from html_page import Page
 from judgements import HOSTILE, contradicting, failing_clause, hostile, many_nodes, nothing_asked, several, silent, undecided, unsupported
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.report import html
 
 

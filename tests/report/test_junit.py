@@ -24,7 +24,7 @@ from judgements import (
     unsupported,
 )
 from supportable.facts.fact import UnreadFile
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.report import junit
 
 pytestmark = pytest.mark.quick

@@ -12,7 +12,7 @@ import pytest
 from judgements import HOSTILE, deployment, failing_clause, hostile, judgement, pack, scope_unknown, several, silent, undecided, unsupported
 from supportable.evidence.waiver import Ending, Waiver
 from supportable.facts.fact import Source, UnreadFile
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.report import sarif
 from supportable.verdict.waivers import WaiverStatus
 

@@ -24,7 +24,7 @@ from supportable.fleet.results import (
     LevelChange,
     Shares,
 )
-from supportable.pages.levels import LEVELS, LevelCounts
+from supportable.formatting.levels import LEVELS, LevelCounts
 
 SAYS = {
     "kb810986.hardware-listed-as-cluster": "the whole cluster, not only its parts, passed testing as a cluster system",

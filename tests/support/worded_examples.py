@@ -15,7 +15,7 @@ from supportable.evidence.readers.written.deployment_file import observe
 from supportable.facts.fact import ABSENT, NameList, Observation
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.policy.engine.clauses import Clause, Example, Pack, TopicRule
 from supportable.policy.engine.topics import all_topic_clauses
 

@@ -25,7 +25,7 @@ from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.make import answer_in_context
 from supportable.answer.output.stack_words import describe_stack
 from supportable.facts.dates import NO_DATE, add_days, next_date
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.load import prepare
 from supportable.policy.tables.products import all_minor_releases
 from supportable.policy.tables.release_dates import releases_of

@@ -15,8 +15,8 @@ import time_machine
 
 from console_in_process import console_in_process
 from supportable import plan_upgrade, read_files
+from supportable.formatting.words import day_in_words
 from supportable.mcp.tools import Tools
-from supportable.pages.words import day_in_words
 from sweeps.test_pairs import ADVISOR, DAY, Pair, list_pairs
 
 pytestmark = pytest.mark.system("a sweep")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 from supportable.facts.dates import add_days
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.tables.release_dates import source_dates
 
 STALE_AFTER_DAYS = 183

@@ -27,7 +27,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import EXTENDED_RELEASES, WITNESS, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.policy.engine.clauses import Level
 
 _VERSION = "nodes.cluster_stack_version"

@@ -31,7 +31,7 @@ from supportable.facts.extras import NO_MEMBER, OTHER_GROUP, EvidenceExtras, Key
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, UnclearInput, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.single_server import implies_cluster, is_machine
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 
 _RELEASE_DETAILS = ("workload.edition", "workload.service_pack", "workload.cumulative_update")
 _HOW_TO_CONFIRM = "Ask whoever wrote it, or look on a node"

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from supportable.facts.fact import USER_INPUT, Source
 from supportable.facts.item_names import is_placeholder_name
-from supportable.pages.words import joined, shortened
+from supportable.formatting.words import joined, shortened
 
 UNNAMED = "a node"
 NAMES_MAX = 4

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from supportable.answer.status import Status
 from supportable.facts.component import Component
 from supportable.facts.fact import Absence, NodeReport, Value
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 
 
 class InstalledPrograms(NamedTuple):

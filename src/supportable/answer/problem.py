@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from supportable.answer.locations import Location
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN, Status
-from supportable.pages.words import source_age_in_words
+from supportable.formatting.words import source_age_in_words
 from supportable.policy.engine.clauses import Basis
 from supportable.policy.engine.fixes import NOT_STATED, Fix
 

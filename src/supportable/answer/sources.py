@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.programs.judged import PROGRAM_DATES
-from supportable.pages.words import day_in_words, source_age_in_words
+from supportable.formatting.words import day_in_words, source_age_in_words
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.documents import Document
 from supportable.verdict.words import CONFIDENCE_WORDS

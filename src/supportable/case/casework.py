@@ -48,7 +48,7 @@ from supportable.facts.component import Component
 from supportable.facts.snapshot import snapshot_of
 from supportable.facts.third_party import components_of
 from supportable.files.decoding import decode
-from supportable.pages.words import id_from_name
+from supportable.formatting.words import id_from_name
 from supportable.policy import packs as pack_store
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.folders.pack_files import pack_folders

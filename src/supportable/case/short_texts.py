@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 
 ELLIPSIS = "…"
 

@@ -30,7 +30,7 @@ from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import describe_fact_ref
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import UNKNOWN
-from supportable.pages.words import counted, printable
+from supportable.formatting.words import counted, printable
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.trials.goal import TrialThresholds
 from supportable.verdict.judge import Verdict

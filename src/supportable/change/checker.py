@@ -18,7 +18,7 @@ from supportable.checking.check import interpret_remarks
 from supportable.evidence.names.keys import label
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
 

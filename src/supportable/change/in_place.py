@@ -18,7 +18,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import OS_RELEASE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.policy.tables.procedures import ProcedureSource
 from supportable.upgrades.checklist import make_checklist
 from supportable.upgrades.parts import REINSTALL, HopChain, Method, PrerequisiteState

@@ -20,7 +20,7 @@ from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, EXTENDED_RELEASES, WORKLOAD_PRODUCT
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.policy.engine.clauses import conditions_read
 
 _FILLERS = re.compile(r"^(?:buy|purchase|for) | with$", re.IGNORECASE)

@@ -16,7 +16,7 @@ from supportable.answer.problems.comparing import subtract_problems
 from supportable.answer.status import OPEN
 from supportable.change.parts import Comparison, Effect
 from supportable.change.words import changes_in_words, effect_note, end_of_support, headline, instruction_sections, ruling_sections
-from supportable.pages.words import day_in_words, printable, wrap_lines
+from supportable.formatting.words import day_in_words, printable, wrap_lines
 
 _COLOURS = {Effect.BETTER: "1;32", Effect.SAME: "1", Effect.WORSE: "1;31", Effect.UNKNOWN: "1;36"}
 

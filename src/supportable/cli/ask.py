@@ -231,7 +231,7 @@ def _parse_answers(arguments: list[str]) -> Answers:
 def _how_to_answer(judgement: Judgement, options: argparse.Namespace) -> str:
     """Return an `--answer FIELD=VALUE` line for each open question, with its usual values."""
     from supportable.ask.follow_up.next_question import questions_left
-    from supportable.pages.words import wrap_lines
+    from supportable.formatting.words import wrap_lines
 
     if not judgement.answer:
         return ""

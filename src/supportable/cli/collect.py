@@ -25,7 +25,7 @@ from supportable.cli.terminal import MET, NOT_MET, NOTHING, print_note, print_re
 from supportable.errors import UsageError, reason_of
 from supportable.evidence.collectors import collect
 from supportable.evidence.collectors.script import script
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 
 
 def arguments(parser: argparse.ArgumentParser) -> None:

@@ -10,7 +10,7 @@ from supportable.authoring.dates.commands import unused_dates
 from supportable.errors import PackError
 from supportable.evidence.readers import READERS, open_reader
 from supportable.files.installation import install_command
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.policy import packs as pack_store
 from supportable.policy.folders.installed_dates import dates_file
 from supportable.policy.folders.pack_files import pack_folders

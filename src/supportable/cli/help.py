@@ -11,7 +11,7 @@ from supportable.cli.command_table import CommandTable
 from supportable.cli.question import packs_today
 from supportable.cli.terminal import MET, print_report, run_chosen_command, width
 from supportable.errors import UsageError
-from supportable.pages.words import wrap_lines
+from supportable.formatting.words import wrap_lines
 
 ENVIRONMENT = {
     "SUPPORTABLE_CACHE": "the folder for compiled policies; empty for none (default: your cache folder)",

@@ -28,7 +28,7 @@ from supportable.facts.field_names import NODES
 from supportable.facts.fields import TOPIC_PREFIX
 from supportable.files.decoding import decode_with_encoding
 from supportable.files.save import free_name, save_files, save_text
-from supportable.pages.words import counted, printable, wrap_lines
+from supportable.formatting.words import counted, printable, wrap_lines
 from supportable.plan.rewrite.deployment import parse_located
 from supportable.plan.rewrite.rewriting import FieldEdit, rewrite_text
 from supportable.plan.rewrite.spelling import with_node_mappings

@@ -144,7 +144,7 @@ def _repeat_limits(options: argparse.Namespace) -> list[str]:
 
 def _print_headline(headline: str, form: str) -> None:
     """Print the headline before the error. For formats other than text it goes to standard error, so that parsers get no output."""
-    from supportable.pages.words import printable, wrap_lines
+    from supportable.formatting.words import printable, wrap_lines
 
     text = "\n".join(wrap_lines(printable(headline), width(), 0, 2)) + "\n\n"
     print(text, end="", file=sys.stdout if form == "text" else sys.stderr, flush=True)

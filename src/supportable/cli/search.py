@@ -27,7 +27,7 @@ def run(options: argparse.Namespace) -> int:
 
     from supportable.answer.output.json import rule_to_json
     from supportable.answer.output.rule_text import painter, rule_lines
-    from supportable.pages.words import wrap_lines
+    from supportable.formatting.words import wrap_lines
     from supportable.policy.load import compiled_packs
     from supportable.search.index import index_for
     from supportable.search.ranking import search

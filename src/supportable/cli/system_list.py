@@ -25,7 +25,7 @@ from supportable.evidence.opening.stray_inventories import fleet_command
 from supportable.evidence.read import Reading
 from supportable.evidence.separating.system_files import system_title
 from supportable.facts.fact import SPARE_COPY
-from supportable.pages.words import counted, joined, printable, shortened
+from supportable.formatting.words import counted, joined, printable, shortened
 from supportable.policy.question import PolicyQuery
 from supportable.report import json_lines, junit, markdown, sarif
 from supportable.report.alerts import describe_beyond_limits

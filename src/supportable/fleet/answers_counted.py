@@ -28,7 +28,7 @@ from supportable.fleet.answered import (
     rank_counts,
     refined_status,
 )
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 from supportable.report.system_rows import ROWS_MAX, SystemRow
 
 

@@ -49,8 +49,8 @@ from supportable.fleet.rows.normal_form import KEY, deployment_with_doubts
 from supportable.fleet.statement import FindAccepted
 from supportable.fleet.support_levels import LevelCounter, choose_engine, clause_texts, list_grouping_columns
 from supportable.fleet.workbooks.answer_tables import answers_output
-from supportable.pages.numbers import many, number
-from supportable.pages.words import joined, shortened
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import joined, shortened
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery

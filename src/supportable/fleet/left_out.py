@@ -15,8 +15,8 @@ from typing import NamedTuple
 
 from supportable.evidence.opening.stray_inventories import fleet_command
 from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
-from supportable.pages.numbers import many, number
-from supportable.pages.words import joined
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import joined
 
 _METADATA_KEY = "supportable.left_out"
 

@@ -18,7 +18,7 @@ from supportable.answer.gate import GateResult
 from supportable.answer.status import OPEN
 from supportable.fleet.answered import Actions, AnswerChange, EndOfSupport, FleetAnswers, ProblemCount
 from supportable.fleet.comparing.answers_compared import SystemChange, find_failing
-from supportable.pages.levels import LEVELS, LevelCounts
+from supportable.formatting.levels import LEVELS, LevelCounts
 
 NOT_THERE = "not there"
 """In a comparison of two inventories, the state of a deployment that is only in the other one."""

@@ -22,8 +22,8 @@ from supportable.answer.output.stack_words import KEEP_UPDATING, describe_row_br
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import NOT_SUPPORTED
-from supportable.pages.html import sentence
-from supportable.pages.numbers import many, number
+from supportable.formatting.html import sentence
+from supportable.formatting.numbers import many, number
 from supportable.report.system_rows import write_headline
 
 YEAR_DAYS = 365

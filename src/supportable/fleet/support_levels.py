@@ -15,7 +15,7 @@ from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output
 from supportable.fleet.results import IssuerSummary
 from supportable.fleet.rows.normal_form import LABEL_SUFFIX
-from supportable.pages.levels import LEVELS, LevelCounts
+from supportable.formatting.levels import LEVELS, LevelCounts
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import compiled_with_topics

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.report import is_shown
-from supportable.pages.words import wrap_lines
+from supportable.formatting.words import wrap_lines
 
 _GIVE_DATES = (
     "To give the software dates, save a table with the columns Product, Release and End of support as end-dates.csv. "

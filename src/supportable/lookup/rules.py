@@ -15,9 +15,9 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.scopes import topic_test
 from supportable.facts.truth import FALSE, TRUE
+from supportable.formatting.words import source_age_in_words
 from supportable.lookup.rule_catalogue import CatalogueEntry, NamedProduct, RuleCatalogue
 from supportable.lookup.versions import describe_rows
-from supportable.pages.words import source_age_in_words
 from supportable.policy.engine.clauses import TopicRule, matrices_read
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.question import PolicyQuery

@@ -25,7 +25,7 @@ from supportable.facts.fields import TOPICS
 from supportable.facts.topic_spellings import fields_showing
 from supportable.files.decoding import DecodedText, Encoding, decode_with_encoding
 from supportable.files.save import save_files
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.rewrite import rewriting
 from supportable.plan.rewrite.aliases import replace_aliases

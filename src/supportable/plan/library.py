@@ -12,7 +12,7 @@ from supportable.errors import UsageError
 from supportable.evidence.names import issuer_called
 from supportable.evidence.system_arguments import System, as_reading
 from supportable.files.arguments import Texts, as_day, as_integer, as_text, as_texts, require_type
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.plan import make
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import summary_of

@@ -19,7 +19,7 @@ from supportable.facts.attestations import AttestationAge, attestation_ages
 from supportable.facts.fact import Known, Source, Unknown
 from supportable.facts.fields import LISTINGS
 from supportable.facts.truth import Truth
-from supportable.pages.words import counted, day_in_words, days_in_words, joined, printable, shortened
+from supportable.formatting.words import counted, day_in_words, days_in_words, joined, printable, shortened
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.report.content_parts import (
     ClauseReason,

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.html_parts import ANSWER_NAMES
 from supportable.answer.output.servers import servers_of
-from supportable.pages.html import render_html_page
+from supportable.formatting.html import render_html_page
 from supportable.policy.engine.clauses import Level
 from supportable.report.content import STRICT_TITLE, build_report
 from supportable.report.record import build_appendix

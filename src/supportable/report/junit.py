@@ -24,7 +24,7 @@ from supportable.errors import SupportableError
 from supportable.evidence.output.formatting import format_fact, how_to_collect
 from supportable.evidence.waiver import Waiver
 from supportable.facts.fact import Source
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.report.alerts import (
     NO_FACTS_TEXT,
     Alert,

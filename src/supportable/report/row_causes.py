@@ -18,9 +18,9 @@ from supportable.answer.output.notes import describe_undated
 from supportable.answer.problem import Problem
 from supportable.answer.status import OPEN, SUPPORTED
 from supportable.facts.field_names import OS_RELEASE
-from supportable.pages.html import sentence
-from supportable.pages.status import LABELS
-from supportable.pages.words import day_in_words, joined
+from supportable.formatting.html import sentence
+from supportable.formatting.status import LABELS
+from supportable.formatting.words import day_in_words, joined
 from supportable.policy.tables.procedures import host_fields
 
 

@@ -27,7 +27,7 @@ from supportable.answer.judgement import Judgement, list_unchecked_sources
 from supportable.answer.output.json import stack_to_json
 from supportable.errors import SupportableError
 from supportable.evidence.output.formatting import format_fact, how_to_collect
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.policy.engine.clauses import Clause, Level, Pack
 from supportable.report.alerts import (
     NO_ANSWER,

@@ -13,7 +13,7 @@ from urllib.parse import quote
 from supportable.answer.judgement import Judgement
 from supportable.errors import SupportableError
 from supportable.facts.fact import USER_INPUT, Source
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding
 from supportable.verdict.words import name_fact

@@ -12,8 +12,8 @@ from collections.abc import Collection, Iterator
 from supportable.answer.output.rule_text import Paint
 from supportable.answer.output.stack_text import COLOURS
 from supportable.evidence.output.formatting import summarise_files_read
-from supportable.pages.html import sentence
-from supportable.pages.words import and_more, counted, wrap_lines
+from supportable.formatting.html import sentence
+from supportable.formatting.words import and_more, counted, wrap_lines
 from supportable.report.content import SCOPE_FACTS_MAX
 from supportable.report.content_parts import ClauseReason, DetailedReport, FactLine, IssuerReport, MissingFact, WaiverEntry
 

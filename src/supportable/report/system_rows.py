@@ -16,8 +16,8 @@ from supportable.answer.answer import Answer
 from supportable.answer.groups import SOON_DAYS, URGENT, Group, is_soon
 from supportable.answer.output.rule_text import painter
 from supportable.answer.output.stack_text import COLOURS
-from supportable.pages.numbers import many, number
-from supportable.pages.words import capitalised, printable, wrap_lines
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import capitalised, printable, wrap_lines
 from supportable.report.row_causes import ComingEnd, RowCauses, find_causes
 
 PARTLY_CHECKED = "Part of the inventory was not checked."

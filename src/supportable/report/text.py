@@ -14,7 +14,7 @@ from supportable.answer.output.rule_text import painter
 from supportable.answer.output.sections import ListItem
 from supportable.answer.output.servers import servers_of
 from supportable.answer.status import ONE_SYSTEM, VERDICT
-from supportable.pages.html import sentence
+from supportable.formatting.html import sentence
 from supportable.report import strict_text
 from supportable.report.content import STRICT_TITLE, build_report
 from supportable.report.record import ReportAppendix, build_appendix

@@ -10,7 +10,7 @@ from supportable.errors import UsageError
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.atoms import squash_name
 from supportable.facts.fields import TOPIC_PREFIX, TOPICS
-from supportable.pages.words import wrap_lines
+from supportable.formatting.words import wrap_lines
 from supportable.policy.engine.clauses import Pack
 
 

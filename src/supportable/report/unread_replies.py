@@ -13,7 +13,7 @@ from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LOOSE_VERSION, TOPICS
-from supportable.pages.words import counted, joined
+from supportable.formatting.words import counted, joined
 
 _CHECK_THE_NAME = "check the name in the deployment file; `supportable facts --fields` lists the known products"
 _OR_OTHER = "write `other` in its place if it has no support rules of its own, like a web server. Otherwise " + _CHECK_THE_NAME

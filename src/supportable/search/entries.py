@@ -18,7 +18,7 @@ from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.conditions import Is, Matrix, Order, Row, walk
 from supportable.facts.dates import ValidityPeriod
 from supportable.facts.fields import FIELDS
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 from supportable.policy.engine.documents import Document

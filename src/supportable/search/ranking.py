@@ -16,7 +16,7 @@ from typing import NamedTuple
 from supportable.answer.parts import Rule
 from supportable.answer.status import PROCESS
 from supportable.errors import UsageError
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.question import PolicyQuery
 from supportable.search.documents import document_keys_in
 from supportable.search.entries import IndexedRule

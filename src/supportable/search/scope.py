@@ -18,7 +18,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 
 SUBJECTS = (WORKLOAD_PRODUCT, "nodes.hypervisor", "nodes.cloud")
 """A rule for one of these is of little use unless the query names it."""

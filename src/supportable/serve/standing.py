@@ -11,8 +11,8 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from supportable.answer.groups import SOON_DAYS, Group
-from supportable.pages.numbers import number
-from supportable.pages.words import day_in_words, joined
+from supportable.formatting.numbers import number
+from supportable.formatting.words import day_in_words, joined
 from supportable.report.system_rows import write_headline
 from supportable.serve import clock
 from supportable.serve.config import Settings

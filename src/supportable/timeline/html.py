@@ -10,9 +10,9 @@ from typing import Any
 
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import summarise_files_read
-from supportable.pages.html import render_html_page
-from supportable.pages.parts import FILTERS
-from supportable.pages.words import day_in_words
+from supportable.formatting.html import render_html_page
+from supportable.formatting.parts import FILTERS
+from supportable.formatting.words import day_in_words
 from supportable.timeline.answers import AnswerTimeline
 from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
 from supportable.timeline.pictures import LANES, draw_issuer_chart

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.evidence.names import issuer_name
-from supportable.pages.calendar import Calendar, CalendarEntry, write_calendar
-from supportable.pages.words import printable
+from supportable.formatting.calendar import Calendar, CalendarEntry, write_calendar
+from supportable.formatting.words import printable
 from supportable.timeline.answers import AnswerTimeline
 from supportable.timeline.period_text import describe_periods
 from supportable.timeline.words import MAY_CHANGE, describe_changes, describe_heading, describe_last_change, describe_level

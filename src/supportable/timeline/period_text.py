@@ -14,8 +14,8 @@ from supportable.answer.output.headline import describe_verdict, join_vendors
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.facts.dates import add_days
-from supportable.pages.status import FILLS, LABELS, shown_status
-from supportable.pages.words import day_in_words, days_in_words, printable
+from supportable.formatting.status import FILLS, LABELS, shown_status
+from supportable.formatting.words import day_in_words, days_in_words, printable
 from supportable.policy.tables.products import minor_release_rules
 from supportable.policy.tables.release_dates import GRACE_DAYS
 from supportable.timeline.answers import AnswerPeriod, AnswerTimeline

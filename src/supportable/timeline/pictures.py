@@ -11,7 +11,7 @@ from datetime import date
 from typing import NamedTuple
 
 from supportable.facts.dates import add_days, next_date
-from supportable.pages.charts import ChartLabel, axis, format_percent, percent
+from supportable.formatting.charts import ChartLabel, axis, format_percent, percent
 from supportable.timeline.words import name_state
 from supportable.verdict.judge import Verdict
 from supportable.verdict.spans import IssuerTimeline, Timeline

@@ -13,8 +13,8 @@ from supportable.answer.output.stack_words import RowText, describe_stack
 from supportable.answer.stack_row import RowStatus, StackRow
 from supportable.answer.status import NOT_COVERED
 from supportable.facts.dates import add_days
-from supportable.pages.status import FILLS, shown_status
-from supportable.pages.words import day_in_words
+from supportable.formatting.status import FILLS, shown_status
+from supportable.formatting.words import day_in_words
 from supportable.timeline.answers import AnswerPeriod, AnswerTimeline
 from supportable.timeline.pictures import Stretch, TimelineChart, draw_chart
 

@@ -9,7 +9,7 @@ from supportable.answer.output.stack_words import describe_stack
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import summarise_files_read
 from supportable.facts.fact import UnreadFile
-from supportable.pages.words import counted, day_in_words, printable, wrap_lines
+from supportable.formatting.words import counted, day_in_words, printable, wrap_lines
 from supportable.timeline.answers import AnswerTimeline
 from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
 from supportable.timeline.words import (

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
-from supportable.pages.words import day_in_words, printable
+from supportable.formatting.words import day_in_words, printable
 from supportable.verdict.dated_events import PolicyEvent
 from supportable.verdict.judge import Verdict
 from supportable.verdict.level_changes import ChangeCause

@@ -19,7 +19,7 @@ from typing import NamedTuple
 
 from supportable.errors import UsageError, nearest
 from supportable.facts.fact import equal_by_type
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.trials.decision import REPRODUCED, UNDECIDED, TrialDecision, decide
 from supportable.trials.goal import TrialThresholds
 

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from supportable.errors import UsageError, nearest
 from supportable.facts.fact import equal_by_type
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.trials.goal import TrialThresholds, check_goal, check_possible
 from supportable.trials.rate_bounds import rate_bounds
 from supportable.trials.sample_sizes import expected_trials, smallest_fixed_test

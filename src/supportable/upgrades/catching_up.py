@@ -13,7 +13,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.item_names import is_placeholder_name
 from supportable.facts.scopes import KnownValues
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.upgrades.parts import Hop, HopChain, Method
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, is_update, release_name, releases_for
 from supportable.upgrades.successors import SERVICE_PACK_OF, Successor, successors_of

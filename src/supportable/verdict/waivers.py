@@ -9,7 +9,7 @@ from typing import NamedTuple
 from supportable.evidence.names import issuer_name
 from supportable.evidence.waiver import Waiver
 from supportable.facts.fact import Absence, Value
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.engine.compile import Compiled, Listings, Outcomes, rank_outcomes
 from supportable.policy.question import PolicyQuery

@@ -12,7 +12,7 @@ from supportable.facts.fact import Known
 from supportable.facts.fields import LISTINGS
 from supportable.facts.third_party import components_of
 from supportable.facts.truth import FALSE
-from supportable.pages.words import counted, printable
+from supportable.formatting.words import counted, printable
 from supportable.policy.engine.clauses import Basis, Citation, Clause, Pack, Tier
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document

@@ -18,7 +18,7 @@ from supportable.answer.problem import Problem
 from supportable.answer.status import Status
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import describe_fact_ref
-from supportable.pages.words import and_more, counted, days_in_words, printable, wrap_lines
+from supportable.formatting.words import and_more, counted, days_in_words, printable, wrap_lines
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.report.content import fact_lines, list_gaps

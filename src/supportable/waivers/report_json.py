@@ -12,7 +12,7 @@ from typing import Any
 
 from supportable.answer.judgement import Judgement
 from supportable.evidence.output.formatting import format_fact
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding

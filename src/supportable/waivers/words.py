@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from supportable.facts.conditions import All, Always, Any, Condition, Count, Is, Not, Order, Present, Same
 from supportable.facts.fact import ABSENT, Absence, Value, spell_value
-from supportable.pages.words import joined, printable
+from supportable.formatting.words import joined, printable
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.condition_words import comparison_words, condition_lines
 from supportable.waivers.edits import RuleEdit, changed_value

@@ -20,7 +20,7 @@ from supportable.answer.parts import Rule
 from supportable.answer.status import OPEN, RULES
 from supportable.authoring.commands.work_lists import load_systems
 from supportable.evidence.read import read_files
-from supportable.pages.words import day_in_words, wrap_lines
+from supportable.formatting.words import day_in_words, wrap_lines
 
 ADVISOR = Advisor()
 DAY = "2026-12-28"

@@ -10,7 +10,7 @@ from supportable import Advisor
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is
 from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.tables.procedures import numbered_releases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.upgrades.releases import release_name

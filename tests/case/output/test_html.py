@@ -22,7 +22,7 @@ from supportable.case.log.state import reproduction_of
 from supportable.case.output.reports import reporter
 from supportable.case.rehearsal import rehearsal_setup
 from supportable.case.words import describe_event, party_name
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.policy.question import PolicyQuery
 from supportable.trials.decision import plan_trials
 from supportable.trials.goal import TrialThresholds

@@ -19,7 +19,7 @@ from html_page import Page
 from schema_checks import validator
 from shipped import CACHE
 from supportable.cli import main
-from supportable.pages.mermaid import mermaid_label
+from supportable.formatting.mermaid import mermaid_label
 from supportable.plan import make
 from supportable.plan.output.details import build_details
 from supportable.plan.output.path_pictures import OUT, Row, lay_out_rollout

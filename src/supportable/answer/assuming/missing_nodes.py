@@ -14,7 +14,7 @@ from supportable.facts.deployment import Deployment, Item, item_of
 from supportable.facts.fact import Fact, Unknown
 from supportable.facts.field_names import FENCING_OBSTACLE, FROM_ANY_MEMBER, NODES, OS_PREFIX, OS_RELEASE
 from supportable.facts.unclear_inputs import list_unread_values
-from supportable.pages.words import joined, shortened
+from supportable.formatting.words import joined, shortened
 
 NAMED_MAX = 6
 _HOW_TO_CONFIRM = "Check the evidence of all nodes together. Until then, this is assumed"

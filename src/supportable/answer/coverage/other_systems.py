@@ -12,7 +12,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Unknown
 from supportable.facts.field_names import OS_RELEASE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.policy.tables.products import OtherSystem, list_dated_systems, systems_without_policy
 
 

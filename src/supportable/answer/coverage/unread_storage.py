@@ -4,7 +4,7 @@ from supportable.evidence.names.written import read_value
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import UnclearInput
 from supportable.facts.unclear_inputs import list_unread_values
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 
 _STORAGE = "cluster.storage"
 _STORAGE_FIELDS = (_STORAGE, "cluster.shared_storage_system", "nodes.data_storage")

@@ -24,7 +24,7 @@ from supportable.facts.field_names import (
 from supportable.facts.fields import FIELDS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.updating import DEPENDENT_FIELDS
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.upgrades.releases import is_later, name_level
 
 

@@ -20,7 +20,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ParsedPhrase, Source, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.scopes import fits
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.policy.tables.release_dates import numbers_in
 
 

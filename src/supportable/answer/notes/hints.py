@@ -19,7 +19,7 @@ from supportable.facts.fields import FIELDS, collect_hint
 from supportable.facts.scopes import truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import table
-from supportable.pages.words import capitalised
+from supportable.formatting.words import capitalised
 
 _NOT_IN_OUTPUT = CollectionMethod("the output you provided does not show it: add it to a deployment file")
 

@@ -8,7 +8,7 @@ from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.parts import ComponentNote
 from supportable.facts.deployment import Deployment
-from supportable.pages.words import capitalised
+from supportable.formatting.words import capitalised
 from supportable.policy.engine.clauses import fields_in
 from supportable.policy.engine.compile import CODE_TRUE
 

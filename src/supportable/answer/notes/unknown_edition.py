@@ -14,7 +14,7 @@ from supportable.facts.deployment import Deployment, Listing
 from supportable.facts.fact import Absence, Value, fact_for
 from supportable.facts.field_names import NODES, OS_EDITION, OS_EXTENDED_SUPPORT
 from supportable.facts.scopes import atoms_of
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.clauses import Offer, Pack
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
 from supportable.policy.engine.life_cycle_rules import life_cycle_parts

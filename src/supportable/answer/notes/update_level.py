@@ -26,7 +26,7 @@ from supportable.facts.builds import (
 )
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import WORKLOAD_RELEASE
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.compile import CODE_TRUE
 
 _LATEST_TWO = "latest-two-updates"

@@ -34,7 +34,7 @@ from supportable.answer.status import LIMITED, OPEN, SUPPORTED
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import NODES, ROLLING_UPGRADE, SERVICE
-from supportable.pages.words import counted, day_in_words, joined, printable, shortened, split_code
+from supportable.formatting.words import counted, day_in_words, joined, printable, shortened, split_code
 
 ADVICE_MAX = 2
 GAPS_MAX = 3

@@ -8,7 +8,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.parts import EvidenceNotes
 from supportable.facts.fact import NodeReport, ReportUse
 from supportable.facts.field_names import NODES
-from supportable.pages.words import day_in_words, joined, printable, shortened
+from supportable.formatting.words import day_in_words, joined, printable, shortened
 
 NAMED_MAX = 6
 _REPORTS_MAX = 3

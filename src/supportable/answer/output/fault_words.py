@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from supportable.answer.caveats import ClusterState
 from supportable.answer.problem import Problem
 from supportable.facts.health import Fault, FaultKind
-from supportable.pages.words import joined, printable, shortened
+from supportable.formatting.words import joined, printable, shortened
 
 _NAMES_MAX = 4
 _WITHOUT_NAMES = {

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from supportable.answer.parts import Assumption
 from supportable.facts.fact import Absence, Value
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 
 _SUBJECTS_MAX = 3
 

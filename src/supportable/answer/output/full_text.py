@@ -27,7 +27,7 @@ from supportable.answer.output.servers import ServerTable
 from supportable.answer.output.stack_text import stack_lines
 from supportable.answer.problem import Problem
 from supportable.answer.status import PROCESS, VERDICT
-from supportable.pages.words import printable, protect_code, wrap_lines
+from supportable.formatting.words import printable, protect_code, wrap_lines
 
 
 def full_lines(

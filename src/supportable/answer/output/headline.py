@@ -37,8 +37,8 @@ from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN,
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
 from supportable.facts.field_names import NODES, OS_RELEASE, ROLLING_UPGRADE
-from supportable.pages.status import LABELS, label_of
-from supportable.pages.words import capitalised, counted, day_in_words, joined, shortened
+from supportable.formatting.status import LABELS, label_of
+from supportable.formatting.words import capitalised, counted, day_in_words, joined, shortened
 from supportable.policy.engine.clauses import Basis
 
 UNSIGNED = "based on an unsigned policy update"

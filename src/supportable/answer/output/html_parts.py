@@ -9,7 +9,7 @@ from supportable.answer.output.sections import build_sections, describe_checked_
 from supportable.answer.output.stack_words import RowText
 from supportable.answer.output.support_bars import SupportBar, support_bar
 from supportable.evidence.names import issuer_name
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 
 
 def checked_rows(answer: Answer) -> tuple[list[RowText], list[SupportBar]]:

@@ -10,7 +10,7 @@ from supportable.answer.output.problem_words import list_problems, problem_entri
 from supportable.answer.output.rule_text import Paint
 from supportable.answer.output.stack_text import COLOURS
 from supportable.answer.status import ONE_SYSTEM, VERDICT
-from supportable.pages.words import Piece, day_in_words, printable, protect_code, split_code, wrap_lines
+from supportable.formatting.words import Piece, day_in_words, printable, protect_code, split_code, wrap_lines
 
 PROBLEMS_MAX = 4
 _INDENT = 13

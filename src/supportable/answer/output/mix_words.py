@@ -10,7 +10,7 @@ from supportable.answer.locations import name_nodes
 from supportable.answer.next_step import NextStep, describe_finishing
 from supportable.evidence.names import issuer_name
 from supportable.facts.field_names import ROLLING_UPGRADE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.upgrades.catching_up import describe_replacing
 
 _BACK_UP_FIRST = "Back up first, and follow the vendor's guide."

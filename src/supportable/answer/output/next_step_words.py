@@ -18,7 +18,7 @@ from supportable.answer.output.route_words import RecommendedMove, describe_move
 from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_SUPPORTED
 from supportable.facts.field_names import WORKLOAD_RELEASE
-from supportable.pages.words import capitalised, day_in_words, joined
+from supportable.formatting.words import capitalised, day_in_words, joined
 from supportable.upgrades.parts import Method
 
 

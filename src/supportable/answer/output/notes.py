@@ -20,7 +20,7 @@ from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.fact import ArchiveLoss, UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.pages.words import capitalised, day_in_words, end_in_words, joined, printable, shortened
+from supportable.formatting.words import capitalised, day_in_words, end_in_words, joined, printable, shortened
 
 NO_FENCE_DEVICE = "no fence device is listed"
 FINISH_UPGRADE = "Finish the rolling upgrade."

@@ -12,7 +12,7 @@ from supportable.answer.status import NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.evidence.names import issuer_name
 from supportable.facts.field_names import NODES, OS_RELEASE, REPLICATION
 from supportable.facts.truth import FALSE, TRUE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 
 UNDECIDED = "Apart from that, the other rules give no verdict"
 _APART = "Apart from that,"

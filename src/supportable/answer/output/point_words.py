@@ -21,8 +21,8 @@ from supportable.answer.output.problem_order import order_problems
 from supportable.answer.parts import InHeadline
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.facts.field_names import OS_RELEASE
-from supportable.pages.status import label_of
-from supportable.pages.words import day_in_words, end_in_words, joined
+from supportable.formatting.status import label_of
+from supportable.formatting.words import day_in_words, end_in_words, joined
 
 PLAIN_NO = "No, that is "
 """The words before "not supported by"."""

@@ -14,7 +14,7 @@ from supportable.answer.parts import OpenQuestion
 from supportable.answer.status import NOT_COVERED, OPEN
 from supportable.facts.builds import LEVELS
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 
 _COMES_AFTER = {
     **dict.fromkeys(LEVELS, (WORKLOAD_PRODUCT, WORKLOAD_RELEASE)),

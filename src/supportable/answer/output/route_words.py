@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.answer.next_step import BY_EFFORT, Leg, NextStep, Target, describe_finishing
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.pages.words import day_in_words, joined
+from supportable.formatting.words import day_in_words, joined
 from supportable.upgrades.catching_up import describe_replacing, find_lag, list_levels
 from supportable.upgrades.parts import Method
 

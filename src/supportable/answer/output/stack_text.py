@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.output.rule_text import Paint, painter
 from supportable.answer.output.stack_words import RowText
-from supportable.pages.words import printable, wrap_lines
+from supportable.formatting.words import printable, wrap_lines
 
 COLOURS = {"full": "32", "limited": "33", "unsupported": "31", "open": "36", "silent": "36"}
 """The ANSI code of each CSS class."""

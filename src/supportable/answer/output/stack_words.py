@@ -13,8 +13,8 @@ from supportable.facts.component_tables import component_kinds
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import SERVICE
 from supportable.facts.programs import Presence
-from supportable.pages.status import TONES, label_of
-from supportable.pages.words import day_in_words
+from supportable.formatting.status import TONES, label_of
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.clauses import Basis
 
 KEEP_UPDATING = "if you keep updating"

@@ -16,7 +16,7 @@ from supportable.answer.output.rule_text import Paint, painter
 from supportable.answer.output.stack_text import fits_in_columns, stack_lines
 from supportable.answer.output.stack_words import describe_short_stack
 from supportable.answer.status import VERDICT
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 
 
 def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool = False, follow_up: FollowUp = NO_FOLLOW_UP) -> str:

@@ -14,7 +14,7 @@ from supportable.answer.status import SUPPORTED
 from supportable.evidence.names.keys import label
 from supportable.facts.field_names import ORDINARY_PARTS, OS_PREFIX, SERVES
 from supportable.facts.fields import TOPICS
-from supportable.pages.words import counted, joined, printable
+from supportable.formatting.words import counted, joined, printable
 
 IN_HEADLINE_MAX = 2
 _HEADLINE_ROOM = 100

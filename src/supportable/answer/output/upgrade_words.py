@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from supportable.answer.headline_subjects import Route, Upgrade
 from supportable.answer.output.route_words import METHODS
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.upgrades.checklist import list_notes_for_last_hop, make_outline
 from supportable.upgrades.parts import Method, PrerequisiteState
 

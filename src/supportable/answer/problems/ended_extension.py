@@ -12,7 +12,7 @@ from supportable.facts.conditions import Matrix
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import EXTENDED_RELEASES
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.engine.templates import placeholders_of

@@ -9,7 +9,7 @@ from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.parts import PassedCheck
 from supportable.answer.problems.failures import Failure, describe_failure
 from supportable.evidence.names import issuer_name
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
 
 

@@ -8,7 +8,7 @@ from supportable.facts.conditions import Is, Order, Present, Row, holds
 from supportable.facts.field_names import OS_EDITION, OS_RELEASE, SERVICE_PACK, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.facts.truth import FALSE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 
 _APPLICATION_FIELDS = (WORKLOAD_RELEASE, "workload.edition", SERVICE_PACK)

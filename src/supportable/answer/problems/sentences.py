@@ -16,7 +16,7 @@ from supportable.facts.fact import ABSENT, Absence, Known, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, OS_SERVICE_PACK, SERVICE_PACK
 from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, written_question
 from supportable.facts.scopes import fits
-from supportable.pages.words import end_in_words, joined
+from supportable.formatting.words import end_in_words, joined
 from supportable.policy.engine.evaluate import Evaluation, FactUsed
 from supportable.policy.engine.templates import render_template
 from supportable.policy.tables.procedures import numbered_releases

@@ -28,7 +28,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
 from supportable.policy.engine.documents import Document

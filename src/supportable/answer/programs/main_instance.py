@@ -21,7 +21,7 @@ from supportable.facts.fact import ParsedPhrase, Unknown
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.programs import Program
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.policy.engine.clauses import Level
 
 

@@ -25,7 +25,7 @@ from supportable.facts.fact import USER_INPUT, Source, UnclearInput, UnclearReas
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.files.yaml_text import key_text
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 
 _LAYER_BY_FIELD = {WORKLOAD_RELEASE: Layer.APPLICATION, OS_RELEASE: Layer.OPERATING_SYSTEM}
 

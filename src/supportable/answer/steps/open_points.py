@@ -24,7 +24,7 @@ from supportable.facts.fact import ABSENT, Known, SourceKind, UnclearInput
 from supportable.facts.field_names import NODES, OS_EDITION, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.tables.release_dates import dated_releases
 
 _NO_CLUSTER = Assumption(

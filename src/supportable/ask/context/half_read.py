@@ -24,9 +24,9 @@ from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import NOT_UNDERSTOOD
 from supportable.facts.field_names import EDITION, OS_EDITION, OS_RELEASE, SERVICE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
+from supportable.formatting.words import joined
 from supportable.language.tokens import STOP
 from supportable.language.words import is_system_part, word_list
-from supportable.pages.words import joined
 from supportable.search.query import search_word_list as search_words
 
 REACH = 3

@@ -44,9 +44,9 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.vocabulary import per_catalogue
+from supportable.formatting.words import counted, day_in_words
 from supportable.language.moves import is_move_finished
 from supportable.language.phrases import END_OF_SUPPORT, TOWARDS, WHICH
-from supportable.pages.words import counted, day_in_words
 from supportable.policy.question import PolicyQuery
 from supportable.redaction.text import redact
 from supportable.search.query import TEXT_MAX

@@ -18,7 +18,7 @@ from supportable.facts.field_names import HYPERVISOR_VERSION, SERVICE, WORKLOAD_
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.scopes import KnownValues
 from supportable.facts.short_term import long_term_only
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.upgrades.releases import releases_for
 from supportable.upgrades.successors import is_in_support, successors_of
 

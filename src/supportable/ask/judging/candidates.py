@@ -24,7 +24,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.fact import Value
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import family_of
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 
 
 def name_families(decision: Decision, releases: Sequence[str]) -> Decision:

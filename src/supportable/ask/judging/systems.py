@@ -45,7 +45,7 @@ from supportable.facts.fact import ABSENT, USER_INPUT, ParsedPhrase, Source
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.short_term import long_term_only
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.life_cycle_rules import life_cycle_parts

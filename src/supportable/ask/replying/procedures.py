@@ -20,7 +20,7 @@ from supportable.ask.text.posts import sentences_of
 from supportable.ask.text.text_form import asks_if_supported
 from supportable.evidence.names import issuer_called
 from supportable.evidence.names.table import name_table
-from supportable.pages.words import shortened
+from supportable.formatting.words import shortened
 from supportable.search.query import search_word_list, words_of
 from supportable.search.ranking import Hit, SearchResult
 

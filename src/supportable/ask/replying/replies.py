@@ -19,8 +19,8 @@ from supportable.ask.deployments.reading import ParsedQuestion
 from supportable.ask.replying.certainty import WithholdReason
 from supportable.ask.replying.shorter_question import must_stay
 from supportable.facts.written_dates import is_ambiguous, iso_date
+from supportable.formatting.words import joined, shortened
 from supportable.language.phrases import UNDOES_NEXT, UNDOES_PREVIOUS
-from supportable.pages.words import joined, shortened
 from supportable.policy.engine.clauses import Basis
 from supportable.search.query import TEXT_MAX
 

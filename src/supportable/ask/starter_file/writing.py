@@ -46,7 +46,7 @@ from supportable.facts.item_names import is_only_counted
 from supportable.facts.named_components import ResolvedComponent, resolve_component, resolve_listed_item
 from supportable.facts.programs import Presence, Program
 from supportable.facts.unclear_inputs import list_unclear_inputs, spell_doubt
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.policy.tables.choices import Choice
 from supportable.policy.tables.defaults import fewest_nodes
 

@@ -19,7 +19,7 @@ from supportable.facts.conditions import Condition, Is, Not, Order, walk
 from supportable.facts.dates import next_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 from supportable.policy.parsing.date_references import reference_to
 from supportable.policy.tables.release_dates import DatedRelease, numbers_in

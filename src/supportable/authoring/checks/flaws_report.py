@@ -16,7 +16,7 @@ from supportable.authoring.checks.dead_ends import YEARS_AHEAD, DeadEnds
 from supportable.authoring.checks.flaws import ERROR, FLAW_KINDS, NOTE, Flaw
 from supportable.authoring.coverage.deployment_files import witness_file, witness_in_short
 from supportable.errors import ErrorDetail
-from supportable.pages.words import counted, wrap_lines
+from supportable.formatting.words import counted, wrap_lines
 
 SCHEMA = "supportable/lint/1"
 _TOPICS_NAMED_MAX = 3

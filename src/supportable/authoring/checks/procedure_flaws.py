@@ -12,7 +12,7 @@ from supportable.authoring.checks.default_flaws import can_hold
 from supportable.authoring.checks.flaws import NOTE, Flaw
 from supportable.facts.conditions import All, Condition, Not, Present
 from supportable.facts.field_names import SERVICE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, Procedure, ProcedureNote, WorkPhase, procedure_notes, procedures
 

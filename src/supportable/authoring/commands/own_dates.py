@@ -27,7 +27,7 @@ from supportable.authoring.importing.own_products import (
 )
 from supportable.errors import ErrorDetail, LifeCycleError, Place, UsageError
 from supportable.files.yaml_checks import Problems
-from supportable.pages.words import counted, day_in_words
+from supportable.formatting.words import counted, day_in_words
 from supportable.policy.folders.pack_files import BASE, pack_folders
 from supportable.program_dates.records import ENDED_WITHOUT_DATE, OwnDates
 

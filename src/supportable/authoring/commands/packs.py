@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.authoring.testing.examples import ExampleRun, MutantDetector, example_deployment
 from supportable.errors import PackError, UsageError, nearest, reason_of
 from supportable.files.decoding import decode
-from supportable.pages.words import wrap_lines
+from supportable.formatting.words import wrap_lines
 from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.topics import with_all_topics

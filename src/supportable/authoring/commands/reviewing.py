@@ -26,7 +26,7 @@ from supportable.authoring.sources.watching import WatchedDocument
 from supportable.errors import UsageError, nearest, reason_of
 from supportable.files.decoding import decode
 from supportable.files.save import save_text
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.policy.engine.documents import Document
 from supportable.policy.engine.topics import with_all_topics
 from supportable.policy.folders.pack_files import is_installed

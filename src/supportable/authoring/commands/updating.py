@@ -18,7 +18,7 @@ from supportable.authoring.testing.examples import STALE_EXAMPLE
 from supportable.errors import ErrorDetail, PackError, Place, SupportableError, UsageError, reason_of
 from supportable.evidence.opening.walking import LoadedFile, open_bundle
 from supportable.facts.dates import next_date
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.folders.pack_files import PACK_PARTS, SHIPPED, FileContents, advise_upgrade, revision_in, revision_of
 from supportable.policy.folders.pack_writing import write_folder

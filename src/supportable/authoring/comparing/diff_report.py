@@ -18,7 +18,7 @@ from supportable.authoring.coverage.deployment_files import witness_file, witnes
 from supportable.facts.conditions import Condition
 from supportable.facts.dates import ValidityPeriod
 from supportable.facts.truth import Truth
-from supportable.pages.words import counted, wrap_lines
+from supportable.formatting.words import counted, wrap_lines
 from supportable.policy.engine.clauses import Pack, YieldsTo
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.verdict.judge import Verdict

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from supportable.authoring.comparing.diff import CHANGED, ChangedPart, pack_changes
 from supportable.facts.dates import ValidityPeriod
-from supportable.pages.words import counted, printable
+from supportable.formatting.words import counted, printable
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.topics import with_all_topics
 

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.authoring.coverage.evidence_reach import DetectableFacts, find_detectable_facts, reach_of
 from supportable.authoring.coverage.product_scopes import ProductScope, tested_rules
-from supportable.pages.words import wrap_lines
+from supportable.formatting.words import wrap_lines
 from supportable.policy.engine.clauses import Pack
 
 

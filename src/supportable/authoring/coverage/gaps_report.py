@@ -23,7 +23,7 @@ from supportable.evidence.names import name_of as name_of_value
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.fact import ABSENT
 from supportable.facts.third_party import components_of
-from supportable.pages.words import counted, wrap_lines
+from supportable.formatting.words import counted, wrap_lines
 from supportable.policy.engine.clauses import Pack
 
 SCHEMA = "supportable/gaps/1"

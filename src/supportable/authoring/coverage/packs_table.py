@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from supportable.authoring.coverage.product_scopes import COLUMNS, ProductScope
 from supportable.authoring.coverage.systems import SystemOutcome
 from supportable.authoring.coverage.systems_report import summary, table
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.policy.engine.clauses import KINDS, Clause, Pack
 from supportable.policy.engine.documents import Document
 from supportable.verdict.words import CONFIDENCE_WORDS

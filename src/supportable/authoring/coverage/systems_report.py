@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from supportable.answer.output.json import answer_to_json
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.authoring.coverage.systems import SystemOutcome
-from supportable.pages.words import counted, wrap_lines
+from supportable.formatting.words import counted, wrap_lines
 
 SCHEMA = "supportable/systems/1"
 _STATUS_WORDS = {

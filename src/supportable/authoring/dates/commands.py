@@ -35,7 +35,7 @@ from supportable.facts.dates import next_date
 from supportable.files.cache import PACKAGE, fingerprint
 from supportable.files.decoding import decode
 from supportable.files.save import save_files
-from supportable.pages.words import counted, day_in_words, joined
+from supportable.formatting.words import counted, day_in_words, joined
 from supportable.policy.folders.date_overrides import Override, read_overrides
 from supportable.policy.folders.entry_files import ReleaseFile
 from supportable.policy.folders.installed_dates import (

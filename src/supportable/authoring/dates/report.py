@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from supportable.authoring.dates.build_sources import TITLES, SourceBuild
 from supportable.authoring.dates.merging import Difference, DifferenceKind
 from supportable.facts.builds import dotted
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.tables.release_dates import OUT
 from supportable.program_dates.records import ENDED_WITHOUT_DATE
 

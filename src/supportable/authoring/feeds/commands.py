@@ -19,7 +19,7 @@ from supportable.authoring.sources.pack_heads import with_next_revision
 from supportable.errors import SupportableError, UsageError
 from supportable.files.decoding import decode
 from supportable.files.save import save_text
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.policy.folders.pack_files import SHIPPED, is_installed, revision_in
 from supportable.policy.folders.updates import keys_folder
 

@@ -18,10 +18,10 @@ from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Matrix
 from supportable.facts.fields import TOPIC_PREFIX
 from supportable.files.arguments import require_type
+from supportable.formatting.html import render_html_page
+from supportable.formatting.parts import FILTERS
+from supportable.formatting.words import day_in_words
 from supportable.lookup.life_cycles import life_cycles_in
-from supportable.pages.html import render_html_page
-from supportable.pages.parts import FILTERS
-from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack, Tier, TopicRule
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document

@@ -21,7 +21,7 @@ from supportable.authoring.testing.examples import tables_read
 from supportable.facts.conditions import Matrix
 from supportable.facts.fields import collect_hint
 from supportable.files.yaml_nodes import YamlList, YamlNode, YamlScalar
-from supportable.pages.words import source_age_in_words, wrap_lines
+from supportable.formatting.words import source_age_in_words, wrap_lines
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.topics import all_topic_clauses, describe_ruling

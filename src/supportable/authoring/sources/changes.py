@@ -31,7 +31,7 @@ from supportable.authoring.sources.baselines import (
     sentence_digest,
 )
 from supportable.authoring.sources.paragraphs import Paragraph
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 
 _EXACT_DIFF_MAX = 3000
 """Above this number of sentences, difflib may take its shortcut for lines that are very frequent."""

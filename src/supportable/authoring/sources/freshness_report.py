@@ -20,7 +20,7 @@ from supportable.authoring.sources.freshness import (
     Freshness,
 )
 from supportable.authoring.sources.review_report import item_json, item_lines
-from supportable.pages.words import counted, printable, wrap_lines
+from supportable.formatting.words import counted, printable, wrap_lines
 
 SCHEMA = "supportable/freshness/1"
 

@@ -12,9 +12,9 @@ from collections.abc import Iterator, Sequence
 
 from supportable.authoring.sources.changes import ReviewItem
 from supportable.authoring.sources.review import DocumentReview, Review, ReviewState
-from supportable.pages.html import render_html_page, sentence
-from supportable.pages.parts import FILTERS
-from supportable.pages.words import counted, printable, wrap_lines
+from supportable.formatting.html import render_html_page, sentence
+from supportable.formatting.parts import FILTERS
+from supportable.formatting.words import counted, printable, wrap_lines
 
 SCHEMA = "supportable/review/1"
 _SAVING_HINT = "To compare such a page, save it from a browser as FOLDER/ID.html, and add `--saved FOLDER`."

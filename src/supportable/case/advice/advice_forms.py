@@ -19,7 +19,7 @@ from supportable.case.advice.choices import Choice
 from supportable.case.duties.ruling import Allowed
 from supportable.case.mail.mail_facts import MailFacts
 from supportable.evidence.names import issuer_name
-from supportable.pages.words import printable, wrap_lines
+from supportable.formatting.words import printable, wrap_lines
 
 LINES_MAX = 20
 """The lines before the reply."""

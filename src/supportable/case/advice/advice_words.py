@@ -37,7 +37,7 @@ from supportable.case.short_texts import one_line
 from supportable.case.words import MODAL_VERBS, duty_sentence, replaced_note, the_party
 from supportable.evidence.names import issuer_name
 from supportable.facts.truth import TRUE
-from supportable.pages.words import source_age_in_words
+from supportable.formatting.words import source_age_in_words
 from supportable.policy.engine.clauses import BINDING_MODALITIES
 from supportable.verdict.words import CONFIDENCE_WORDS, cite_clause, describe_revision
 

@@ -40,7 +40,7 @@ from supportable.evidence.names import issuer_name
 from supportable.evidence.read import Reading
 from supportable.facts.component import Component
 from supportable.facts.truth import TRUE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
 

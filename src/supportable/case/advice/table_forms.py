@@ -16,7 +16,7 @@ from supportable.answer.age import age_warnings
 from supportable.case.advice.advice_forms import choice_lines, rule_lines
 from supportable.case.advice.table import DemandTable
 from supportable.case.duties.actions import REFUSE_TO_ASSIST
-from supportable.pages.words import printable, wrap_lines
+from supportable.formatting.words import printable, wrap_lines
 
 
 def table_to_json(table: DemandTable) -> dict[str, Any]:

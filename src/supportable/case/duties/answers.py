@@ -32,7 +32,7 @@ from supportable.evidence.waiver import Ending, Waiver
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Source
 from supportable.facts.third_party import components_of, without_component
-from supportable.pages.status import LABELS, shown_status
+from supportable.formatting.status import LABELS, shown_status
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import add_topic_packs
 from supportable.policy.question import PolicyQuery

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known
 from supportable.facts.third_party import components_of
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.clauses import VENDORS
 from supportable.policy.tables.products import cluster_service
 from supportable.verdict.judge import Finding, Verdict

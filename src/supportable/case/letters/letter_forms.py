@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from supportable.case.letters.letter_due import DueLetter, LetterChoice
 from supportable.case.letters.letter_parts import Letter, Person
-from supportable.pages.words import wrap_lines
+from supportable.formatting.words import wrap_lines
 from supportable.report.markdown import prose
 
 WIDTH = 78

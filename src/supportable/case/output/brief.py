@@ -35,8 +35,8 @@ from supportable.case.words import (
 )
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, component_from
-from supportable.pages.status import LABELS
-from supportable.pages.words import counted, printable, wrap_lines
+from supportable.formatting.status import LABELS
+from supportable.formatting.words import counted, printable, wrap_lines
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import cite_clause, describe_strict_level
 

@@ -53,9 +53,9 @@ from supportable.case.words import (
 )
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
-from supportable.pages import status
-from supportable.pages.html import render_html_page
-from supportable.pages.words import day_in_words
+from supportable.formatting import status
+from supportable.formatting.html import render_html_page
+from supportable.formatting.words import day_in_words
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.report.content import tone_of
 from supportable.report.html import scale

@@ -15,7 +15,7 @@ from supportable.case.duties.rules import NOT_REPRODUCED
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import Event
 from supportable.evidence.names import issuer_name
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 
 
 class Shortfall(NamedTuple):

@@ -48,7 +48,7 @@ from supportable.case.words import (
     the_party,
     unmet_conditions,
 )
-from supportable.pages.words import counted, printable, wrap_lines
+from supportable.formatting.words import counted, printable, wrap_lines
 from supportable.policy.engine.clauses import VENDORS
 from supportable.trials.attribution import Difference, SearchStep
 from supportable.trials.decision import TrialDecision, TrialPlan

@@ -8,7 +8,7 @@ from supportable.case.log.case_file import CaseFile
 from supportable.case.log.commands import closed_by
 from supportable.case.output import brief
 from supportable.case.words import TimeFormatter
-from supportable.pages.words import printable, wrap_lines
+from supportable.formatting.words import printable, wrap_lines
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.verdict.words import cite_clause
 

@@ -19,7 +19,7 @@ from supportable.case.rehearsal.rehearsal import WorstOutcome
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.words import duty_sentence, packs_by_clause, party_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
-from supportable.pages.words import counted, day_in_words, printable, wrap_lines
+from supportable.formatting.words import counted, day_in_words, printable, wrap_lines
 from supportable.policy.engine.clauses import Pack
 
 

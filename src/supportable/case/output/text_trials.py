@@ -15,7 +15,7 @@ from supportable.case.output import brief
 from supportable.case.output.text_parts import full_heading
 from supportable.case.output.trial_words import compare_environments, describe_finding, describe_trial_result, remark_on_few_trials
 from supportable.case.words import TimeFormatter, describe_goal
-from supportable.pages.words import counted, printable, wrap_lines
+from supportable.formatting.words import counted, printable, wrap_lines
 from supportable.trials.attribution import Difference, SearchStep
 from supportable.trials.decision import TrialDecision, TrialPlan
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.case.log.ledger import Environment, Ledger
-from supportable.pages.words import counted, printable
+from supportable.formatting.words import counted, printable
 from supportable.trials.decision import NOT_REPRODUCED, REPRODUCED, TrialDecision, describe_both_results
 
 

@@ -28,7 +28,7 @@ from supportable.case.packets.summary import ITEMS_MAX, list_documents, list_eff
 from supportable.case.words import CONDITION_LABELS, cause_rows, describe_event, in_time_order, missing_facts_by_clause, the_party
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.truth import TRUE
-from supportable.pages.words import counted, printable, shortened
+from supportable.formatting.words import counted, printable, shortened
 from supportable.report.content import build_report, fact_lines
 from supportable.verdict.words import describe_strict_level
 

@@ -24,7 +24,7 @@ from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.truth import TRUE
-from supportable.pages.words import counted, shortened
+from supportable.formatting.words import counted, shortened
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.documents import Document
 

@@ -29,9 +29,9 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
+from supportable.formatting.words import printable
 from supportable.language.moves import find_some_nodes, is_move_finished, names_move
 from supportable.language.words import word_forms, word_list
-from supportable.pages.words import printable
 from supportable.plan import make
 from supportable.plan.make import Request
 from supportable.plan.model.program_limits import name_product

@@ -43,7 +43,7 @@ from supportable.cli.terminal import MET, Command, print_note, print_report, req
 from supportable.errors import SupportableError, UsageError, reason_of
 from supportable.facts.component import Component
 from supportable.files.installation import shell_word
-from supportable.pages.words import printable, wrap_lines
+from supportable.formatting.words import printable, wrap_lines
 from supportable.policy.load import compiled_packs
 
 if TYPE_CHECKING:

@@ -75,7 +75,7 @@ from supportable.evidence.read import Reading
 from supportable.facts.component import Component
 from supportable.files.postgresql import without_password
 from supportable.files.save import check_output_paths, save_files, save_text
-from supportable.pages.words import counted, printable
+from supportable.formatting.words import counted, printable
 from supportable.policy.engine.clauses import PARTIES
 from supportable.policy.question import PolicyQuery
 

@@ -23,7 +23,7 @@ from supportable.case.output.text import trial_hint
 from supportable.cli.case.shared import read_case, remind_of_issue, store_arguments
 from supportable.cli.terminal import MET, NOT_MET, Command, print_note, print_report, require_choice, width
 from supportable.files.save import check_output_paths, save_files
-from supportable.pages.words import printable, wrap_lines
+from supportable.formatting.words import printable, wrap_lines
 
 
 def commands() -> Mapping[str, Command]:

@@ -28,7 +28,7 @@ from supportable.errors import UnknownCase, UsageError
 from supportable.evidence.names.cluster_software import find_written_software
 from supportable.evidence.read import Reading
 from supportable.files.cache import cache_folder
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.policy.question import PolicyQuery
 
 FORMATS = ("text", "json", "html")

@@ -21,7 +21,7 @@ from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.deployment import Deployment
 from supportable.facts.extras import NO_EXTRAS
 from supportable.files.save import save_text
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.policy.cache import Cache
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.load import compiled_packs

@@ -25,7 +25,7 @@ from supportable.cli.waiver_paths import covers, find_unnamed_waivers, waivers_t
 from supportable.errors import SupportableError, UsageError
 from supportable.evidence.read import Reading, read_for_gate
 from supportable.files.save import save_text
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.policy.question import PolicyQuery
 from supportable.report.system_rows import describe_urgency
 

@@ -13,7 +13,7 @@ from supportable.cli.given_system import spell_command
 from supportable.cli.system_list import SystemList, describe_inventory, join_paths
 from supportable.cli.terminal import colour, width
 from supportable.evidence.read import Reading
-from supportable.pages.words import printable, wrap_lines
+from supportable.formatting.words import printable, wrap_lines
 from supportable.policy.question import PolicyQuery
 
 

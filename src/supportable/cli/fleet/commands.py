@@ -46,8 +46,8 @@ from supportable.fleet import judging
 from supportable.fleet.answered import NO_LIMIT, PLANS_MAX
 from supportable.fleet.left_out import LeftOut
 from supportable.fleet.undated_software import render_advice
-from supportable.pages.numbers import many
-from supportable.pages.words import printable
+from supportable.formatting.numbers import many
+from supportable.formatting.words import printable
 from supportable.report.rendering import render
 
 _NEEDS_REVIEW = re.compile(r"---|# `|(# )?(sheet|key|without_key|instance|join|leave_out|everywhere):|# dates:|names:| *# .*\?$|  .*, of: ")

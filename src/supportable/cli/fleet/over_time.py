@@ -49,8 +49,8 @@ from supportable.fleet import judging
 from supportable.fleet.answered import NO_LIMIT
 from supportable.fleet.comparing import over_time
 from supportable.fleet.results import FleetDiff
-from supportable.pages.numbers import many
-from supportable.pages.words import printable
+from supportable.formatting.numbers import many
+from supportable.formatting.words import printable
 
 
 def _plan_arguments(parser: argparse.ArgumentParser) -> None:

@@ -13,7 +13,7 @@ from pathlib import Path
 from supportable.cli.terminal import MET, NOT_MET, UNDECIDED, Command, print_note, print_report, require_choice, set_progress, today, width
 from supportable.errors import UsageError
 from supportable.files.save import check_output_paths, save_text
-from supportable.pages.words import counted, printable
+from supportable.formatting.words import counted, printable
 
 
 def _arguments(parser: argparse.ArgumentParser) -> None:

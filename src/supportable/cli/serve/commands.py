@@ -29,7 +29,7 @@ from supportable.cli.serve.notify import NOTIFY_TEST
 from supportable.cli.terminal import MET, Command, parse_date, print_note, print_report, require_choice
 from supportable.errors import SupportableError, UsageError
 from supportable.files.installation import install_command, launch_command
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.serve.access.roles import TOKEN_RIGHTS, UNLIMITED, Requester
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import open_database

@@ -18,7 +18,7 @@ from supportable.files.data_folder import databases_folder
 from supportable.files.installation import shell_word
 from supportable.files.moved import refuse_if_moved
 from supportable.files.postgresql import SCHEMES, URL_FORM, without_password
-from supportable.pages.words import counted, day_in_words, printable
+from supportable.formatting.words import counted, day_in_words, printable
 from supportable.serve import clock
 from supportable.serve.storage.folder import DATABASE, Folder
 from supportable.serve.storage.schema import SCHEMA_STEPS

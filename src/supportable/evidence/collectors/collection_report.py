@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.evidence.collectors.items import PATHS, CollectorItem, Copy, CopySettings, RunCommand
 from supportable.evidence.layouts.manifest import CollectedItem, Manifest, manifest_as_dict
-from supportable.pages.words import counted, printable, wrap_lines
+from supportable.formatting.words import counted, printable, wrap_lines
 
 _HINTS = {
     "timed-out": "run the command manually: a command that hangs can indicate a problem in the cluster",

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.errors import UsageError
 from supportable.evidence.collectors.items import FILE, RunCommand
 from supportable.evidence.collectors.linux import ITEMS
-from supportable.pages.words import wrap_lines
+from supportable.formatting.words import wrap_lines
 
 
 class Script(NamedTuple):

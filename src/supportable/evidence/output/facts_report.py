@@ -15,7 +15,7 @@ from supportable.evidence.output.formatting import describe_file_read, format_fa
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Fact, Known, Unknown, UnreadFile
 from supportable.facts.fields import FIELDS, LISTINGS, topics_in
-from supportable.pages.words import printable, wrap_lines
+from supportable.formatting.words import printable, wrap_lines
 
 
 def render(

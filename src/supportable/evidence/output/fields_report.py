@@ -16,7 +16,7 @@ from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.index import ways_to_write
 from supportable.evidence.names.keys import label
 from supportable.facts.fields import FIELDS, LISTINGS, Field
-from supportable.pages.words import wrap_lines
+from supportable.formatting.words import wrap_lines
 
 _NAMES_SHOWN = 3
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from supportable.facts.fact import Fact, Known, Unknown, spell_value
 from supportable.facts.fields import LISTINGS, collect_hint
-from supportable.pages.words import and_more, counted, printable
+from supportable.formatting.words import and_more, counted, printable
 
 _NAMED_FILES_MAX = 4
 _SILENT_MAX = 3

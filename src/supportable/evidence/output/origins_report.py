@@ -15,7 +15,7 @@ from supportable.evidence.output.formatting import format_fact, how_to_collect
 from supportable.evidence.output.origins import Origin, Origins
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, Observation, Source, Unknown, UnreadFile, spell_value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.pages.words import printable, wrap_lines
+from supportable.formatting.words import printable, wrap_lines
 from supportable.redaction.text import redact_with_accounts
 
 _UNKNOWN_REASONS = {

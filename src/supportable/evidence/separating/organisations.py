@@ -16,7 +16,7 @@ from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import NODE_LEVEL_FIELDS, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.pages.words import joined, shortened
+from supportable.formatting.words import joined, shortened
 
 _NAMES_MAX = 3
 

@@ -27,7 +27,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, NodeReport, Observation, ParsedPhrase, UnclearInput
 from supportable.facts.field_names import NODES, OS_RELEASE, SERVICE, TOPOLOGY
 from supportable.facts.item_names import is_placeholder_name, item_key
-from supportable.pages.words import shortened
+from supportable.formatting.words import shortened
 
 _NODES_NAMED = 4
 

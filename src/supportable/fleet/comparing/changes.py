@@ -12,7 +12,7 @@ from fractions import Fraction
 from typing import TypeVar
 
 from supportable.fleet.results import NOT_THERE, Shares
-from supportable.pages.levels import LEVELS
+from supportable.formatting.levels import LEVELS
 
 State = TypeVar("State", bound=Hashable)
 Combination = tuple[int, int, int]

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from supportable.fleet.comparing.changes import COMBINATIONS, split_by_cause
 from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.results import LEVEL_CHANGE_KINDS, ClauseReason, LevelChange, Shares
-from supportable.pages.levels import LEVELS
+from supportable.formatting.levels import LEVELS
 
 if TYPE_CHECKING:
     from supportable.fleet.engines import changes

@@ -48,7 +48,7 @@ from supportable.fleet.results import (
     IssuerForecast,
 )
 from supportable.fleet.support_levels import issuers_of_fleets
-from supportable.pages.levels import LEVELS
+from supportable.formatting.levels import LEVELS
 from supportable.policy.engine.clauses import Pack, PackSelector
 from supportable.policy.engine.topics import with_topics
 from supportable.policy.load import compiled_packs, load_all_packs, narrow_packs, prepare

@@ -28,8 +28,8 @@ from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.rows.answers import Distribute, RowAnswerer, Rows
 from supportable.fleet.rows.normal_form import KEY, LABEL_SUFFIX, deployment_with_doubts
 from supportable.fleet.statement import FindAccepted, ListedSystem, count_first_ends
-from supportable.pages.html import sentence
-from supportable.pages.numbers import number
+from supportable.formatting.html import sentence
+from supportable.formatting.numbers import number
 from supportable.policy.engine.compile import Compiled
 from supportable.report.system_rows import ROWS_MAX, SystemRow, can_name_all_urgent, make_row
 

@@ -45,7 +45,7 @@ from supportable.fleet.rows.normal_form import (
     list_unread_systems,
     program_mark,
 )
-from supportable.pages.words import joined, shortened
+from supportable.formatting.words import joined, shortened
 
 _LINES_SHOWN = 5
 

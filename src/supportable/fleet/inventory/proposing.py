@@ -17,7 +17,7 @@ from supportable.fleet.inventory.mapping.load import list_choices, load_mapping,
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.proposal.profiles import ROWS_SAMPLED, count_machines_with_releases, propose_mapping, read_first_rows
 from supportable.fleet.inventory.rows.normal_form import is_normalised
-from supportable.pages.words import joined, shortened
+from supportable.formatting.words import joined, shortened
 
 NO_MAPPING = Path()
 """Stands for a mapping file that was not given."""

@@ -22,8 +22,8 @@ from supportable.fleet.advised import AdvisedNote
 from supportable.fleet.answered import rank_counts
 from supportable.fleet.left_out import LeftOut
 from supportable.fleet.rows.normal_form import CONFIGURED_MARK, INFERRED_MARK, INSTANCE_FIELDS, assumption_in, has_instances
-from supportable.pages.numbers import many, number
-from supportable.pages.words import joined, shortened
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import joined, shortened
 from supportable.redaction.text import redact_with_accounts
 
 EXAMPLES_AT_MOST = 1000

@@ -10,7 +10,7 @@ import io
 from typing import Any
 
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
-from supportable.pages.spreadsheet import FORMULA_START, RUNNABLE_FORMULA
+from supportable.formatting.spreadsheet import FORMULA_START, RUNNABLE_FORMULA
 
 SEPARATOR = ";"
 """Joins the items of a list in formats that have no list type."""

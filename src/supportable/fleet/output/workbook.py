@@ -35,8 +35,8 @@ from supportable.fleet.statement import (
     list_statement,
     write_headline_of,
 )
-from supportable.pages.numbers import many, number
-from supportable.pages.words import day_in_words, printable
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import day_in_words, printable
 from supportable.report.system_rows import ONLY_DATES, SystemRow
 
 SYSTEMS_MAX = 1_048_575

@@ -15,7 +15,7 @@ from supportable.fleet.output.workbook import BudgetRow
 from supportable.fleet.planning.configuration_plans import ConfigurationPlan
 from supportable.fleet.planning.tasks import ReleaseMove
 from supportable.fleet.statement import ListedSystem
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 from supportable.report.system_rows import ROWS_MAX, list_names
 
 _NOT_PLANNED = ReleaseMove("Not planned", "See the fix on the first sheet")

@@ -23,8 +23,8 @@ from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT,
 from supportable.facts.fields import FIELDS
 from supportable.fleet.planning.impact import Change
 from supportable.fleet.planning.tasks import Task, is_end_of_hosts, list_tasks, list_work, make_plain_step
-from supportable.pages.html import sentence
-from supportable.pages.words import day_in_words, printable
+from supportable.formatting.html import sentence
+from supportable.formatting.words import day_in_words, printable
 from supportable.plan.make import Planning
 from supportable.plan.output.offer_words import describe_offer
 from supportable.plan.output.summary import PlanSummary, summary_of

@@ -60,7 +60,7 @@ from supportable.fleet.statement import ListedSystem
 from supportable.fleet.support_levels import by_issuer
 from supportable.fleet.workbooks.sheet_columns import NameCollector
 from supportable.fleet.workbooks.sheet_rows import fill_with_answers
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.plan.make import Planning, Request
 from supportable.plan.output.words import list_real_names
 from supportable.plan.search.search_space import RequirementSet

@@ -20,7 +20,7 @@ from supportable.fleet.answered import ProgressMessage
 from supportable.fleet.engines.answer_processes import run_in_workers
 from supportable.fleet.engines.cores import usable_cores
 from supportable.fleet.planning.configuration_plans import ConfigurationPlan, plan_configuration
-from supportable.pages.numbers import number
+from supportable.formatting.numbers import number
 from supportable.plan.make import Planning, Request
 from supportable.policy.question import PolicyQuery
 

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.fleet.answered import KEYS_MAX, STATUSES, NameCounts, SharedHostUpgrade, rank_counts, share_hosts
 from supportable.fleet.planning.configuration_plans import ConfigurationPlan
 from supportable.fleet.planning.tasks import Task
-from supportable.pages.words import joined, printable
+from supportable.formatting.words import joined, printable
 from supportable.plan.output.step_summary import StepSummary
 
 NAMED_MAX = 50_000

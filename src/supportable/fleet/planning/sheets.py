@@ -20,7 +20,7 @@ from supportable.fleet.planning.schedule import Job
 from supportable.fleet.planning.tasks import Task
 from supportable.fleet.reports.headline import describe_waiting
 from supportable.fleet.reports.plan_words import describe_reasons, name_item
-from supportable.pages.words import day_in_words, joined
+from supportable.formatting.words import day_in_words, joined
 from supportable.plan.output.short_steps import shorten_steps
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.words import list_real_names

@@ -28,8 +28,8 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.fleet.answered import HostUpgrade
-from supportable.pages.html import sentence
-from supportable.pages.words import day_in_words, printable
+from supportable.formatting.html import sentence
+from supportable.formatting.words import day_in_words, printable
 from supportable.plan.output.deadline_words import describe_finishing
 from supportable.plan.output.offer_words import name_offers
 from supportable.plan.output.step_summary import StepSummary

@@ -23,9 +23,9 @@ from supportable.fleet.reports.diff_words import (
 from supportable.fleet.reports.text import counted_line, data_quality_lines, reason_lines, wrap_paragraphs
 from supportable.fleet.reports.words import CAUSE_LABELS, change_in_words, describe_kind, round_causes, total_causes
 from supportable.fleet.results import LEVEL_CHANGE_KINDS, FleetDiff, IssuerDiff, Shares
-from supportable.pages.levels import by_level, level_words, sum_levels
-from supportable.pages.numbers import many, number
-from supportable.pages.words import day_in_words, printable, wrap_lines
+from supportable.formatting.levels import by_level, level_words, sum_levels
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import day_in_words, printable, wrap_lines
 from supportable.report.system_rows import ROWS_MAX
 
 _CAUSE_WIDTH_MIN = 34

@@ -22,7 +22,7 @@ from supportable.fleet.answered import KEYS_MAX, STRICT_VERDICTS
 from supportable.fleet.comparing.answers_compared import SystemChange
 from supportable.fleet.reports.headline import describe_skipped_rows
 from supportable.fleet.results import FleetDiff
-from supportable.pages.numbers import many, number
+from supportable.formatting.numbers import many, number
 from supportable.report.system_rows import list_names, write_headline
 
 _CAUSES_SHOWN = 8

@@ -21,9 +21,9 @@ from supportable.fleet.reports.headline import (
 from supportable.fleet.reports.text import closing_lines, counted_line, data_quality_lines, loss_lines, reason_lines
 from supportable.fleet.reports.words import change_in_words, next_drop, turn_words
 from supportable.fleet.results import ChangeDate, FleetForecast, IssuerForecast
-from supportable.pages.levels import by_level, level_words, sum_levels
-from supportable.pages.numbers import many, number
-from supportable.pages.words import day_in_words, printable, wrap_lines
+from supportable.formatting.levels import by_level, level_words, sum_levels
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import day_in_words, printable, wrap_lines
 
 _REPORTS = "To pass it on: `-o FILE.html`, or `-o FILE.ics` for a calendar."
 

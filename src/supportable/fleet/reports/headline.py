@@ -29,9 +29,9 @@ from supportable.fleet.answered import (
 from supportable.fleet.inventory.report import GROUPING_NOTES, PARTLY_UNGROUPED, UNGROUPED
 from supportable.fleet.results import ChangeDate, FleetCheck, FleetForecast
 from supportable.fleet.statement import describe_first_ends
-from supportable.pages.html import sentence
-from supportable.pages.numbers import many, number
-from supportable.pages.words import day_in_words, joined
+from supportable.formatting.html import sentence
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import day_in_words, joined
 from supportable.report.system_rows import PARTLY_CHECKED, describe_urgency, list_names, write_headline
 
 _REASONS_SHOWN = 3

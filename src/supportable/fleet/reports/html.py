@@ -66,12 +66,12 @@ from supportable.fleet.statement import (
     write_headline_of,
 )
 from supportable.fleet.workbooks.sheet_rows import list_sheet_rows
-from supportable.pages.charts import BarSegment, bar
-from supportable.pages.html import render_html_page
-from supportable.pages.levels import by_level, sum_levels
-from supportable.pages.numbers import many
-from supportable.pages.parts import FILTERS
-from supportable.pages.words import days_in_words
+from supportable.formatting.charts import BarSegment, bar
+from supportable.formatting.html import render_html_page
+from supportable.formatting.levels import by_level, sum_levels
+from supportable.formatting.numbers import many
+from supportable.formatting.parts import FILTERS
+from supportable.formatting.words import days_in_words
 from supportable.report.system_rows import ROWS_MAX, can_name_all_urgent, list_names
 
 FOLDED_AFTER = 20

@@ -13,9 +13,9 @@ from supportable.fleet.reports.headline import describe_affected
 from supportable.fleet.reports.text import clause_words
 from supportable.fleet.reports.words import change_in_words, describe_kind, turn_words
 from supportable.fleet.results import ChangeDate, ClauseReason, FleetForecast
-from supportable.pages.calendar import Calendar, CalendarEntry, write_calendar
-from supportable.pages.numbers import many, number
-from supportable.pages.words import day_in_words, printable
+from supportable.formatting.calendar import Calendar, CalendarEntry, write_calendar
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import day_in_words, printable
 
 CLAUSES_SHOWN = 10
 

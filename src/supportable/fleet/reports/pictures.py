@@ -12,9 +12,9 @@ from datetime import date
 from typing import NamedTuple
 
 from supportable.fleet.results import IssuerForecast
-from supportable.pages.charts import FULL_SIZE, ChartLabel, axis, format_percent, percent, thin_out
-from supportable.pages.levels import LEVELS, by_level
-from supportable.pages.numbers import number
+from supportable.formatting.charts import FULL_SIZE, ChartLabel, axis, format_percent, percent, thin_out
+from supportable.formatting.levels import LEVELS, by_level
+from supportable.formatting.numbers import number
 
 LABEL_GAP_MIN = 7
 """The minimum distance between two labels beside the chart, in per cent of its height."""

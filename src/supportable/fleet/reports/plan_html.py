@@ -19,10 +19,10 @@ from supportable.fleet.reports.plan_words import (
     list_later_sections,
     relate_to_hosts,
 )
-from supportable.pages.charts import bar
-from supportable.pages.html import render_html_page
-from supportable.pages.parts import FILTERS
-from supportable.pages.words import printable
+from supportable.formatting.charts import bar
+from supportable.formatting.html import render_html_page
+from supportable.formatting.parts import FILTERS
+from supportable.formatting.words import printable
 from supportable.plan.model.estimates import describe_hours
 
 SHOWN = 30
@@ -62,5 +62,5 @@ def render(plan_result: FleetPlan) -> str:
         reports=(("", plan_result.report),),
         listed=200,
         folded_after=20,
-        styles=("pages/checklist.css.jinja",),
+        styles=("formatting/checklist.css.jinja",),
     )

@@ -20,8 +20,8 @@ from supportable.fleet.reports.plan_words import (
     relate_to_hosts,
 )
 from supportable.fleet.reports.text import closing_lines
-from supportable.pages.numbers import many, number
-from supportable.pages.words import printable, wrap_lines
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import printable, wrap_lines
 
 SHOWN = 8
 _COUNT_WIDTH = 14

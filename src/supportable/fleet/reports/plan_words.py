@@ -34,10 +34,10 @@ from supportable.fleet.reports.headline import (
     name_owners,
     say_to_wait,
 )
-from supportable.pages.html import sentence
-from supportable.pages.levels import target_words
-from supportable.pages.numbers import many, number
-from supportable.pages.words import day_in_words, days_in_words, joined, printable
+from supportable.formatting.html import sentence
+from supportable.formatting.levels import target_words
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import day_in_words, days_in_words, joined, printable
 from supportable.plan.model.estimates import describe_hours
 from supportable.plan.output.words import describe_plan_value, fill_in_title, lower_first
 from supportable.plan.search.baseline import PLACEHOLDER_NODES

@@ -10,7 +10,7 @@ import json
 from supportable.answer.age import age_warnings
 from supportable.change.parts import Effect
 from supportable.fleet.rollout import Rollout
-from supportable.pages.words import counted, day_in_words, printable, wrap_lines
+from supportable.formatting.words import counted, day_in_words, printable, wrap_lines
 
 KEYS_MAX = 20
 NOT_CONCERNED = "not-concerned"

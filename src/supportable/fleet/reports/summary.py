@@ -21,9 +21,9 @@ from supportable.fleet.reports.headline import (
     name_owners,
     say_to_wait,
 )
-from supportable.pages.charts import BarSegment, bar
-from supportable.pages.numbers import many, number
-from supportable.pages.words import day_in_words, joined
+from supportable.formatting.charts import BarSegment, bar
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import day_in_words, joined
 from supportable.report.system_rows import list_names
 
 ACTIONS_SHOWN = 3

@@ -33,9 +33,9 @@ from supportable.fleet.reports.headline import (
     open_points,
 )
 from supportable.fleet.results import ClauseReason, FleetCheck, IssuerSummary
-from supportable.pages.levels import LevelCounts, keep_largest, level_words, levels_in_words
-from supportable.pages.numbers import many, number, share
-from supportable.pages.words import day_in_words, days_in_words, printable, wrap_lines
+from supportable.formatting.levels import LevelCounts, keep_largest, level_words, levels_in_words
+from supportable.formatting.numbers import many, number, share
+from supportable.formatting.words import day_in_words, days_in_words, printable, wrap_lines
 from supportable.report.system_rows import ROWS_MAX, render_table
 
 SHOWN = 10

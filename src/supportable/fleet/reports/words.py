@@ -12,8 +12,8 @@ from fractions import Fraction
 
 from supportable.facts.fields import FIELDS, LISTINGS, collect_hint
 from supportable.fleet.results import AttributedChange, ChangeDate, IssuerForecast, LevelChange, Shares
-from supportable.pages.levels import level_words
-from supportable.pages.numbers import format_tenths, number
+from supportable.formatting.levels import level_words
+from supportable.formatting.numbers import format_tenths, number
 
 _CHANGE_VERBS = {
     "falls": ("drops to a lower level", "drop to a lower level"),

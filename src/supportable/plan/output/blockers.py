@@ -15,7 +15,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.builds import VERSION
 from supportable.facts.conditions import Is, walk
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
-from supportable.pages.words import day_in_words, printable
+from supportable.formatting.words import day_in_words, printable
 from supportable.plan.output.step_instructions import OMITTED_PAIR
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.hazards import Hazard

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from textwrap import wrap
 
-from supportable.pages.html import sentence
-from supportable.pages.mermaid import COLOURS, mermaid_label
-from supportable.pages.status import FILLS, shown_status
+from supportable.formatting.html import sentence
+from supportable.formatting.mermaid import COLOURS, mermaid_label
+from supportable.formatting.status import FILLS, shown_status
 from supportable.plan.output.summary import summary_of
 from supportable.plan.schedule.planned import Planned
 

@@ -17,8 +17,8 @@ from supportable.evidence.output.formatting import format_fact, how_to_collect
 from supportable.facts.fact import Fact, Known, Unknown
 from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.pages.levels import target_words
-from supportable.pages.words import and_more, counted, day_in_words, printable
+from supportable.formatting.levels import target_words
+from supportable.formatting.words import and_more, counted, day_in_words, printable
 from supportable.plan.model.cost_model import CostModel, Price
 from supportable.plan.output.words import (
     describe_choices,

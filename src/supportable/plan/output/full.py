@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.pages.html import sentence
-from supportable.pages.words import and_more, wrap_lines
+from supportable.formatting.html import sentence
+from supportable.formatting.words import and_more, wrap_lines
 from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, StepLines, build_details
 from supportable.plan.output.path_words import UNMET_HEADING, RolloutLines, StageLines, describe_rollout
 from supportable.plan.output.summary import summary_of

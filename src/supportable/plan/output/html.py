@@ -13,10 +13,10 @@ from supportable.answer.output.stack_words import describe_stack
 from supportable.answer.output.support_bars import support_bar
 from supportable.answer.sources import documents_of, rules_behind
 from supportable.evidence.output.formatting import summarise_files_read
-from supportable.pages.charts import bar
-from supportable.pages.html import render_html_page
-from supportable.pages.parts import FILTERS
-from supportable.pages.words import day_in_words
+from supportable.formatting.charts import bar
+from supportable.formatting.html import render_html_page
+from supportable.formatting.parts import FILTERS
+from supportable.formatting.words import day_in_words
 from supportable.plan.output.details import DUTIES_HEADING, build_details
 from supportable.plan.output.path_pictures import lay_out_rollout
 from supportable.plan.output.path_words import describe_rollout
@@ -75,5 +75,5 @@ def render(planned: Planned) -> str:
         folded=FOLDED_AFTER,
         read=summarise_files_read(planned.read) if planned.read or planned.unread else "",
         reports=(),
-        styles=("pages/checklist.css.jinja", "plan/output/style.css.jinja"),
+        styles=("formatting/checklist.css.jinja", "plan/output/style.css.jinja"),
     )

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal
 
-from supportable.pages.calendar import Calendar, CalendarEntry, write_calendar
-from supportable.pages.html import sentence
-from supportable.pages.words import printable
+from supportable.formatting.calendar import Calendar, CalendarEntry, write_calendar
+from supportable.formatting.html import sentence
+from supportable.formatting.words import printable
 from supportable.plan.output.details import requirement_lines_of
 from supportable.plan.output.path_words import describe_rollout
 from supportable.plan.output.step_summary import StepSummary

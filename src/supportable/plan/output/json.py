@@ -16,7 +16,7 @@ from supportable.evidence.names.applications import PROGRAM_FIELDS
 from supportable.evidence.output.formatting import format_fact
 from supportable.facts.dates import next_date
 from supportable.facts.fact import ABSENT, Absence, Fact, Value
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.output.blockers import describe_hazard
 from supportable.plan.output.path_words import list_step_deadlines

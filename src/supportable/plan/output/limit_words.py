@@ -9,7 +9,7 @@ from supportable.evidence.names.keys import label
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues
-from supportable.pages.words import day_in_words, joined, printable
+from supportable.formatting.words import day_in_words, joined, printable
 from supportable.plan.schedule.in_place import Barrier
 from supportable.plan.schedule.limits import IGNORE_UNREAD, Limits
 from supportable.plan.schedule.phases import MIGRATION_FIELDS

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.pages.html import sentence
+from supportable.formatting.html import sentence
 from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, build_details
 from supportable.plan.output.path_words import UNMET_HEADING, RolloutLines, describe_rollout
 from supportable.plan.output.step_summary import StepSummary

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.pages.mermaid import COLOURS, mermaid_label
-from supportable.pages.words import day_in_words
+from supportable.formatting.mermaid import COLOURS, mermaid_label
+from supportable.formatting.words import day_in_words
 from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, StepLines, build_details, worst_of
 from supportable.plan.output.path_words import RolloutLines, StageLines, describe_rollout
 from supportable.plan.output.summary import PhaseSummary, summary_of

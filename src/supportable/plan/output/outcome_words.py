@@ -9,8 +9,8 @@ from __future__ import annotations
 from supportable.answer.output.notes import FINISH_UPGRADE
 from supportable.answer.status import NOT_COVERED, OPEN
 from supportable.evidence.names import issuer_name
-from supportable.pages.levels import target_words
-from supportable.pages.words import joined
+from supportable.formatting.levels import target_words
+from supportable.formatting.words import joined
 from supportable.plan.output.deadline_words import describe_deadline
 from supportable.plan.output.limit_words import describe_unread_words
 from supportable.plan.output.start_words import name_unjudged_programs

@@ -13,7 +13,7 @@ from itertools import takewhile
 
 from supportable.evidence.names import issuer_name
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE
-from supportable.pages.words import day_in_words, joined, printable
+from supportable.formatting.words import day_in_words, joined, printable
 from supportable.plan.output.path_words import NUMBERS, describe_task, list_step_deadlines
 from supportable.plan.output.words import list_real_names, lower_first
 from supportable.plan.path.path import Rollout, Stage, StageKind

@@ -15,8 +15,8 @@ from itertools import accumulate, groupby
 from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment
-from supportable.pages.charts import format_percent, percent
-from supportable.pages.words import printable
+from supportable.formatting.charts import format_percent, percent
+from supportable.formatting.words import printable
 from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.output.path_words import list_step_deadlines, state_at
 from supportable.plan.output.words import describe_plan_value

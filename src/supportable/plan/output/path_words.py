@@ -11,8 +11,8 @@ from typing import NamedTuple
 
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
-from supportable.pages.levels import target_words
-from supportable.pages.words import counted, day_in_words, joined, printable, shortened
+from supportable.formatting.levels import target_words
+from supportable.formatting.words import counted, day_in_words, joined, printable, shortened
 from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.output.details import RequirementLines, requirement_lines_of, worst_of
 from supportable.plan.output.words import describe_plan_value, fill_in_title

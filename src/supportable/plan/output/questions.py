@@ -11,7 +11,7 @@ from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import OPEN
 from supportable.facts.field_names import OS_RELEASE, ROLLING_UPGRADE, TOPOLOGY
 from supportable.facts.scopes import fits
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.planned import Planned
 from supportable.policy.tables.defaults import defaults

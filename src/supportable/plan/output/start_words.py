@@ -9,7 +9,7 @@ from supportable.answer.output.stack_words import product_on_nodes
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.evidence.names import name_of
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
-from supportable.pages.words import joined, printable
+from supportable.formatting.words import joined, printable
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.planned import Planned
 from supportable.upgrades.catching_up import list_members

@@ -17,7 +17,7 @@ from supportable.answer.problem import Problem
 from supportable.facts.field_names import HYPERVISOR, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.scopes import KnownValues
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.plan.model.topics import describe_any_fix
 from supportable.plan.schedule.phases import ROLE
 from supportable.plan.schedule.schedule import ScheduledStep

@@ -10,7 +10,7 @@ from supportable.evidence.names import issuer_name, name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.builds import VERSION
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT
-from supportable.pages.words import joined, printable
+from supportable.formatting.words import joined, printable
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.output.impact import moves_services
 from supportable.plan.output.words import fill_in_title, list_real_names

@@ -8,7 +8,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.stack_row import Layer
 from supportable.evidence.names import issuer_name
 from supportable.facts.field_names import HYPERVISOR, SERVICE
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.schedule.minimums import Minimum
 from supportable.plan.schedule.schedule import ScheduledStep

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from enum import StrEnum
 from typing import NamedTuple
 
-from supportable.pages.words import capitalised
+from supportable.formatting.words import capitalised
 from supportable.policy.tables.procedures import ProcedureSource
 from supportable.upgrades.checklist import Checklist
 

@@ -15,7 +15,7 @@ from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, SERVICE,
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.single_server import UNNAMED_NODES
-from supportable.pages.words import joined, printable
+from supportable.formatting.words import joined, printable
 from supportable.plan.output.words import fill_in_title, list_real_names, lower_first
 from supportable.plan.schedule.phases import ROLE
 from supportable.plan.schedule.schedule import ScheduledStep

@@ -18,7 +18,7 @@ from supportable.answer.output.unchecked_words import list_unchecked
 from supportable.answer.parts import OpenQuestion
 from supportable.facts.dates import add_days
 from supportable.facts.health import find_faults
-from supportable.pages.words import days_in_words, printable
+from supportable.formatting.words import days_in_words, printable
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.output.blockers import Blocker, list_blockers
 from supportable.plan.output.deadline_words import title_phase

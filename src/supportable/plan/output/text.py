@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.output.stack_text import stack_paragraph
-from supportable.pages.words import counted, printable, protect_code, wrap_lines
+from supportable.formatting.words import counted, printable, protect_code, wrap_lines
 from supportable.plan.output.short_steps import shorten_steps
 from supportable.plan.output.step_summary import Part, StepSummary
 from supportable.plan.output.summary import ASK_VENDOR, ASSUMPTIONS, INSTEAD, OUTLINE, QUESTIONS, PlanSummary, summary_of

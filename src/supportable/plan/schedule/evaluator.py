@@ -24,7 +24,7 @@ from supportable.answer.steps.put_into_words import ReplyFrame, put_into_words
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_MINOR_RELEASE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.plan.path.deadlines import ExpiryFinder, LastDay, state_key
 from supportable.plan.search.requirements import Requirement
 from supportable.policy.engine.compile import Compiled

@@ -15,7 +15,7 @@ from supportable.facts.dates import add_days
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
-from supportable.pages.words import joined, printable
+from supportable.formatting.words import joined, printable
 from supportable.plan.schedule.carrying_out import fork_after
 from supportable.plan.schedule.due_dates import Deadline, end_of_replaced
 from supportable.plan.schedule.partial_work import new_value, new_values

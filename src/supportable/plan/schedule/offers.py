@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.answer.problems.sentences import names_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, OS_SERVICE_PACK, WORKLOAD_RELEASE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.clauses import Offer as OfferTerms

@@ -13,7 +13,7 @@ from supportable.facts.conditions import All, Always, Any, Condition, Every, Is,
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.plan.model.cost_model import CompatibilityRule
 from supportable.plan.search.requirements import YOU, clause_of
 from supportable.policy.engine.clauses import Clause, Level, Pack, Tier

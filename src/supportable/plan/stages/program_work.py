@@ -29,7 +29,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.programs import Program
 from supportable.facts.short_term import long_term_only
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.plan.model.cost_model import Price
 from supportable.plan.model.program_limits import is_other_instance, name_release
 from supportable.plan.schedule.advice import Advice, Phase

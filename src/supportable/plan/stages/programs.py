@@ -20,7 +20,7 @@ from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Program
 from supportable.facts.short_term import long_term_only
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.plan.model.cost_model import Price
 from supportable.plan.model.option_values import AllowedValues, parse_field_values
 from supportable.plan.model.program_limits import is_other_instance, name_product, name_release

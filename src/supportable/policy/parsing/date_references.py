@@ -9,7 +9,7 @@ from supportable.errors import Place
 from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release
 from supportable.facts.dates import NO_DATE, next_date
 from supportable.files.yaml_checks import Problems, typo_hint
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.policy.tables.release_dates import DatedRelease, next_number, releases_by_row
 
 NEXT = "next"

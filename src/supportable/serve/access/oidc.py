@@ -16,7 +16,7 @@ from authlib.integrations.base_client import BaseApp, FrameworkIntegration, OAut
 from authlib.integrations.httpx_client import OAuth2Client
 
 from supportable.files.addresses import address_problem
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.serve.access.claims import QUOTED_MAX, TRY_AGAIN, Claims, SignInClaims, describe_claims, require_groups
 from supportable.serve.config import OpenId
 from supportable.serve.refusals import Refusal

@@ -17,7 +17,7 @@ from starlette.responses import Response
 from supportable.advisor import Advice
 from supportable.evidence.exported_values import write_program
 from supportable.evidence.plain_values import deployment_from
-from supportable.pages.status import plain_status
+from supportable.formatting.status import plain_status
 from supportable.serve.api.facts import export_facts
 from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_of_keys, reply, reply_when_ready
 from supportable.serve.api.sources import matches_json, source_json

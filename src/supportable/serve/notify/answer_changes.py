@@ -15,7 +15,7 @@ from supportable.answer.endings import name_deadline
 from supportable.answer.groups import Group
 from supportable.fleet.comparing.answers_compared import ANSWER_CHANGE_KINDS
 from supportable.fleet.comparing.known_fields import describe_loss
-from supportable.pages.words import counted, day_in_words
+from supportable.formatting.words import counted, day_in_words
 from supportable.serve.notify.causes import ChangeCause
 from supportable.serve.notify.disagreements import Disagreement, find_disagreements
 from supportable.serve.notify.events import ANSWER_CHANGED, SUPPORT_MOVED, Event, system_path

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 from urllib.parse import urlencode
 
-from supportable.pages.words import day_in_words, printable
+from supportable.formatting.words import day_in_words, printable
 from supportable.serve import clock
 from supportable.serve.notify import events
 from supportable.serve.notify.answer_changes import NEW

@@ -10,8 +10,8 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from supportable.answer.age import age_warnings
-from supportable.pages.numbers import many, number
-from supportable.pages.words import day_in_words
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.config import Settings
 from supportable.serve.notify import events

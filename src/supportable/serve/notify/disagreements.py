@@ -18,7 +18,7 @@ from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key
 from supportable.facts.updating import stated_facts
-from supportable.pages.words import capitalised, counted, joined, shortened
+from supportable.formatting.words import capitalised, counted, joined, shortened
 from supportable.report.fact_words import fact_label, value_in_words
 from supportable.serve.identifying.citations import origin_of, report_folder
 from supportable.serve.storage import reports

@@ -12,8 +12,8 @@ from collections.abc import Mapping
 from urllib.parse import quote, urlencode
 
 from supportable.errors import ErrorDetail
-from supportable.pages.html import sentence
-from supportable.pages.numbers import many
+from supportable.formatting.html import sentence
+from supportable.formatting.numbers import many
 from supportable.serve.notify.events import IMPORT_FAILED, IMPORT_OVERDUE, Event
 from supportable.serve.notify.scans import announce_once, date_in_words
 from supportable.serve.storage import held, joined

@@ -9,7 +9,7 @@ from __future__ import annotations
 from datetime import date
 
 from supportable.answer.endings import name_deadline
-from supportable.pages.words import counted, day_in_words
+from supportable.formatting.words import counted, day_in_words
 from supportable.serve import clock
 from supportable.serve.notify import events
 from supportable.serve.notify.events import SUPPORT_ENDING, Event

@@ -6,7 +6,7 @@ A person can accept a problem as a risk until a date: for one system, for all sy
 
 from __future__ import annotations
 
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.serve.notify import events
 from supportable.serve.notify.events import RISK_RETURNED, Event
 from supportable.serve.storage import acceptances, selection

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.access.people import by_name
 from supportable.serve.access.visibility import sees_case

@@ -14,7 +14,7 @@ from urllib.parse import quote
 from supportable.case import erasure, summaries
 from supportable.case.output import brief
 from supportable.case.stores.store import CaseRow, CaseStore
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.notify import events
 from supportable.serve.notify.events import CASE_ASSIGNED, CASE_LATE, NODE_MISSING, NODE_SILENT, TOKEN_EXPIRING, Event

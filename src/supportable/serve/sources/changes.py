@@ -21,7 +21,7 @@ from supportable.facts.fields import sort_field_names
 from supportable.facts.programs import Presence, Program
 from supportable.facts.unclear_inputs import find_doubted, list_unclear_inputs
 from supportable.facts.updating import update_deployment
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.report.fact_words import NOT_KNOWN, fact_label, is_derived, value_in_words
 from supportable.serve.sources.program_changes import compare_programs
 from supportable.serve.storage.knowledge import StoredEvidence, with_collected

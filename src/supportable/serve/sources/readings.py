@@ -13,7 +13,7 @@ from itertools import count
 from typing import NamedTuple
 
 from supportable.advisor import Advice, Advisor
-from supportable.pages.status import shown_status
+from supportable.formatting.status import shown_status
 from supportable.serve import clock
 from supportable.serve.notify import removals
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found

@@ -16,7 +16,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from supportable.answer.status import NOT_SUPPORTED
-from supportable.pages.words import day_in_words
+from supportable.formatting.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.summaries import RISK, StoredProblem

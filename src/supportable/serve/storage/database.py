@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Literal
 
 from supportable.errors import StoreError
 from supportable.files.installation import install_command
-from supportable.pages.words import id_from_name
+from supportable.formatting.words import id_from_name
 from supportable.serve.storage.schema import SCHEMA_STEPS
 from supportable.serve.storage.sqlite import SqliteSession, open_sqlite
 

@@ -17,8 +17,8 @@ from typing import NamedTuple
 from supportable.answer.groups import Group
 from supportable.answer.status import SUPPORTED
 from supportable.fleet.answered import IN_SUPPORT
-from supportable.pages.status import CONDITIONAL
-from supportable.pages.words import day_in_words
+from supportable.formatting.status import CONDITIONAL
+from supportable.formatting.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.storage.joined import BY_EXPORT, BY_REPORT, BY_UPLOAD, LOST
 from supportable.serve.storage.summaries import ACTION_STATUSES, ALL_RELEASES, STATUSES, WARNING

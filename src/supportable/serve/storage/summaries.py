@@ -34,8 +34,8 @@ from supportable.facts.programs import Presence
 from supportable.fleet.answered import ENDED, IN_SUPPORT, refined_status
 from supportable.fleet.comparing.answers_compared import ANSWER_CHANGE_KINDS, change_between, has_only_older_doubts, weigh_groups
 from supportable.fleet.comparing.known_fields import KnownFields, describe_loss, known_fields, lost_fields
-from supportable.pages.status import CONDITIONAL, LABELS, TONES, label_of, plain_status, shown_status
-from supportable.pages.words import joined
+from supportable.formatting.status import CONDITIONAL, LABELS, TONES, label_of, plain_status, shown_status
+from supportable.formatting.words import joined
 from supportable.policy.engine.clauses import Basis
 from supportable.policy.tables.products import release_fields
 from supportable.program_dates.table import shipped_table

@@ -23,7 +23,7 @@ from supportable.facts.fact import INFERRED, Absence, Value
 from supportable.facts.field_names import NODES, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.scopes import atoms_of, fits
 from supportable.facts.single_server import has_uncounted_nodes
-from supportable.pages.words import counted, joined
+from supportable.formatting.words import counted, joined
 from supportable.policy.tables.choices import Choice
 from supportable.policy.tables.products import impossible_combinations
 from supportable.serve.refusals import Refusal, with_problems

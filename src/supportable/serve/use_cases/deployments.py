@@ -22,7 +22,7 @@ from supportable.answer.evaluation.identity_questions import is_known
 from supportable.answer.groups import Group
 from supportable.evidence.plain_values import read_programs
 from supportable.evidence.read import Reading
-from supportable.pages.status import plain_status
+from supportable.formatting.status import plain_status
 from supportable.plan.stages.unread_words import list_unread_words
 from supportable.serve import clock
 from supportable.serve.access import audit, tokens, visibility

@@ -11,7 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from supportable.errors import ErrorDetail
-from supportable.pages.numbers import many, number
+from supportable.formatting.numbers import many, number
 from supportable.serve.refusals import Refusal
 from supportable.serve.storage.held import HoldReason
 from supportable.serve.storage.sources import StoredFleet

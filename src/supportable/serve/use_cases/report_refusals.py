@@ -7,7 +7,7 @@ and its owner is notified, but not again while the reason stays the same.
 from __future__ import annotations
 
 from supportable.evidence.collectors.token_files import TOKEN_FILE
-from supportable.pages.html import sentence
+from supportable.formatting.html import sentence
 from supportable.serve import clock
 from supportable.serve.access import tokens
 from supportable.serve.identifying.identity import ClusterIdentity

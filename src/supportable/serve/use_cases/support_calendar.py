@@ -5,9 +5,9 @@ Each date on which the support of a product ends is one event. It names the firs
 
 from __future__ import annotations
 
-from supportable.pages.calendar import Calendar, CalendarEntry, Reminder, write_calendar
-from supportable.pages.numbers import many, number
-from supportable.pages.words import printable
+from supportable.formatting.calendar import Calendar, CalendarEntry, Reminder, write_calendar
+from supportable.formatting.numbers import many, number
+from supportable.formatting.words import printable
 from supportable.serve import clock
 from supportable.serve.notify.reminders import REMINDER_DAYS
 from supportable.serve.storage import selection

@@ -11,7 +11,7 @@ from typing import IO
 
 from starlette.responses import Response, StreamingResponse
 
-from supportable.pages.spreadsheet import escape_formula
+from supportable.formatting.spreadsheet import escape_formula
 from supportable.serve import clock
 from supportable.serve.storage import acceptances, selection
 from supportable.serve.storage.acceptances import AcceptedRisks

@@ -13,7 +13,7 @@ from pathlib import Path
 from secrets import token_hex
 from tempfile import TemporaryDirectory
 
-from supportable.pages.numbers import many, number
+from supportable.formatting.numbers import many, number
 from supportable.serve import clock
 from supportable.serve.access import audit
 from supportable.serve.storage import held

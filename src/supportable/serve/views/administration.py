@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from starlette.responses import Response
 
-from supportable.pages.words import counted
+from supportable.formatting.words import counted
 from supportable.serve.access import audit, people, tokens
 from supportable.serve.api.audit import FILTER
 from supportable.serve.notify import outbox

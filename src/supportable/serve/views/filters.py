@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterable, Mapping
 
 from supportable.answer.groups import Group
 from supportable.facts.dates import MONTHS, is_date
-from supportable.pages.numbers import many
-from supportable.pages.words import day_in_words
+from supportable.formatting.numbers import many
+from supportable.formatting.words import day_in_words
 from supportable.serve.storage import selection
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.summaries import END, PRODUCT, RISK, STATUSES

@@ -22,8 +22,8 @@ from supportable.answer.groups import SOON_DAYS, Group
 from supportable.case.duties.actions import act_words
 from supportable.case.log.date_input import local_time
 from supportable.case.words import MODAL_VERBS, provider_name
-from supportable.pages.html import csp_hash
-from supportable.pages.words import day_in_words
+from supportable.formatting.html import csp_hash
+from supportable.formatting.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.clock import day_of, days_left
 from supportable.serve.refusals import not_found
@@ -135,7 +135,9 @@ def static_file(name: str) -> bytes:
     folder = Path(__file__).parent / "static"
     if name != "console.css":
         return (folder / name).read_bytes()
-    shared = "".join(_templates().get_template(template).render() for template in ("pages/style.css.jinja", "pages/checklist.css.jinja"))
+    shared = "".join(
+        _templates().get_template(template).render() for template in ("formatting/style.css.jinja", "formatting/checklist.css.jinja")
+    )
     return shared.encode() + b"".join((folder / file).read_bytes() for file in (name, "facts.css", "systems.css"))
 
 

@@ -27,7 +27,7 @@ from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlList, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.model import NOT_CLUSTERED
-from supportable.pages.html import sentence
+from supportable.formatting.html import sentence
 from supportable.serve.refusals import Refusal
 from supportable.serve.use_cases.fleets import Fleet
 from supportable.serve.web.inputs import Input

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from starlette.responses import Response
 
-from supportable.pages.numbers import number
+from supportable.formatting.numbers import number
 from supportable.serve.storage import selection
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.selection import AnsweredSystem

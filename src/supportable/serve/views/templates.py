@@ -13,10 +13,10 @@ from supportable.answer.output.html_parts import ANSWER_NAMES
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.dates import is_date
-from supportable.pages.html import escape_controls, sentence
-from supportable.pages.parts import FILTERS
-from supportable.pages.status import LABELS, TONES
-from supportable.pages.words import counted, day_in_words, source_age_in_words, split_code
+from supportable.formatting.html import escape_controls, sentence
+from supportable.formatting.parts import FILTERS
+from supportable.formatting.status import LABELS, TONES
+from supportable.formatting.words import counted, day_in_words, source_age_in_words, split_code
 from supportable.report.html import UNFOLDED_MAX
 from supportable.serve.clock import age_in_words
 from supportable.serve.use_cases.questions import OUTPUT

@@ -29,7 +29,7 @@ from starlette.routing import compile_path
 from starlette.types import Receive, Scope, Send
 
 from supportable.errors import SupportableError
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 from supportable.serve.access import audit
 from supportable.serve.access.roles import Requester
 from supportable.serve.access.visibility import HiddenFromSender

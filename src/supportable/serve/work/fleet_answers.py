@@ -25,7 +25,7 @@ from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.reports.headline import data_caveats, describe_no_release
 from supportable.fleet.rows.normal_form import DOUBTS, KEY, LABEL_SUFFIX, deployment_of_row, list_programs
 from supportable.fleet.rows.programs import is_about_machine
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.serve.identifying.identity import identity_of_row

@@ -23,7 +23,7 @@ from supportable.fleet.planning.make import CONFIGURATIONS_MAX
 from supportable.fleet.planning.schedule import Configuration, Job, list_work
 from supportable.fleet.reports import plan_words
 from supportable.fleet.rows.normal_form import deployment_with_doubts, topics_among
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 from supportable.plan.make import Planning, Request
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.question import PolicyQuery

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, NOT_CLUSTERED
 from supportable.fleet.inventory.row_kinds import FOOTER_PATTERN, has_no_text
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 
 SampleRow = Mapping[str, str | None]
 

@@ -19,7 +19,7 @@ from supportable.files.cache import cached
 from supportable.fleet.inventory.cells import map_texts, text_column
 from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, InventoryMapping
-from supportable.pages.words import joined
+from supportable.formatting.words import joined
 from supportable.redaction.text import names_secret, redact
 
 PSEUDONYM = re.compile(r"hidden-[0-9a-f]{12}")

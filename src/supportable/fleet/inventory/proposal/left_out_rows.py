@@ -16,7 +16,7 @@ from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.shown_cells import show_cell
 from supportable.fleet.inventory.mapping.known_exports import find_desktop, known_exports
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 
 _ExcludedValues = Mapping[str, Mapping[str, int]]
 """For each column, the values that exclude a row, with their row counts."""

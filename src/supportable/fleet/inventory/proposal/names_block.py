@@ -29,7 +29,7 @@ from supportable.fleet.inventory.proposal.column_lines import EMPTY_CELL, Column
 from supportable.fleet.inventory.proposal.draft import NAMES_LISTED, MappingDraft
 from supportable.fleet.inventory.report import is_shown
 from supportable.fleet.rows.normal_form import INVENTORY
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 from supportable.policy.tables.exports import exports
 
 _EXAMPLES = {

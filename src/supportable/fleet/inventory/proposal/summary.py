@@ -14,7 +14,7 @@ from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OS_EXTEN
 from supportable.files.installation import shell_word
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.mapping.model import ROW_NUMBER, Column, InventoryMapping, is_name_of_item
-from supportable.pages.words import joined, shortened
+from supportable.formatting.words import joined, shortened
 
 _SHOWN = 4
 _MAIN_FIELDS = {

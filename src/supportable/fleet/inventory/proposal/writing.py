@@ -31,7 +31,7 @@ from supportable.fleet.inventory.proposal.column_lines import ColumnLine
 from supportable.fleet.inventory.proposal.draft import NUMBER_OR_ADDRESS, MappingDraft, draft_mapping
 from supportable.fleet.inventory.proposal.left_out_rows import left_out_lines
 from supportable.fleet.inventory.proposal.names_block import write_names_block
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 
 _SHOWN_VALUES = 6
 _SHOWN_LETTERS = 48

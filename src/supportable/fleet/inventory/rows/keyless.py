@@ -20,7 +20,7 @@ from supportable.fleet.inventory.lazy_libraries import numpy, pc
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, InventoryMapping
 from supportable.fleet.inventory.report import PARTLY_UNGROUPED, InventoryTally
 from supportable.fleet.inventory.row_kinds import rows_without_text
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 
 OWN_KEY = "|key"
 

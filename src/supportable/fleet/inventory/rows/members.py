@@ -19,7 +19,7 @@ from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, MembersFile
 from supportable.fleet.inventory.report import PARTLY_UNGROUPED, InventoryTally
 from supportable.fleet.inventory.rows.letter_case import note_on_spellings
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 
 _MACHINES_AT_MOST = 5_000_000
 

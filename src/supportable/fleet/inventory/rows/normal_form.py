@@ -18,7 +18,7 @@ from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
 from supportable.fleet.inventory.report import InventoryReport, InventoryTally, make_report
 from supportable.fleet.left_out import read_left_out
 from supportable.fleet.rows.normal_form import KEY
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 
 ROWS_AT_ONCE = 1 << 16
 _HINT = "check the path, or write the file again with `supportable fleet normalise`"

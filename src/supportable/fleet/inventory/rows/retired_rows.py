@@ -16,7 +16,7 @@ from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.proposal.left_out_rows import means_retired, spell_leave_out
-from supportable.pages.numbers import many
+from supportable.formatting.numbers import many
 
 
 class RetiredRows:

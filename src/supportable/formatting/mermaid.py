@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from supportable.pages.words import printable
+from supportable.formatting.words import printable
 
 _LINE_LENGTH_MAX = 1000
 _UNSAFE = re.compile(r"[^\w .,()/:;-]")

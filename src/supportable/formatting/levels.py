@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.pages.numbers import number
+from supportable.formatting.numbers import number
 
 LEVELS = ("full", "limited", "unsupported", "undecided", "silent")
 """The categories in which a deployment is counted; `silent` means that no policy covers it."""

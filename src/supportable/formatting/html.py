@@ -13,7 +13,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from supportable.pages.words import counted, day_in_words, printable, split_code
+from supportable.formatting.words import counted, day_in_words, printable, split_code
 
 if TYPE_CHECKING:
     from jinja2 import BytecodeCache
