@@ -70,9 +70,10 @@ ERASABLE_FIELDS = (
 """The body fields with names or free text. They are hashed separately so that they can be erased."""
 
 
-def make_opening_event(
-    case: str, at: str, opening: Mapping[str, Any], salt: str = "", entry_details: EntryDetails = EntryDetails()
-) -> Event:  # noqa: B008 - a value
+_NO_DETAILS = EntryDetails()
+
+
+def make_opening_event(case: str, at: str, opening: Mapping[str, Any], salt: str = "", entry_details: EntryDetails = _NO_DETAILS) -> Event:
     """Return the first event of a case. Raise `UsageError` if the issue is empty."""
     if not str(opening.get("title", "")).strip():
         raise UsageError("a case needs a description of the issue", hint='describe it in one sentence: `--issue "..."`')
