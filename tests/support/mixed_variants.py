@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable import Advisor, Answer, deployment_from
 from supportable.evidence.names import name_of
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.fleet.inventory.doubts import with_doubts
@@ -86,7 +86,14 @@ def write_inventory(mixes: Iterable[Mix], path: Path) -> Path:
             for node, member in mix.list_members():
                 app = f"{member.app} {_name(view, TOPOLOGY)}" if member.app else ""
                 sheet.writerow(
-                    [mix.name, f"{node['name']}-{mix.name}".replace(".", "-"), member.os, app, _name(view, SERVICE), member.platform]
+                    [
+                        mix.name,
+                        f"{node['name']}-{mix.name}".replace(".", "-"),
+                        member.os,
+                        app,
+                        _name(view, CLUSTER_SOFTWARE),
+                        member.platform,
+                    ]
                 )
     return path
 
@@ -174,7 +181,7 @@ def list_new_nodes() -> tuple[Mix, ...]:
     by_design = {}
     for mix in list_mixes():
         if mix.kind == "system-ahead" and (application := by_name.get(f"{mix.system}.application-ahead")):
-            design = tuple(map(_view(mix.system).get, (WORKLOAD_PRODUCT, TOPOLOGY, SERVICE)))
+            design = tuple(map(_view(mix.system).get, (WORKLOAD_PRODUCT, TOPOLOGY, CLUSTER_SOFTWARE)))
             by_design.setdefault(design, mix._replace(kind=NEW_NODE, last=mix.last._replace(app=application.last.app)))
     return tuple(by_design.values())
 

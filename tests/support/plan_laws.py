@@ -2,12 +2,12 @@
 
 from supportable.facts.deployment import derive
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     EXTENDED_RELEASES,
     NODE_WORKLOAD_RELEASE,
     OS_LAYER,
     OS_RELEASE,
     ROLLING_UPGRADE,
-    SERVICE,
     WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS
@@ -156,7 +156,7 @@ def unnamed_changes(answer, planned):
         # The nodes get the application's release, and cluster software that was only derived is written out.
         if field == NODE_WORKLOAD_RELEASE and (WORKLOAD_RELEASE, value) in named:
             continue
-        if field == SERVICE and derive(planned.advice.start, for_answer=True).values.get(SERVICE) == value:
+        if field == CLUSTER_SOFTWARE and derive(planned.advice.start, for_answer=True).values.get(CLUSTER_SOFTWARE) == value:
             continue
         done = named.get((field, value))
         if done is None:

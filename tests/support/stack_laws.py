@@ -5,7 +5,15 @@ from step_value_laws import VALUE_LAWS, list_work_on_nodes
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.conditions import Always
 from supportable.facts.dates import NO_DATE, add_days
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_RELEASE
+from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
+    HYPERVISOR,
+    HYPERVISOR_VERSION,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
+    TOPOLOGY,
+    WORKLOAD_RELEASE,
+)
 from supportable.plan.search.want_pack import is_wish
 from supportable.upgrades.catching_up import list_members
 from supportable.upgrades.pairs import PairStatus
@@ -138,7 +146,7 @@ def unnamed_minor_releases(run):
 
 def untested_fencing(run):
     """A new Pacemaker cluster is fenced before it takes over."""
-    is_pacemaker = run.planned.plan.deployment.values.get(SERVICE) == "pacemaker"
+    is_pacemaker = run.planned.plan.deployment.values.get(CLUSTER_SOFTWARE) == "pacemaker"
     if (
         is_pacemaker
         and "Build a new cluster" in run.text

@@ -26,11 +26,11 @@ from supportable.evidence.plain_values import deployment_from, with_answers
 from supportable.evidence.read import Reading, read_files
 from supportable.evidence.updating import with_reading
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     NODE_WORKLOAD_RELEASE,
     OS_RELEASE,
-    SERVICE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -61,7 +61,7 @@ DETAILS = {
         "nodes.os.build": "76.1",
     },
     HYPERVISOR: {HYPERVISOR_VERSION: "77.1", "nodes.vcf_version": "78.1"},
-    SERVICE: {"cluster.version": "79.1", "nodes.cluster_stack_version": "80.1"},
+    CLUSTER_SOFTWARE: {"cluster.version": "79.1", "nodes.cluster_stack_version": "80.1"},
 }
 """By the field of a product, details that no name implies."""
 
@@ -95,7 +95,7 @@ def list_products():
             else Product(WORKLOAD_PRODUCT, owner, WORKLOAD_PRODUCT, owner)
         )
     products += [Product(OS_RELEASE, family[-1], OS_RELEASE, family[-1]) for family in FIELDS[OS_RELEASE].families if len(family) > 1]
-    products += [Product(layer, value, layer, value) for layer in (HYPERVISOR, SERVICE) for value in FIELDS[layer].values]
+    products += [Product(layer, value, layer, value) for layer in (HYPERVISOR, CLUSTER_SOFTWARE) for value in FIELDS[layer].values]
     return [product for product in products if product.owner != "other"]
 
 
@@ -267,7 +267,7 @@ def test_no_product_has_the_version_of_another(sweep, way):
     ("field", "text", "facts"),
     [
         (HYPERVISOR_VERSION, "Proxmox VE 8", {HYPERVISOR: "proxmox-ve", HYPERVISOR_VERSION: "8"}),
-        ("cluster.version", "Pacemaker 2.1", {SERVICE: "pacemaker", "cluster.version": "2.1"}),
+        ("cluster.version", "Pacemaker 2.1", {CLUSTER_SOFTWARE: "pacemaker", "cluster.version": "2.1"}),
         ("workload.version", "PostgreSQL 16", {WORKLOAD_PRODUCT: "postgresql", WORKLOAD_RELEASE: "postgresql-16"}),
     ],
 )

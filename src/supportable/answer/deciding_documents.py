@@ -13,7 +13,7 @@ from supportable.answer.problems.failures import Failure
 from supportable.answer.problems.listed_pairs import ListedPair, describe_nearest, describe_unstated, pairs_of
 from supportable.answer.status import LIMITED
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODE_WORKLOAD_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Basis, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
@@ -40,7 +40,7 @@ def find_table(rules: Sequence[ClauseOutcome], assumed: Sequence[Assumption], kn
     tables = [rule for rule in rules if _pairs_releases(rule) and not _may_be_for_other_releases(rule, known)]
     if not tables:
         return None
-    table = max(tables, key=lambda rule: (SERVICE in rule.fields, len(rule.required), -rule.code))
+    table = max(tables, key=lambda rule: (CLUSTER_SOFTWARE in rule.fields, len(rule.required), -rule.code))
 
     document_fields: set[str] = set()
     for rule in rules:
@@ -52,7 +52,7 @@ def find_table(rules: Sequence[ClauseOutcome], assumed: Sequence[Assumption], kn
     ]
     conditions = list(dict.fromkeys((*table_assumptions, *document_assumptions)))
     # A table for one cluster service says nothing while the cluster's is unknown.
-    pairs = pairs_of(table.clause, table.pack) if SERVICE in known.values else []
+    pairs = pairs_of(table.clause, table.pack) if CLUSTER_SOFTWARE in known.values else []
     if pairs:
         # The rows say more exactly what was assumed for the table.
         conditions = [assumption for assumption in document_assumptions if assumption not in table_assumptions]
@@ -63,7 +63,7 @@ def find_table(rules: Sequence[ClauseOutcome], assumed: Sequence[Assumption], kn
         document=cite(table),
         clause=table.clause.id,
         is_listed=is_listed,
-        is_for_clusters=SERVICE in table.fields,
+        is_for_clusters=CLUSTER_SOFTWARE in table.fields,
         assumed=tuple(conditions),
         needs=nearest or _find_unstated(pairs, known),
         has_editions=bool(pairs),

@@ -28,11 +28,11 @@ from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
     CLOUD,
+    CLUSTER_SOFTWARE,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     NODES,
     OS_RELEASE,
-    SERVICE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -43,7 +43,9 @@ from supportable.upgrades.parts import HopChain, Method, PrerequisiteState
 from supportable.upgrades.releases import RELEASE_FIELD_OF, name_level
 from supportable.upgrades.upgrade_paths import is_path_confirmed, view_after
 
-_RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *RELEASE_FIELD_OF, "workload.version", WORKLOAD_PRODUCT, SERVICE, NODES, HYPERVISOR, CLOUD})
+_RELEASE_FIELDS = frozenset(
+    {*PRODUCT_FIELDS, *RELEASE_FIELD_OF, "workload.version", WORKLOAD_PRODUCT, CLUSTER_SOFTWARE, NODES, HYPERVISOR, CLOUD}
+)
 """A rule that reads only these fields is about nothing but which releases run together."""
 
 

@@ -16,11 +16,11 @@ from supportable.facts.deployment import Deployment, Values, derive, item_of
 from supportable.facts.fact import ABSENT, USER_INPUT, Source, fact_for
 from supportable.facts.field_names import (
     CLOUD,
+    CLUSTER_SOFTWARE,
     HYPERVISOR,
     NODES,
     OS_EXTENDED_SUPPORT,
     OS_RELEASE,
-    SERVICE,
     TOPOLOGY,
     VIRTUAL,
     WORKLOAD_PRODUCT,
@@ -36,7 +36,7 @@ from supportable.upgrades.outdated import outdated_by_upgrade
 from supportable.upgrades.releases import RELEASE_FIELD_OF
 
 PLATFORM = (CLOUD, HYPERVISOR, VIRTUAL)
-_IDENTITY_FIELDS = (WORKLOAD_PRODUCT, TOPOLOGY, SERVICE)
+_IDENTITY_FIELDS = (WORKLOAD_PRODUCT, TOPOLOGY, CLUSTER_SOFTWARE)
 """The fields by which procedures are chosen. A file may only imply them, as a release implies its product."""
 
 

@@ -15,13 +15,13 @@ from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import (
     CLOUD,
+    CLUSTER_SOFTWARE,
     EDITION,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     OS_LAYER,
     OS_MINOR_RELEASE,
     OS_RELEASE,
-    SERVICE,
     WORKLOAD_LAYER,
     WORKLOAD_RELEASE,
 )
@@ -64,7 +64,7 @@ PARTS = (
         WORKLOAD_LAYER,
     ),
     SystemPart("workload.product", (EDITION,), {EDITION: "uses.upgrade-from-edition"}),
-    SystemPart(SERVICE, ("cluster.version",), upgraded_from_topics={}),
+    SystemPart(CLUSTER_SOFTWARE, ("cluster.version",), upgraded_from_topics={}),
     SystemPart(HYPERVISOR, (HYPERVISOR_VERSION,), upgraded_from_topics={}),
 )
 
@@ -101,7 +101,7 @@ class Upgrade(NamedTuple):
     @property
     def is_clustered(self) -> bool:
         """Whether the nodes may be in a cluster."""
-        return self.old.get(SERVICE) is not ABSENT
+        return self.old.get(CLUSTER_SOFTWARE) is not ABSENT
 
     @property
     def replaces_product(self) -> bool:

@@ -11,7 +11,7 @@ EDITION = "workload.edition"
 SERVES = "workload.serves"
 TOPOLOGY = "workload.topology"
 
-SERVICE = "cluster.service"
+CLUSTER_SOFTWARE = "cluster.service"
 """The cluster software."""
 
 ROLLING_UPGRADE = "cluster.rolling_upgrade"

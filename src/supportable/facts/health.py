@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absent, Observation, Source
-from supportable.facts.field_names import SERVICE, WITNESS
+from supportable.facts.field_names import CLUSTER_SOFTWARE, WITNESS
 
 
 class FaultKind(Enum):
@@ -40,7 +40,7 @@ def find_faults(deployment: Deployment) -> tuple[Fault, ...]:
     """Return the faults that a deployment's facts show."""
     faults = []
     # An inventory may say "quorum: no" of a machine that is in no cluster, and so has no quorum to lose.
-    is_alone = isinstance(deployment.fact(SERVICE), Absent) and len(deployment.nodes) == 1
+    is_alone = isinstance(deployment.fact(CLUSTER_SOFTWARE), Absent) and len(deployment.nodes) == 1
     if deployment.values.get(FaultKind.NO_QUORUM.value) is False and not is_alone:
         faults.append(Fault(FaultKind.NO_QUORUM))
     kinds = [FaultKind.OFFLINE_NODE, FaultKind.FAILED_DEVICE]
@@ -59,7 +59,7 @@ def forget_faults(old: Deployment, new: Deployment) -> Deployment:
     """Drop the old faults if the new evidence has a status, which always shows the quorum, or on Windows the witness."""
     if FaultKind.NO_QUORUM.value in new.facts:
         outdated = (FaultKind.OFFLINE_NODE.value, FaultKind.FAILED_DEVICE.value)
-    elif WITNESS in new.facts and SERVICE in new.facts:
+    elif WITNESS in new.facts and CLUSTER_SOFTWARE in new.facts:
         outdated = (FaultKind.OFFLINE_NODE.value, FaultKind.FAILED_WITNESS.value)
     else:
         return old

@@ -18,6 +18,7 @@ from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.derived import is_derived, rules_by_field
 from supportable.facts.fact import Absence, Known, Unknown, Value
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     NODE_FIELD_OF,
@@ -25,7 +26,6 @@ from supportable.facts.field_names import (
     NODES,
     OS_PREFIX,
     OS_RELEASE,
-    SERVICE,
     SERVICE_PACK,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
@@ -48,14 +48,14 @@ DETAILS_BY_OWNER = {
         "nodes.workload_build",
         "nodes.workload_extended_support",
     ),
-    SERVICE: ("cluster.version",),
+    CLUSTER_SOFTWARE: ("cluster.version",),
     OS_RELEASE: ("nodes.os.service_pack", "nodes.os.minor_release", "nodes.os.build", "nodes.os.kernel", "nodes.os.extended_support"),
     "nodes.os.service_pack": ("nodes.os.kernel",),
     "nodes.os.minor_release": ("nodes.os.kernel",),
     HYPERVISOR: (HYPERVISOR_VERSION, "nodes.hypervisor_validated"),
 }
 """For each product, release or update, the fields that mean nothing for another one. `list_details` has more for another product."""
-OWNER_FIELDS = (WORKLOAD_PRODUCT, OS_RELEASE, HYPERVISOR, SERVICE)
+OWNER_FIELDS = (WORKLOAD_PRODUCT, OS_RELEASE, HYPERVISOR, CLUSTER_SOFTWARE)
 
 
 class Restatement(NamedTuple):
@@ -89,7 +89,7 @@ def list_details(field: str) -> tuple[str, ...]:
     extra_fields: list[str] = []
     if field == WORKLOAD_PRODUCT:
         extra_fields += NODE_FIELD_OF.values()
-    elif field == SERVICE:
+    elif field == CLUSTER_SOFTWARE:
         extra_fields.append("nodes.cluster_stack_version")
     elif field == OS_RELEASE:
         # The architecture is that of the machine.
@@ -171,7 +171,7 @@ def drop_outdated_details(old: Deployment, new: Deployment) -> Deployment:
 
 def _list_owners(deployment: Deployment, values: StatedValues, node: Item | None = None) -> StatedValues:
     """Return the values, with a stand-in for a product on which sources disagree: its version may be that of either."""
-    facts = {SERVICE: deployment.fact(SERVICE), HYPERVISOR: node.fact(HYPERVISOR) if node else None}
+    facts = {CLUSTER_SOFTWARE: deployment.fact(CLUSTER_SOFTWARE), HYPERVISOR: node.fact(HYPERVISOR) if node else None}
     disputed = [field for field, fact in facts.items() if isinstance(fact, Unknown) and fact.disputed]
     return {**values, **dict.fromkeys(disputed, "")}
 

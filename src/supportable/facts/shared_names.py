@@ -20,7 +20,7 @@ NEVER_DISPLACED = frozenset(
         field_names.WORKLOAD_PRODUCT,
         field_names.EDITION,
         field_names.TOPOLOGY,
-        field_names.SERVICE,
+        field_names.CLUSTER_SOFTWARE,
         field_names.HYPERVISOR,
         field_names.CLOUD,
     }

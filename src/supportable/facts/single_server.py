@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from supportable.facts.deployment import Deployment, Listing, derive, item_of
 from supportable.facts.derived import derivation_rules
 from supportable.facts.fact import ABSENT, USER_INPUT, Absent, Unknown
-from supportable.facts.field_names import NODES, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES
 from supportable.facts.fields import TOPIC_LIST, UNKNOWN_KEY
 from supportable.facts.item_names import UNNAMED_MACHINE
 
@@ -20,7 +20,7 @@ UNNAMED_NODES = ("node 1", "node 2")
 
 def says_no_cluster(values: Mapping[str, object]) -> bool:
     """Return whether the values say that there is no cluster software."""
-    return values.get(SERVICE) is ABSENT
+    return values.get(CLUSTER_SOFTWARE) is ABSENT
 
 
 def is_single_server(deployment: Deployment) -> bool:
@@ -39,7 +39,7 @@ def drop_second_node(deployment: Deployment) -> Deployment:
     """Return a system with one node if it turned out to be no cluster, and its nodes were never counted."""
     if not (says_no_cluster(deployment.values) and has_uncounted_nodes(deployment)):
         return deployment
-    single_node = Listing(deployment.nodes[:1], complete=True, reason="", sources=deployment.fact(SERVICE).sources)
+    single_node = Listing(deployment.nodes[:1], complete=True, reason="", sources=deployment.fact(CLUSTER_SOFTWARE).sources)
     return deployment.with_listing(NODES, single_node)
 
 
@@ -50,7 +50,7 @@ def implies_cluster(field: str) -> bool:
 
 def is_machine(deployment: Deployment) -> bool:
     """Return whether nothing indicates a cluster. A typed question never counts, because it may mean a cluster without saying so."""
-    service = deployment.fact(SERVICE)
+    service = deployment.fact(CLUSTER_SOFTWARE)
     return may_be_a_machine(deployment) and not (isinstance(service, Unknown) and service.disputed)
 
 
@@ -71,6 +71,6 @@ def may_be_a_machine(deployment: Deployment) -> bool:
 
 def assume_single_server(deployment: Deployment) -> Deployment:
     """Return a machine of which no cluster is known as a single server, and any other system unchanged."""
-    if SERVICE in deployment.facts or not is_machine(deployment):
+    if CLUSTER_SOFTWARE in deployment.facts or not is_machine(deployment):
         return deployment
-    return derive(deployment.with_facts({SERVICE: Absent()}).with_all_nodes(deployment.nodes or [item_of(UNNAMED_MACHINE, {})]))
+    return derive(deployment.with_facts({CLUSTER_SOFTWARE: Absent()}).with_all_nodes(deployment.nodes or [item_of(UNNAMED_MACHINE, {})]))

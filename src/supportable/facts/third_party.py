@@ -15,7 +15,7 @@ from supportable.facts.component_tables import ComponentKind, component_kinds, k
 from supportable.facts.conditions import holds
 from supportable.facts.deployment import Deployment, Values, deployment_of, item_of
 from supportable.facts.fact import ABSENT, Absent, Fact, fact_for
-from supportable.facts.field_names import NODES, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES
 from supportable.facts.fields import THIRD_PARTY
 from supportable.facts.named_components import ResolvedComponent, of_kind, of_product, resolve_component, resolve_listed_item
 from supportable.facts.scopes import atoms_of, fits
@@ -74,7 +74,7 @@ def without_component(deployment: Deployment, component: Component) -> Deploymen
     """Return the deployment as it would be after removing the component. Facts that another component implies are kept."""
     unlisted = _remove_from_listing(deployment, component)
     if component.id == CLUSTER_SERVICE.id:
-        return unlisted.with_facts({SERVICE: Absent()})
+        return unlisted.with_facts({CLUSTER_SOFTWARE: Absent()})
     present = _find_all(deployment)
     removed = [entry for entry in present if _stands_for(entry, component)]
     remaining = [entry for entry in present if entry not in removed]

@@ -11,10 +11,10 @@ from collections.abc import Collection
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import INFERRED, Absent, Fact, Known, Source, UnclearInput, UnclearReason, Unknown
-from supportable.facts.field_names import HYPERVISOR, NODES, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, NODES, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 
-_PRODUCTS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE, OS_RELEASE, HYPERVISOR, "nodes.cloud")
+_PRODUCTS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, CLUSTER_SOFTWARE, OS_RELEASE, HYPERVISOR, "nodes.cloud")
 
 
 def list_unclear_inputs(deployment: Deployment) -> list[UnclearInput]:
@@ -74,13 +74,13 @@ def _is_settled(record: UnclearInput, deployment: Deployment, half_read: Collect
 
 def _is_unused(service: str, deployment: Deployment) -> bool:
     """Return whether the input shows other cluster software, or none, so that `service` is at most installed."""
-    fact = deployment.fact(SERVICE)
+    fact = deployment.fact(CLUSTER_SOFTWARE)
     if isinstance(fact, Known):
-        is_its_base = (fact.value, service) in FIELDS[SERVICE].built_on
+        is_its_base = (fact.value, service) in FIELDS[CLUSTER_SOFTWARE].built_on
         return fact.value != service and not is_its_base
     if isinstance(fact, Absent):
         # "No cluster software" counts only if a source says so.
-        return not is_derived(SERVICE, fact) and any(source != INFERRED for source in fact.sources)
+        return not is_derived(CLUSTER_SOFTWARE, fact) and any(source != INFERRED for source in fact.sources)
     return False
 
 
@@ -93,7 +93,7 @@ def _is_shown(field: str, deployment: Deployment) -> bool:
 
 def _is_stated(field: str, deployment: Deployment, half_read: Collection[Source]) -> bool:
     """Return whether a field has a value that does not rest on words in doubt."""
-    if field == SERVICE:
+    if field == CLUSTER_SOFTWARE:
         # The name of a topology only suggests its usual cluster software, so the words that gave the topology settle nothing.
         half_read = {*half_read, *deployment.fact(TOPOLOGY).sources}
     for fact in _list_facts(field, deployment):

@@ -16,12 +16,12 @@ from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     HYPERVISOR_VERSION,
     IN_PROGRESS,
     NODE_WORKLOAD_RELEASE,
     NODES,
     OS_RELEASE,
-    SERVICE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -39,7 +39,7 @@ _SUBJECTS = {
     NODES: "number of nodes",
     WORKLOAD_PRODUCT: "application",
     WORKLOAD_RELEASE: "application's release",
-    SERVICE: "cluster software",
+    CLUSTER_SOFTWARE: "cluster software",
     HYPERVISOR_VERSION: "hosts' version",
     "workload.service_pack": "application's service pack",
     "workload.replicas": "number of replicas",

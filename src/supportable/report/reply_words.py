@@ -19,14 +19,14 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, IN_PROGRESS, NODES, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, HYPERVISOR_VERSION, IN_PROGRESS, NODES
 from supportable.facts.fields import FIELDS
 from supportable.files.installation import shell_word
 from supportable.report.reply_values import ReplyFact, choose_values, find_assumed
 
 _WORDS_MAX = 50
 """Nobody types a longer condition again."""
-_PRODUCT_OF_VERSION = {HYPERVISOR_VERSION: HYPERVISOR, "cluster.version": SERVICE}
+_PRODUCT_OF_VERSION = {HYPERVISOR_VERSION: HYPERVISOR, "cluster.version": CLUSTER_SOFTWARE}
 """People write these versions after the name of a product."""
 
 

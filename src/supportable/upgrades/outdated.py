@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     HYPERVISOR,
     NODE_WORKLOAD_RELEASE,
     OS_EXTENDED_SUPPORT,
     OS_RELEASE,
     OS_SERVICE_PACK,
-    SERVICE,
     WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS
@@ -37,7 +37,7 @@ def outdated_by_upgrade(node: KnownValues, changed: Iterable[str]) -> set[str]:
 
 def installed_separately(node: KnownValues) -> tuple[str, ...]:
     """Return the fields that no new operating system resets, because the node's cluster software does not ship with one."""
-    service = node.get(SERVICE)
+    service = node.get(CLUSTER_SOFTWARE)
     return (_STACK_VERSION,) if isinstance(service, str) and not _ships_with_an_os(service) else ()
 
 
@@ -65,5 +65,5 @@ def _belonging_to(field: str) -> frozenset[str]:
 
 @per_catalogue
 def _ships_with_an_os(service: str) -> bool:
-    shipped = [maker for maker in makers() if maker.field == SERVICE and maker.with_system]
-    return any(truth_for(maker.when, {SERVICE: service}) is not FALSE for maker in shipped)
+    shipped = [maker for maker in makers() if maker.field == CLUSTER_SOFTWARE and maker.with_system]
+    return any(truth_for(maker.when, {CLUSTER_SOFTWARE: service}) is not FALSE for maker in shipped)

@@ -13,13 +13,13 @@ from supportable.answer.steps.open_points import list_assumptions, list_question
 from supportable.facts.fact import INFERRED, THIS_MACHINE, Known, Observation, ParsedPhrase, Source, UnclearInput, UnclearReason
 from supportable.facts.field_names import (
     CAN_BE_FENCED,
+    CLUSTER_SOFTWARE,
     FENCING_OBSTACLE,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     NODES,
     OS_MINOR_RELEASE,
     OS_RELEASE,
-    SERVICE,
     WORKLOAD_PRODUCT,
 )
 from supportable.facts.unclear_inputs import fields_without_default, list_unclear_inputs
@@ -27,7 +27,7 @@ from supportable.facts.unclear_inputs import fields_without_default, list_unclea
 pytestmark = pytest.mark.quick
 
 VIRTUAL, SITES, LINKS = "nodes.virtual", "cluster.geographically_dispersed", "cluster.links"
-PACEMAKER = {SERVICE: "pacemaker"}
+PACEMAKER = {CLUSTER_SOFTWARE: "pacemaker"}
 RHEL = {OS_RELEASE: "rhel-9"}
 GUEST = RHEL | {HYPERVISOR: "vmware", HYPERVISOR_VERSION: "8.0"}
 OTHER_FILE = Source("other.txt", 7)
@@ -116,7 +116,7 @@ def test_a_dispute_between_such_files_leaves_a_nodes_own_system():
 
 
 @pytest.mark.parametrize(
-    ("stated", "value"), [({}, True), ({FENCING: False}, False), ({FENCING: DISPUTED}, None), ({SERVICE: "mscs"}, None)]
+    ("stated", "value"), [({}, True), ({FENCING: False}, False), ({FENCING: DISPUTED}, None), ({CLUSTER_SOFTWARE: "mscs"}, None)]
 )
 def test_a_default_fills_only_silence_within_its_scope(stated, value):
     assert fill_defaults(pair(stated)).deployment.values.get(FENCING) is value

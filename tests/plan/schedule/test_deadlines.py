@@ -11,13 +11,13 @@ from supportable.facts.conditions import Every, InMatrix, Is, Matrix, Row
 from supportable.facts.dates import ValidityPeriod
 from supportable.facts.fact import ABSENT, Known
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     EDITION,
     NODES,
     OS_EXTENDED_SUPPORT,
     OS_MINOR_RELEASE,
     OS_RELEASE,
     OS_SERVICE_PACK,
-    SERVICE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -49,7 +49,7 @@ def finder(*rules, level=Level.FULL, documents=()):
 
 
 def running(*releases, **values):
-    return cluster({SERVICE: "pacemaker", **values}, *({OS_RELEASE: release} for release in releases))
+    return cluster({CLUSTER_SOFTWARE: "pacemaker", **values}, *({OS_RELEASE: release} for release in releases))
 
 
 RELEASES = {
@@ -75,7 +75,7 @@ COMING_RULES = {
     "it will only wait for a fact": (COMING_RULE, {}, {}, False),
     "it leaves the level that is wanted": (COMING_RULE, {FENCING: False}, {"level": Level.LIMITED}, False),
     "it only recommends": (COMING_RULE._replace(kind="recommendation"), {FENCING: False}, {}, False),
-    "it is for other systems": (COMING_RULE._replace(applies=having(SERVICE, "mscs")), {FENCING: False}, {}, False),
+    "it is for other systems": (COMING_RULE._replace(applies=having(CLUSTER_SOFTWARE, "mscs")), {FENCING: False}, {}, False),
 }
 
 
@@ -138,7 +138,7 @@ def test_what_an_upgrade_replaces(changed, field, is_outdated):
 
 @pytest.mark.parametrize(("service", "ships_with_it"), [("pacemaker", True), ("lifekeeper", False)])
 def test_a_new_system_replaces_only_the_cluster_software_that_ships_with_it(service, ships_with_it):
-    assert ("nodes.cluster_stack_version" in outdated_by_upgrade({SERVICE: service}, [OS_RELEASE])) == ships_with_it
+    assert ("nodes.cluster_stack_version" in outdated_by_upgrade({CLUSTER_SOFTWARE: service}, [OS_RELEASE])) == ships_with_it
 
 
 @pytest.fixture(scope="module")

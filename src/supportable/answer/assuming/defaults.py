@@ -16,7 +16,7 @@ from supportable.facts.collapsed_nodes import CollapsedNodes, keeping_count
 from supportable.facts.deployment import Deployment, Item, Listing, item_of, values_of
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import Absence, Fact, Source, Unknown, Value, fact_for
-from supportable.facts.field_names import NODES, SERVICE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.scopes import fits, is_ruled_out
 from supportable.facts.vocabulary import per_catalogue
@@ -33,7 +33,7 @@ REQUIRED = Unknown("whatever the documents require")
 @per_catalogue
 def _defaults_for(product: Value | Absence | None, service: Value | Absence | None) -> list[Default]:
     """Return the defaults that are not for another application or other cluster software, as most are."""
-    known_values = {field: value for field, value in ((WORKLOAD_PRODUCT, product), (SERVICE, service)) if value is not None}
+    known_values = {field: value for field, value in ((WORKLOAD_PRODUCT, product), (CLUSTER_SOFTWARE, service)) if value is not None}
     return [default for default in defaults() if not is_ruled_out(default.when, known_values)]
 
 
@@ -178,7 +178,7 @@ def _choose_defaults(
     views = [{**known.values, **node.values} for node in nodes]
     facts: dict[str, Fact] = {}
     defaults_by_field: dict[str, Default] = {}
-    for default, usual in _defaults_about(listing, known.values.get(WORKLOAD_PRODUCT), known.values.get(SERVICE)):
+    for default, usual in _defaults_about(listing, known.values.get(WORKLOAD_PRODUCT), known.values.get(CLUSTER_SOFTWARE)):
         for view in views:
             if not fits(default.when, view):
                 break

@@ -35,7 +35,7 @@ from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.conditions import Condition, Is, is_for_later_releases, parts_of, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import BOTH_LAYERS, CLUSTER_FIELD_OF, OS_RELEASE, ROLLING_UPGRADE, SERVICE
+from supportable.facts.field_names import BOTH_LAYERS, CLUSTER_FIELD_OF, CLUSTER_SOFTWARE, OS_RELEASE, ROLLING_UPGRADE
 from supportable.facts.fields import FIELDS
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_stated_layers
 from supportable.facts.scopes import KnownValues, atoms_of, fits, is_family_test
@@ -230,8 +230,8 @@ def check_completeness(context: RuleContext, with_defaults: WithDefaults, *, str
 def _ask_about_short_term_os(known: Deployment) -> Iterator[tuple[str, Sequence[str]]]:
     """Yield a question for cluster software that ships with a short-term system. Vendors write its rules for their long-term releases."""
     for node in known.node_views():
-        if node.get(OS_RELEASE) in short_term_releases(OS_RELEASE) and SERVICE in shipped_with_system(known):
-            software, system = name_of(SERVICE, node[SERVICE]), name_of(OS_RELEASE, node[OS_RELEASE])
+        if node.get(OS_RELEASE) in short_term_releases(OS_RELEASE) and CLUSTER_SOFTWARE in shipped_with_system(known):
+            software, system = name_of(CLUSTER_SOFTWARE, node[CLUSTER_SOFTWARE]), name_of(OS_RELEASE, node[OS_RELEASE])
             yield f"Is {software} supported on {system}, a short-term release?", (OS_RELEASE,)
 
 

@@ -28,7 +28,7 @@ from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Values
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.truth import Truth
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
@@ -210,7 +210,7 @@ class StackBuilder:
         """Return the operating systems, or the application whose own clustering a product is."""
         if product.ships_with_os:
             return set(self._os_indexes)
-        if product.layer is not Layer.CLUSTER or product.values.get(SERVICE) != "other" or not product.issuer:
+        if product.layer is not Layer.CLUSTER or product.values.get(CLUSTER_SOFTWARE) != "other" or not product.issuer:
             return set()
         releases = {index for index, other in enumerate(self._products) if other.layer is Layer.APPLICATION}
         # Where the nodes differ, each release has its own row.

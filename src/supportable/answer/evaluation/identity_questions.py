@@ -8,7 +8,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import truth_for
 from supportable.facts.truth import FALSE
@@ -61,19 +61,23 @@ def ask_release_first(
     """
     names_application = WORKLOAD_PRODUCT in known.facts or WORKLOAD_RELEASE in known.facts or WORKLOAD_PRODUCT in unknown_product_fields
     # Only the application's vendor can support cluster software that follows from the topology alone.
-    follows_from_topology = TOPOLOGY in known.values and known.values.get(SERVICE) == "other" and is_derived(SERVICE, known.fact(SERVICE))
+    follows_from_topology = (
+        TOPOLOGY in known.values
+        and known.values.get(CLUSTER_SOFTWARE) == "other"
+        and is_derived(CLUSTER_SOFTWARE, known.fact(CLUSTER_SOFTWARE))
+    )
     if not lacking and not names_application and follows_from_topology:
         topology = name_of(TOPOLOGY, known.values[TOPOLOGY])
         return [IdentityQuestion(WORKLOAD_RELEASE, f"Which database or other application runs this {topology}, and which release?")]
     if (
         list(lacking) != [IDENTITY_QUESTIONS[0]]
         or WORKLOAD_RELEASE in known.facts
-        or SERVICE not in known.values
+        or CLUSTER_SOFTWARE not in known.values
         or WORKLOAD_PRODUCT in unknown_product_fields
     ):
         return []
-    shipping_conditions = (maker.when for maker in makers() if maker.field == SERVICE and maker.with_system)
-    if known.values[SERVICE] is ABSENT or any(truth_for(when, known.values) is not FALSE for when in shipping_conditions):
+    shipping_conditions = (maker.when for maker in makers() if maker.field == CLUSTER_SOFTWARE and maker.with_system)
+    if known.values[CLUSTER_SOFTWARE] is ABSENT or any(truth_for(when, known.values) is not FALSE for when in shipping_conditions):
         return []
     product = known.values.get(WORKLOAD_PRODUCT)
     if isinstance(product, str) and FIELDS[WORKLOAD_RELEASE].family(product):

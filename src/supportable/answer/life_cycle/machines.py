@@ -20,7 +20,7 @@ from supportable.answer.problems.failures import matrices_of
 from supportable.answer.status import NOT_COVERED, OPEN, Status
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Unknown
-from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster, is_machine, may_be_a_machine
 from supportable.policy.engine.compile import CODE_TRUE
@@ -28,7 +28,7 @@ from supportable.policy.engine.compile import CODE_TRUE
 
 def leads_with_life_cycle(status: Status, known: Deployment) -> bool:
     """Return whether a status is that of one machine for which no cluster rule could be checked."""
-    status_without_cluster = NOT_COVERED if known.values.get(SERVICE) is ABSENT else OPEN
+    status_without_cluster = NOT_COVERED if known.values.get(CLUSTER_SOFTWARE) is ABSENT else OPEN
     return status == status_without_cluster and may_be_a_machine(known)
 
 
@@ -43,7 +43,7 @@ def find_machine(context: RuleContext, end_dates: Sequence[EndDate]) -> LoneMach
         return None
     os_ends = [end for end in releases if end.field == OS_RELEASE]
     needing_updates = [end.product for end in os_ends if needs_later_minor(context, nodes=None, day=end.day)]
-    may_be_clustered = SERVICE not in known.values and is_machine(known) and not no_cluster_found(known)
+    may_be_clustered = CLUSTER_SOFTWARE not in known.values and is_machine(known) and not no_cluster_found(known)
     return LoneMachine(
         releases=tuple(end.as_end() for end in releases),
         unknown=tuple(_list_unknown_parts(known)),
@@ -56,7 +56,7 @@ def find_machine(context: RuleContext, end_dates: Sequence[EndDate]) -> LoneMach
 def no_cluster_found(known: Deployment) -> bool:
     """Return whether the machine's whole package list has no cluster software, and nothing else speaks of a cluster."""
     has_none = any(node.values.get("nodes.cluster_software_installed") is False for node in known.nodes)
-    is_named = SERVICE in known.facts or any(implies_cluster(phrase.field) for phrase in known.parsed_phrases)
+    is_named = CLUSTER_SOFTWARE in known.facts or any(implies_cluster(phrase.field) for phrase in known.parsed_phrases)
     return has_none and not is_named and is_machine(known)
 
 
@@ -95,4 +95,4 @@ def _list_unknown_parts(known: Deployment) -> Iterator[str]:
     elif WORKLOAD_RELEASE not in known.values and FIELDS[WORKLOAD_RELEASE].family(str(known.values.get(WORKLOAD_PRODUCT))):
         yield WORKLOAD_RELEASE
     if not is_machine(known):
-        yield SERVICE
+        yield CLUSTER_SOFTWARE

@@ -9,7 +9,7 @@ from supportable.answer.problems.what_if import try_value
 from supportable.evidence.names.cluster_software import find_mentioned_software, find_written_software
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 
 
 def try_as_cluster_software(deployment: Deployment, context_for: ContextFor) -> ComponentNote | None:
@@ -21,7 +21,7 @@ def try_as_cluster_software(deployment: Deployment, context_for: ContextFor) -> 
     name = declared_name or find_mentioned_software(deployment)
     if not name:
         return None
-    what_if = try_value(deployment, SERVICE, "other", context_for)
+    what_if = try_value(deployment, CLUSTER_SOFTWARE, "other", context_for)
     # A name in free text may be anything, so only a vendor's complete policy on cluster software is worth a note.
     outcomes = [outcome for outcome in what_if.strict if outcome.clause.brief]
     if not declared_name:

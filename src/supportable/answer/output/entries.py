@@ -33,7 +33,7 @@ from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import LIMITED, OPEN, SUPPORTED
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import NODES, ROLLING_UPGRADE, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES, ROLLING_UPGRADE
 from supportable.formatting.words import counted, day_in_words, joined, printable, shortened, split_code
 
 ADVICE_MAX = 2
@@ -289,7 +289,7 @@ def assumed_entry(answer: Answer) -> LabelledEntry:
 
 def _list_assumed(answer: Answer) -> list[str]:
     situations = [assumption.text for assumption in list_risky_assumptions(answer) if not assumption.condition]
-    is_taken_for_single = any(part.implied and part.fields.get(SERVICE) is ABSENT for part in answer.understood)
+    is_taken_for_single = any(part.implied and part.fields.get(CLUSTER_SOFTWARE) is ABSENT for part in answer.understood)
     if is_taken_for_single and (answer.assumed or answer.next_steps):
         situations.insert(0, "this is a single server")
     for assumption in answer.assumed:

@@ -19,7 +19,7 @@ from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, SUPPORTED
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.fact import ArchiveLoss, UnclearInput, UnclearReason
-from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.formatting.words import capitalised, day_in_words, end_in_words, joined, printable, shortened
 
 NO_FENCE_DEVICE = "no fence device is listed"
@@ -31,7 +31,7 @@ _PARTS_OF_A_MACHINE = {
     OS_RELEASE: "its operating system",
     WORKLOAD_PRODUCT: "its application",
     WORKLOAD_RELEASE: "the release of its application",
-    SERVICE: "its cluster software",
+    CLUSTER_SOFTWARE: "its cluster software",
 }
 
 

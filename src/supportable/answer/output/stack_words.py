@@ -11,7 +11,7 @@ from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
 from supportable.facts.component_tables import component_kinds
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.programs import Presence
 from supportable.formatting.status import TONES, label_of
 from supportable.formatting.words import day_in_words
@@ -57,7 +57,7 @@ def describe_stack(answer: Answer) -> list[RowText]:
 def _describe_row(row: StackRow, answer: Answer) -> RowText:
     product = product_on_nodes(row)
     inferred = (part.fields for part in answer.understood if part.implied)
-    is_service_inferred = any(fields.keys() == {SERVICE} and fields[SERVICE] is not ABSENT for fields in inferred)
+    is_service_inferred = any(fields.keys() == {CLUSTER_SOFTWARE} and fields[CLUSTER_SOFTWARE] is not ABSENT for fields in inferred)
     if row.layer is Layer.CLUSTER and is_service_inferred:
         product += " (assumed)"
     if answer.half_upgraded and answer.in_headline.upgrade and row.status is RowStatus.OPEN:

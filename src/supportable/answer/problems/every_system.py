@@ -14,7 +14,7 @@ from supportable.answer.problems.fails_for_all import find_sure_failures
 from supportable.answer.problems.failures import Failure, FailureBasis
 from supportable.answer.problems.what_if import try_value
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import OS_RELEASE, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import truth_for
 from supportable.facts.short_term import long_term_only
@@ -77,13 +77,13 @@ def find_failures_on_families(
 
 def _try_supported_releases(family: Sequence[str], deployment: Deployment, context_for: ContextFor) -> Iterator[_ReleaseResult]:
     """Try the releases of a family that could ship the cluster software, from the newest to the first whose support has ended."""
-    cluster_software_makers = [maker for maker in makers() if maker.field == SERVICE]
+    cluster_software_makers = [maker for maker in makers() if maker.field == CLUSTER_SOFTWARE]
     shipping_conditions = [maker.when for maker in cluster_software_makers if maker.with_system]
     for release in reversed(long_term_only(OS_RELEASE, family)):
         if all(truth_for(when, {**deployment.values, OS_RELEASE: release}) is FALSE for when in shipping_conditions):
             return
         release_result = try_value(deployment, OS_RELEASE, release, context_for)
-        if not is_known(SERVICE, release_result.context.known):
+        if not is_known(CLUSTER_SOFTWARE, release_result.context.known):
             return
         release_failures = find_sure_failures(release_result.context, release_result.strict)
         if any(failure.outcome.clause.life_cycle for failure in release_failures):

@@ -21,7 +21,7 @@ from supportable.facts.builds import VERSION
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, ParsedPhrase, Source
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, DISTRIBUTION_PACKAGE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.programs import Program
 from supportable.policy.engine.compile import CODE_FALSE
@@ -97,7 +97,7 @@ def _take_appliance(deployment: Deployment, phrase: ParsedPhrase) -> Deployment:
     remaining_phrases = [other for other in deployment.parsed_phrases if other != phrase]
     deployment = deployment.with_phrases(remaining_phrases).with_programs([*deployment.programs, Program(phrase.typed, phrase.source)])
     # An appliance has no operating system, application or cluster software beside its own.
-    unstated = [field for field in (WORKLOAD_PRODUCT, SERVICE) if field not in deployment.facts]
+    unstated = [field for field in (WORKLOAD_PRODUCT, CLUSTER_SOFTWARE) if field not in deployment.facts]
     return suppose_values(deployment, dict.fromkeys((OS_RELEASE, *unstated), ABSENT), source=phrase.source)
 
 

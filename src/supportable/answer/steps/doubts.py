@@ -18,7 +18,7 @@ from supportable.answer.steps.evaluate import Evaluated, evaluate
 from supportable.answer.steps.normalise import Normalised, normalise
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, UnclearInput, UnclearReason, fact_for
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.updating import DEPENDENT_FIELDS, derive_again
 
@@ -68,8 +68,8 @@ def _try_meanings(normalised: Normalised, evaluated: Evaluated) -> Iterator[Doub
         rules = [rule for name, rule in _find_failing_rules(supposed, evaluate(supposed)).items() if name not in already_failing]
         new_warnings = find_dangerous_settings(supposed.context.known).keys() - dangerous_settings
         # With other cluster software, the rules that gave the yes would not apply.
-        service = normalised.context.known.values.get(SERVICE, ABSENT)
-        replaces_service = record.field == SERVICE and service not in (ABSENT, dict(record.possible_values).get(SERVICE))
+        service = normalised.context.known.values.get(CLUSTER_SOFTWARE, ABSENT)
+        replaces_service = record.field == CLUSTER_SOFTWARE and service not in (ABSENT, dict(record.possible_values).get(CLUSTER_SOFTWARE))
         if rules or new_warnings or replaces_service:
             yield Doubt(record, rules)
 

@@ -21,7 +21,7 @@ from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, Status
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Known, SourceKind, UnclearInput
-from supportable.facts.field_names import NODES, OS_EDITION, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES, OS_EDITION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster
 from supportable.formatting.words import day_in_words
@@ -29,7 +29,7 @@ from supportable.policy.tables.release_dates import dated_releases
 
 _NO_CLUSTER = Assumption(
     text="the machine is not in a failover cluster (its package list has no known cluster software)",
-    fields=(SERVICE,),
+    fields=(CLUSTER_SOFTWARE,),
     value=ABSENT,
     ask=False,
     why="Cluster software that was installed without a package would not be found.",

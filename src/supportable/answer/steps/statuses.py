@@ -30,7 +30,7 @@ from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.steps.assume import Assumed
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.normalise import Normalised
-from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_RELEASE
 
 if TYPE_CHECKING:
     from supportable.answer.steps.doubts import Doubt
@@ -77,7 +77,7 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
     gaps = _find_gaps(context, assumed, says_nothing=says_nothing)
     if normalised.main_package:
         # A distribution's own package runs on that distribution.
-        gaps = tuple(gap for gap in gaps if not gap.fields >= {WORKLOAD_RELEASE, OS_RELEASE} or SERVICE in gap.fields)
+        gaps = tuple(gap for gap in gaps if not gap.fields >= {WORKLOAD_RELEASE, OS_RELEASE} or CLUSTER_SOFTWARE in gap.fields)
     return ProductStatuses(tuple(stack), gaps, unchecked)
 
 

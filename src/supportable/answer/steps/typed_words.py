@@ -13,9 +13,9 @@ from supportable.answer.status import NOT_COVERED, Status
 from supportable.answer.steps.normalise import Normalised
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Source
-from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, WORKLOAD_PRODUCT
 
-_USUALLY_INFERRED = frozenset({SERVICE, "workload.replicas"})
+_USUALLY_INFERRED = frozenset({CLUSTER_SOFTWARE, "workload.replicas"})
 """Inferring these needs no warning in the headline. The row of the cluster software says that it is assumed."""
 
 

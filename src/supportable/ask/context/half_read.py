@@ -22,7 +22,7 @@ from supportable.evidence.phrases.choosing import Span, Statement
 from supportable.evidence.phrases.denials import find_absence
 from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import NOT_UNDERSTOOD
-from supportable.facts.field_names import EDITION, OS_EDITION, OS_RELEASE, SERVICE, VIRTUAL, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, EDITION, OS_EDITION, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.formatting.words import joined
 from supportable.language.tokens import STOP
@@ -233,7 +233,7 @@ class _DoubtFinder(Clauses):
             if other is None:
                 yield index
                 continue
-            names_the_system = only_identifies_system(other) or SERVICE in fields_of(other)
+            names_the_system = only_identifies_system(other) or CLUSTER_SOFTWARE in fields_of(other)
             if not names_the_system and not find_absence(other.fields):
                 return
 

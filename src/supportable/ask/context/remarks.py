@@ -22,7 +22,7 @@ from supportable.ask.statements.feature_names import is_known_name
 from supportable.ask.text.text_form import opens_a_question
 from supportable.evidence.phrases.choosing import RELEASES, Span
 from supportable.facts.dates import MONTHS
-from supportable.facts.field_names import HYPERVISOR_VERSION, SERVICE, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR_VERSION, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.language.moves import is_move_finished
 from supportable.language.tokens import STOP
 from supportable.language.words import word_forms, word_list
@@ -125,7 +125,7 @@ class _SideClauses(Clauses):
         """Return whether a clause names at most the system, and is about something around it."""
         stated_fields = {field for statement in self.in_clause(clause) for field in fields_of(statement)}
         forms = self._word_forms(clause)
-        only_names_system = stated_fields <= {WORKLOAD_PRODUCT, TOPOLOGY, SERVICE, VIRTUAL, "component"}
+        only_names_system = stated_fields <= {WORKLOAD_PRODUCT, TOPOLOGY, CLUSTER_SOFTWARE, VIRTUAL, "component"}
         if not only_names_system or forms & _DESIGN_WORDS:
             return False  # "the witness moves on Monday"
         start, end = self.reading.text.offsets(*clause)

@@ -34,7 +34,7 @@ from supportable.evidence.phrases.idioms import text_of
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.third_party import is_called
 from supportable.policy.tables.products import cluster_service
 from supportable.search.query import words_of
@@ -221,7 +221,7 @@ def _list_written_names(text: str, sentence: str, components: list[Component]) -
 
 def _list_third_parties(text: str) -> list[Component]:
     """Return the products in a text, without the operating system's own cluster software."""
-    service = deployment_of_words(list_system_names(text)).values.get(SERVICE, ABSENT)
+    service = deployment_of_words(list_system_names(text)).values.get(CLUSTER_SOFTWARE, ABSENT)
     components = find_components(text)
     if service is not ABSENT and cluster_service(service).built_in:
         return [component for component in components if component.id != CLUSTER_SERVICE.id]

@@ -14,7 +14,7 @@ from supportable.ask.text.bare_releases import family_name
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import HYPERVISOR_VERSION, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR_VERSION, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.scopes import KnownValues
 from supportable.facts.short_term import long_term_only
@@ -60,7 +60,7 @@ def assume_current_release(deployment: Deployment, as_of: str) -> Iterator[Assum
         if WORKLOAD_RELEASE not in known and not is_in_support(WORKLOAD_RELEASE, releases[0], as_of):
             yield make_release_condition(WORKLOAD_RELEASE, f"it is {describe_any_release(WORKLOAD_RELEASE, product)}")
         return
-    has_guests = any(known.get(field, ABSENT) is not ABSENT for field in (WORKLOAD_PRODUCT, SERVICE))
+    has_guests = any(known.get(field, ABSENT) is not ABSENT for field in (WORKLOAD_PRODUCT, CLUSTER_SOFTWARE))
     if has_guests or HYPERVISOR_VERSION in known:
         return
     names = _list_current_versions(known, as_of)

@@ -15,11 +15,11 @@ from supportable.ask.deployments.reading import ParsedQuestion, parse
 from supportable.facts.deployment import Values, derive
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     OS_MINOR_RELEASE,
     OS_RELEASE,
-    SERVICE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -116,7 +116,7 @@ def _propose_targets(before: ParsedQuestion, levels: tuple[str, ...], target: st
 def _find_change(old: Values, new: Values, levels: tuple[str, ...]) -> KnownValues:
     """Return the new values of a part, if it moves to a later release or update and the products stay the same."""
     other_parts = [part for part in _LEVELS if part != levels]
-    if any(old.get(field) != new.get(field) for field in chain((WORKLOAD_PRODUCT, SERVICE, HYPERVISOR), *other_parts)):
+    if any(old.get(field) != new.get(field) for field in chain((WORKLOAD_PRODUCT, CLUSTER_SOFTWARE, HYPERVISOR), *other_parts)):
         return {}
     field = next((field for field in levels if old.get(field) != new.get(field)), None)
     if field is None or field not in old or field not in new:

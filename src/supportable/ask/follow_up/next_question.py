@@ -32,12 +32,12 @@ from supportable.evidence.plain_values import Answers
 from supportable.facts.conditions import Count, walk
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     EDITION,
     HYPERVISOR,
     NODES,
     OS_MINOR_RELEASE,
     OS_RELEASE,
-    SERVICE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -140,8 +140,10 @@ class NextQuestion(NamedTuple):
         if self.field == OS_MINOR_RELEASE and str(self.known.get(OS_RELEASE)).endswith(f"-{major}") and minor.isdecimal():
             return {OS_MINOR_RELEASE: int(minor)}
         if understood.fields and not understood.unread_spans:
-            runs_hypervisor = self.field in (WORKLOAD_PRODUCT, OS_RELEASE, SERVICE) and isinstance(understood.fields.get(HYPERVISOR), str)
-            runs_nothing_else = {*self.known, *understood.fields}.isdisjoint((WORKLOAD_PRODUCT, OS_RELEASE, SERVICE))
+            runs_hypervisor = self.field in (WORKLOAD_PRODUCT, OS_RELEASE, CLUSTER_SOFTWARE) and isinstance(
+                understood.fields.get(HYPERVISOR), str
+            )
+            runs_nothing_else = {*self.known, *understood.fields}.isdisjoint((WORKLOAD_PRODUCT, OS_RELEASE, CLUSTER_SOFTWARE))
             if runs_hypervisor and runs_nothing_else:
                 return {**_as_answers(understood.fields), **AS_HOSTS}
             return {**initial, **_as_answers(understood.fields)}

@@ -38,7 +38,7 @@ from supportable.ask.text.text_form import asks_if_supported
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Values, derive
 from supportable.facts.fact import ABSENT, ParsedPhrase
-from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, OS_MINOR_RELEASE, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, EXTENDED_RELEASES, HYPERVISOR, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import TOPIC_PREFIX
 from supportable.language.phrases import END_OF_SUPPORT
 from supportable.policy.engine.compile import CODE_TRUE
@@ -46,7 +46,7 @@ from supportable.policy.engine.topics import topics_of
 from supportable.upgrades.releases import release_name
 from supportable.upgrades.successors import SERVICE_PACK_OF, longest_lasting
 
-_PRODUCTS = {WORKLOAD_PRODUCT, OS_RELEASE, HYPERVISOR, SERVICE}
+_PRODUCTS = {WORKLOAD_PRODUCT, OS_RELEASE, HYPERVISOR, CLUSTER_SOFTWARE}
 _UPDATES = ("workload.version", OS_MINOR_RELEASE)
 # Endings of field names: those that hold a release, those that describe a plain release, and those that may change its dates.
 _RELEASES = ("release", "version")

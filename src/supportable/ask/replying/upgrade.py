@@ -20,7 +20,7 @@ from supportable.ask.replying.verdicts import judge_question
 from supportable.ask.replying.yes_no import YesMeans, find_what_is_asked
 from supportable.evidence.names import name_of
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.parts import Method, PrerequisiteState
@@ -66,7 +66,7 @@ def find_route(node: KnownValues, change: KnownValues) -> Route:
         reached = view_after(reached, hop.change)
         stops.append(_name_release(reached, hop.change))
     skips = may_skip_too_much(reached, change, way.procedure)
-    return Route(way, tuple(stops), skips, is_cluster=node.get(SERVICE) is not ABSENT)
+    return Route(way, tuple(stops), skips, is_cluster=node.get(CLUSTER_SOFTWARE) is not ABSENT)
 
 
 def _find_route_of_cluster(asked: AskedUpgrade) -> tuple[str, Route] | None:

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.written import absent_text
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import OS_RELEASE, SERVICE, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 
 WIDTH = 34
@@ -27,7 +27,7 @@ _SHORT_KEYS = {
     TOPOLOGY: "topology",
     "nodes.os": "os",
     OS_RELEASE: "os",
-    SERVICE: "cluster",
+    CLUSTER_SOFTWARE: "cluster",
     VIRTUAL: "virtual",
     "cluster.witness.kind": "witness",
 }

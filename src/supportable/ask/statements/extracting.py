@@ -35,11 +35,11 @@ from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.evidence.phrases.usual_names import aliases_in, with_usual_name
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     HYPERVISOR,
     OS_RELEASE,
     QUORUM_DEVICES,
     REPLICATION,
-    SERVICE,
     TOPOLOGY,
     VIRTUAL,
     WITNESS,
@@ -388,7 +388,7 @@ def _read_as_hosts(reading: TextReading) -> TextReading:
     fields = {*reading.families, *reading.known_facts}
     for statement in reading.statements:
         fields.update(statement.all_facts)
-    has_guests = not fields.isdisjoint((OS_RELEASE, WORKLOAD_PRODUCT, TOPOLOGY, SERVICE)) or _speaks_of_guests(reading)
+    has_guests = not fields.isdisjoint((OS_RELEASE, WORKLOAD_PRODUCT, TOPOLOGY, CLUSTER_SOFTWARE)) or _speaks_of_guests(reading)
     platform = next((statement for statement in reading.statements if HYPERVISOR in statement.fields), None)
     if platform is None or has_guests:
         return reading

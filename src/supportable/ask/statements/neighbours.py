@@ -26,7 +26,7 @@ from supportable.evidence.phrases.matching import Fields, TokenName, TokenText
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.component import Component
 from supportable.facts.component_tables import Product, product_named, products, products_in
-from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, WORKLOAD_PRODUCT
 from supportable.facts.installed_names import InstalledName, unknown_component
 from supportable.facts.named_components import ResolvedComponent
 from supportable.language.phrases import OTHER_THING
@@ -79,18 +79,18 @@ def _is_bare_controller(statement: Statement, names: Sequence[TokenName], questi
 
 def find_bare_makers(question: str, tokenised: TokenText, known_facts: Fields) -> list[Statement]:
     """Return a statement for each maker's name that need not mean its cluster software here."""
-    cluster_software = [name for name in tokenised.names if name.meanings[0].keys() - {"cluster.version"} == {SERVICE}]
+    cluster_software = [name for name in tokenised.names if name.meanings[0].keys() - {"cluster.version"} == {CLUSTER_SOFTWARE}]
     service_names = [name for name in cluster_software if not _is_in_product(name, question, tokenised)]
     unclear_spans = dict(_find_unclear_makers(service_names, question, tokenised, known_facts))
     clear_names = [name for name in service_names if name.first not in unclear_spans]
-    services_in_use = {known_facts.get(SERVICE), *(name.meanings[0][SERVICE] for name in clear_names)}
+    services_in_use = {known_facts.get(CLUSTER_SOFTWARE), *(name.meanings[0][CLUSTER_SOFTWARE] for name in clear_names)}
     statements = []
     for index, (first, last) in unclear_spans.items():
         # The cluster software that the maker's name usually stands for.
         usual_product = product_named(tokenised.tokens[index].text)
         if usual_product is None:
             continue
-        is_in_use = usual_product.fact[SERVICE] in services_in_use
+        is_in_use = usual_product.fact[CLUSTER_SOFTWARE] in services_in_use
         if is_in_use and tokenised.name_at[index].has_release:
             # "with Veritas 8.0, Veritas Cluster Server": the name keeps its usual meaning, and gives the version.
             continue

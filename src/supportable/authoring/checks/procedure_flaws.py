@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from supportable.authoring.checks.default_flaws import can_hold
 from supportable.authoring.checks.flaws import NOTE, Flaw
 from supportable.facts.conditions import All, Condition, Not, Present
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.formatting.words import joined
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, Procedure, ProcedureNote, WorkPhase, procedure_notes, procedures
@@ -40,7 +40,7 @@ def list_required_parts(procedure: Procedure) -> tuple[WorkPhase, ...]:
     interrupts_each_node = procedure.rolling is None and procedure.impact in (Impact.FAILOVER, Impact.NODE_RESTART)
     if not (procedure.rolling or interrupts_each_node):
         return ()
-    may_be_cluster = can_hold(All((procedure.before, Present(SERVICE))), {})
+    may_be_cluster = can_hold(All((procedure.before, Present(CLUSTER_SOFTWARE))), {})
     return (WorkPhase.WAIT,) if may_be_cluster else ()
 
 

@@ -22,7 +22,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.read import Reading
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, WORKLOAD_PRODUCT
 from supportable.facts.third_party import components_of
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
@@ -115,7 +115,7 @@ def _list_assumptions(reply: Reply, text: str, components: Sequence[Component], 
     missing = [] if WORKLOAD_PRODUCT in stated_values else [name_of(WORKLOAD_PRODUCT, application)]
     if components:
         return missing
-    names_cluster_service = stated_values.get(SERVICE, ABSENT) is not ABSENT
+    names_cluster_service = stated_values.get(CLUSTER_SOFTWARE, ABSENT) is not ABSENT
     if names_cluster_service or not may_mean_cluster_vendor(text):
         return []
     return [*missing, f"a third-party {CLUSTER_SERVICE.noun}"]

@@ -32,7 +32,7 @@ from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.phrases.idioms import blank_spans
 from supportable.evidence.read import Reading
 from supportable.facts.component import CLUSTER_SERVICE
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.third_party import components_of
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
@@ -84,12 +84,12 @@ def _without_other_design(text: str, description: str) -> str:
     In "Exchange 2019 on LifeKeeper. Microsoft told us to reproduce it on a DAG.", the DAG is support's lab and not the user's system.
     """
     mentions = mentions_in(text).mentions
-    named_services = {mention.fields[SERVICE] for mention in mentions if SERVICE in mention.fields}
+    named_services = {mention.fields[CLUSTER_SOFTWARE] for mention in mentions if CLUSTER_SOFTWARE in mention.fields}
     if not named_services:
         return text
     spans = []
     for mention in mentions:
-        implies_other_service = SERVICE in mention.implied and mention.implied[SERVICE] not in named_services
+        implies_other_service = CLUSTER_SOFTWARE in mention.implied and mention.implied[CLUSTER_SOFTWARE] not in named_services
         if implies_other_service and text[mention.start : mention.end] not in description:
             spans.append((mention.start, mention.end))
     return blank_spans(text, spans)

@@ -13,7 +13,7 @@ from supportable.evidence.plain_values import with_answers
 from supportable.evidence.read import Reading
 from supportable.facts.component import Component
 from supportable.facts.component_tables import name_key
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.named_components import of_product
 from supportable.facts.third_party import components_of, is_called, without_component
 from supportable.facts.unclear_inputs import list_unclear_inputs
@@ -41,7 +41,9 @@ def settle_maker(reading: Reading, typed_product: Component | str, doubts: MailD
                 # `--component LifeKeeper`: the placeholder and its records go. `find_subject` adds the product if it is still missing.
                 other_records = tuple(record for record in deployment.unclear_inputs if record not in open_records)
                 settled_deployment = without_component(deployment, placeholder)._replace(unclear_inputs=other_records)
-                if SERVICE in product.fact:
-                    settled_deployment = with_answers(settled_deployment, {SERVICE: product.name})  # The product is the cluster software.
+                if CLUSTER_SOFTWARE in product.fact:
+                    settled_deployment = with_answers(
+                        settled_deployment, {CLUSTER_SOFTWARE: product.name}
+                    )  # The product is the cluster software.
                 return reading._replace(deployment=settled_deployment), typed_product, doubts
     return reading, typed_product, doubts

@@ -23,7 +23,7 @@ from supportable.evidence.updating import with_reading
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment, values_of
 from supportable.facts.fact import Fact, Unknown
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY
 from supportable.facts.item_names import item_key
 from supportable.facts.third_party import component_kinds, component_named, components_of
@@ -98,11 +98,11 @@ def evidence_for_components(deployment: Deployment, components: Sequence[Compone
     ]
     tree = {THIRD_PARTY: {"partial": True, "items": items}}
     reading = _read_as_file(deployment, tree)
-    service = reading.deployment.values.get(SERVICE)
+    service = reading.deployment.values.get(CLUSTER_SOFTWARE)
     if service is None or not is_service_open(deployment):
         return reading
     # The system's cluster software is so far unknown or inferred. Only a stated fact replaces that, so state it.
-    return _read_as_file(deployment, {**tree, SERVICE: service})
+    return _read_as_file(deployment, {**tree, CLUSTER_SOFTWARE: service})
 
 
 def with_components(reading: Reading, suspects: Sequence[Component | str]) -> Reading:

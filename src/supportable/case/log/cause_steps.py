@@ -28,7 +28,7 @@ from supportable.case.log.proposals import (
 )
 from supportable.case.log.vendor_steps import engage_vendor, find_permits, is_the_cause, offer_reply, propose_referral
 from supportable.facts.component import CLUSTER_SERVICE
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import Clause
 
@@ -79,7 +79,7 @@ def follow_trials(ledger: Ledger, causes: Sequence[str]) -> Proposal | None:
     if not causes or has_conclusion or state.removal_stage != "none":
         return None
     finding = f"the trials point to {describe_causes(causes)}"
-    if SERVICE in causes and ledger.component.id == CLUSTER_SERVICE.id:
+    if CLUSTER_SOFTWARE in causes and ledger.component.id == CLUSTER_SERVICE.id:
         return propose_attribution(f"{finding}: do you believe it is the cause?", "shown", finding)
     # The trials point to something else, such as a driver, and nothing was tried since.
     if ledger.last_set_by.get("efforts", 0) < last_trial:

@@ -17,7 +17,7 @@ from supportable.case.log.ledger import Environment, Ledger
 from supportable.errors import CaseError
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.fields import FIELDS
 from supportable.trials.attribution import Configuration, Difference, SearchStep, attribute, differences
 
@@ -60,7 +60,7 @@ def describe_causes(causes: Sequence[str]) -> str:
     >>> describe_causes(["cluster.service", "driver"])
     'the cluster service together with driver'
     """
-    return " together with ".join("the cluster service" if cause == SERVICE else cause for cause in causes)
+    return " together with ".join("the cluster service" if cause == CLUSTER_SOFTWARE else cause for cause in causes)
 
 
 def _find_only_environment(ledger: Ledger, role: str, case: str) -> str:

@@ -22,7 +22,7 @@ from supportable.evidence.names.descriptions import describe_values
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.truth import TRUE
 from supportable.formatting.words import counted, shortened
 from supportable.policy.engine.clauses import Clause
@@ -137,14 +137,14 @@ def _describe_system(case: CaseFile) -> Iterator[tuple[str, str]]:
     yield "Application", "; ".join(dict.fromkeys(_describe_fields(view, _APPLICATION_FIELDS) for view in deployment.member_views()))
     yield "Operating system", _describe_nodes(deployment)
     if component.id != CLUSTER_SERVICE.id or not component.product:
-        yield "Cluster software", _describe_fields(deployment.values, (SERVICE,))
+        yield "Cluster software", _describe_fields(deployment.values, (CLUSTER_SOFTWARE,))
     if component != CLUSTER_SERVICE:
         yield "Third party", describe_component(component)
     yield f"Version of {component.name}", find_version(deployment, component)
 
 
 def _describe_lab(lab: Deployment) -> str:
-    parts = (_describe_fields(lab.values, _APPLICATION_FIELDS), _describe_nodes(lab), _describe_fields(lab.values, (SERVICE,)))
+    parts = (_describe_fields(lab.values, _APPLICATION_FIELDS), _describe_nodes(lab), _describe_fields(lab.values, (CLUSTER_SOFTWARE,)))
     return "; ".join(filter(None, parts))
 
 

@@ -13,7 +13,7 @@ from collections.abc import Sequence
 
 from supportable.change.plan_request.named_releases import CLAUSE_END, NamedRelease, read_levels
 from supportable.evidence.names.parsing import mentions_in
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.written_dates import MONTH_NAME
 from supportable.upgrades.releases import release_of, releases_for
 
@@ -65,7 +65,7 @@ def _is_quantity(number: re.Match[str], end: int, products: Sequence[NamedReleas
     if not number[0].isdigit() or len(number[0]) >= 4:
         return False
     following = [product for product in products if product.start == end + 1]
-    counts_product = any(product.name and product.part != SERVICE for product in following)
+    counts_product = any(product.name and product.part != CLUSTER_SOFTWARE for product in following)
     return counts_product or _UNIT.match(number.string, end) is not None
 
 
@@ -108,9 +108,9 @@ def _rank_products(number: re.Match[str], releases: Sequence[NamedRelease], prod
 
     end_of_name = len(before.removesuffix(" version").removesuffix(" from"))
     adjacent = [product for product in products if product.end == end_of_name]
-    adjacent_without_release = [product for product in adjacent if not product.values and product.part != SERVICE]
+    adjacent_without_release = [product for product in adjacent if not product.values and product.part != CLUSTER_SOFTWARE]
     # Cluster software takes any number, so it comes last, and only if its name is adjacent.
-    by_place_in_clause = [product for product in products if product.part != SERVICE]
+    by_place_in_clause = [product for product in products if product.part != CLUSTER_SOFTWARE]
     clause = CLAUSE_END.split(before)[-1]
     by_place_in_clause.sort(key=lambda product: _find_name(product, clause))
     return [*adjacent_without_release, *by_place_in_clause, *adjacent]

@@ -20,7 +20,7 @@ from supportable.change.plan_request.bare_numbers import NUMBER, PAIRING, UPDATE
 from supportable.change.plan_request.named_releases import NamedRelease, list_levels, read_levels
 from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.parsing import mentions_in
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, family_of
 from supportable.facts.scopes import KnownValues
 
@@ -72,7 +72,7 @@ def _find_named_products(text: str, node: KnownValues) -> Iterator[NamedRelease]
         if NUMBER.match(typed):
             continue  # It is read later, as a bare number.
         for part, product in _name_products(mention.fields):
-            if part == SERVICE and not typed.lower().startswith(product.lower()):
+            if part == CLUSTER_SOFTWARE and not typed.lower().startswith(product.lower()):
                 continue  # A component of the cluster software, such as Corosync, has its own numbers.
             if part == HYPERVISOR and mention.fields[HYPERVISOR] == node.get(WORKLOAD_PRODUCT):
                 continue  # The nodes of a Hyper-V cluster are hosts, and Hyper-V has the release of their operating system.
@@ -152,7 +152,12 @@ def _name_products(facts: KnownValues) -> Iterator[tuple[str, str]]:
     if WORKLOAD_RELEASE in facts:
         # A release implies its product.
         facts = {**parse_names(name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])).fields, **facts}
-    for part, field in ((WORKLOAD_RELEASE, WORKLOAD_PRODUCT), (OS_RELEASE, OS_RELEASE), (HYPERVISOR, HYPERVISOR), (SERVICE, SERVICE)):
+    for part, field in (
+        (WORKLOAD_RELEASE, WORKLOAD_PRODUCT),
+        (OS_RELEASE, OS_RELEASE),
+        (HYPERVISOR, HYPERVISOR),
+        (CLUSTER_SOFTWARE, CLUSTER_SOFTWARE),
+    ):
         value = facts.get(field)
         if not isinstance(value, str) or value == "other":
             continue

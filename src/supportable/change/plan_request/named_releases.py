@@ -13,12 +13,12 @@ from supportable.evidence.names import parse_names
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     OS_MINOR_RELEASE,
     OS_RELEASE,
     OS_SERVICE_PACK,
-    SERVICE,
     WORKLOAD_RELEASE,
 )
 from supportable.facts.scopes import KnownValues
@@ -29,7 +29,7 @@ LEVELS_BY_PART = {
     WORKLOAD_RELEASE: (WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update", VERSION),
     OS_RELEASE: (OS_RELEASE, OS_SERVICE_PACK, OS_MINOR_RELEASE),
     HYPERVISOR: (HYPERVISOR, HYPERVISOR_VERSION),
-    SERVICE: ("cluster.version",),
+    CLUSTER_SOFTWARE: ("cluster.version",),
 }
 """The levels of each part, from large to small."""
 _PART_OF = {field: part for part, levels in LEVELS_BY_PART.items() for field in levels}

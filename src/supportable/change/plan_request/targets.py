@@ -21,7 +21,7 @@ from supportable.errors import UsageError
 from supportable.facts.builds import VERSION
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence
-from supportable.facts.field_names import HYPERVISOR, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.language.moves import is_move_finished
 from supportable.plan.model.program_limits import find_named_programs, name_product
@@ -79,7 +79,7 @@ def split_targets(text: str, today: str, *, needs_wish: bool = True) -> Requeste
             target |= list_new_values(chosen, present)
             edits += [(release, GAP) for release in wanted]
             edits += _spell_out_start(present, text)
-        elif part != SERVICE:
+        elif part != CLUSTER_SOFTWARE:
             _require_start(releases, text)
     if not target:
         return _split_other_version(text, today)

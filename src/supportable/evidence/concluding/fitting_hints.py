@@ -19,7 +19,7 @@ from typing import NamedTuple
 from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, ConditionalObservation
 from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, WORKLOAD_PRODUCT
 
 _Application = frozenset[object]
 """One application, as the products that it may be. The resource agent `ocf:heartbeat:mysql` shows one that is MySQL or MariaDB."""
@@ -156,10 +156,10 @@ def _describe_cluster(records: EvidenceRecords, products: frozenset[object], str
 
 def _find_unused_services(records: EvidenceRecords) -> set[Source]:
     """Return the sources of hints at cluster software other than that in use. Its package does not give this cluster's version."""
-    in_use = records.values_of(SERVICE)
+    in_use = records.values_of(CLUSTER_SOFTWARE)
     if not in_use:
         return set()
-    return {hint.source for hint in records.about(SERVICE, ConditionalObservation) if in_use != {hint.value}}
+    return {hint.source for hint in records.about(CLUSTER_SOFTWARE, ConditionalObservation) if in_use != {hint.value}}
 
 
 def _as_observation(hint: ConditionalObservation) -> Observation:

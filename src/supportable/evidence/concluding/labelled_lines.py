@@ -13,9 +13,9 @@ from supportable.evidence.names.parsing import read_text
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.extras import Remark
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, SourceKind, UnclearInput
-from supportable.facts.field_names import NODES, OS_PREFIX, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES, OS_PREFIX, OS_RELEASE, WORKLOAD_RELEASE
 
-_DETAIL_PREFIX_BY_FIELD = {OS_RELEASE: OS_PREFIX, WORKLOAD_RELEASE: "workload.", SERVICE: "cluster."}
+_DETAIL_PREFIX_BY_FIELD = {OS_RELEASE: OS_PREFIX, WORKLOAD_RELEASE: "workload.", CLUSTER_SOFTWARE: "cluster."}
 """The fields that a line can state, each with the prefix of its details. An edition (`workload.`) counts only in a line with a release."""
 _LINE = re.compile(r"(?P<label>[^:|]{1,60}?) ?(?::|\|| - ) *(?P<value>[\w ().,~+/-]{1,110})")
 """`OS: RHEL 9`, `OS | RHEL 9` or `OS - RHEL 9`."""

@@ -23,7 +23,15 @@ from supportable.evidence.names.product_parts import find_served_product
 from supportable.evidence.names.written import OTHER, Facts, read_value
 from supportable.facts.builds import CUMULATIVE_UPDATE, VERSION
 from supportable.facts.fact import ABSENT, Absence, ParsedPhrase, Source, Value
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, EDITION, SERVICE, SERVICE_PACK, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
+    DISTRIBUTION_PACKAGE,
+    EDITION,
+    SERVICE_PACK,
+    TOPOLOGY,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.instances import EXPRESS
 from supportable.facts.programs import Program
@@ -33,7 +41,7 @@ from supportable.facts.vocabulary import per_catalogue, table
 
 PROGRAM_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE_PACK, CUMULATIVE_UPDATE, VERSION, EDITION, DISTRIBUTION_PACKAGE)
 """The fields that the name of a program can state."""
-DESIGN_FIELDS = (TOPOLOGY, SERVICE)
+DESIGN_FIELDS = (TOPOLOGY, CLUSTER_SOFTWARE)
 """The fields that can show which application a cluster was built for."""
 
 _BETWEEN_NAMES = re.compile(r"[,;+&\n]| and ")
@@ -108,7 +116,7 @@ def is_unknown_software(name: str) -> bool:
     [True, True, False, False, False]
     """
     value = read_value(name[:_NAME_LENGTH_MAX], WORKLOAD_PRODUCT)
-    if SERVICE in value.stated and not value.unread:
+    if CLUSTER_SOFTWARE in value.stated and not value.unread:
         return False
     if value.unread and is_made_for_product(name):
         return True

@@ -10,7 +10,7 @@ import re
 
 from supportable.evidence.names.single_values import is_truth_word
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.language.words import is_everyday, is_filler_word
 
 _THIRD_PARTY = re.compile(
@@ -38,19 +38,19 @@ def name_beside_third_party(text: str) -> str | None:
 
 def is_service_open(deployment: Deployment) -> bool:
     """Whether nobody named known cluster software. One that was only inferred may be wrong."""
-    is_inferred = any(phrase.implied and SERVICE in dict(phrase.values) for phrase in deployment.parsed_phrases)
-    return is_inferred or SERVICE not in deployment.values
+    is_inferred = any(phrase.implied and CLUSTER_SOFTWARE in dict(phrase.values) for phrase in deployment.parsed_phrases)
+    return is_inferred or CLUSTER_SOFTWARE not in deployment.values
 
 
 def find_written_software(deployment: Deployment) -> str:
     """Return the unknown name that was written for the cluster software, unless it looks like the cluster's own."""
-    return _find_product_name(deployment, SERVICE)
+    return _find_product_name(deployment, CLUSTER_SOFTWARE)
 
 
 def find_mentioned_software(deployment: Deployment) -> str:
     """Return the one unknown proper name in a text that names no cluster software."""
     name = _find_product_name(deployment, "")
-    return name if SERVICE in deployment.values and is_proper_name(name) else ""
+    return name if CLUSTER_SOFTWARE in deployment.values and is_proper_name(name) else ""
 
 
 def is_proper_name(text: str) -> bool:

@@ -27,7 +27,7 @@ from supportable.evidence.names.written import OTHER, Facts
 from supportable.facts.builds import VERSION
 from supportable.facts.deployment import Deployment, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Fact, ParsedPhrase, Source, fact_for
-from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.facts.restating import list_details
 from supportable.facts.updating import derive_again
@@ -149,8 +149,8 @@ def _read_main(deployment: Deployment) -> Facts:
 
 def _read_design(deployment: Deployment) -> dict[str, str]:
     """Return the topology and the cluster software, unless that was only inferred from the application."""
-    is_inferred = any(phrase.implied and SERVICE in dict(phrase.values) for phrase in deployment.parsed_phrases)
+    is_inferred = any(phrase.implied and CLUSTER_SOFTWARE in dict(phrase.values) for phrase in deployment.parsed_phrases)
     design = {field: str(deployment.values[field]) for field in DESIGN_FIELDS if isinstance(deployment.values.get(field), str)}
     if is_inferred:
-        design.pop(SERVICE, None)
+        design.pop(CLUSTER_SOFTWARE, None)
     return design

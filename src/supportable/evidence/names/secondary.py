@@ -11,10 +11,10 @@ from collections.abc import Mapping, Sequence
 from supportable.evidence.names.atoms import Atom, squash_name
 from supportable.evidence.names.index import NameIndex, name_index
 from supportable.evidence.names.pieces import COUNTED_NOUNS, Piece
-from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 
 _APPLICATION_FIELDS = frozenset({WORKLOAD_PRODUCT, WORKLOAD_RELEASE, TOPOLOGY})
-_SERVER_FIELDS = frozenset({*_APPLICATION_FIELDS, OS_RELEASE, SERVICE, HYPERVISOR})
+_SERVER_FIELDS = frozenset({*_APPLICATION_FIELDS, OS_RELEASE, CLUSTER_SOFTWARE, HYPERVISOR})
 _DESKTOPS, _OTHERS = "desktops", "others"
 """The two groups of secondary products. `names/words.yaml` lists the beginnings of their identifiers, such as `windows-desktop`."""
 _VENDOR_WORDS = ("microsoft", "ms")

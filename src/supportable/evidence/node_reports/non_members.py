@@ -16,12 +16,12 @@ from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, NodeIdentity
 from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import ABSENT, THIS_MACHINE, MembershipSign, NodeReport, ReportUse
-from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, WORKLOAD_PRODUCT
 
-_CLUSTER_FIELDS = (SERVICE, "cluster.name", "cluster.stack")
+_CLUSTER_FIELDS = (CLUSTER_SOFTWARE, "cluster.name", "cluster.stack")
 _MEMBER_SOFTWARE_FIELDS = (
     WORKLOAD_PRODUCT,
-    SERVICE,
+    CLUSTER_SOFTWARE,
     "nodes.cluster_software_installed",
     "nodes.cluster_stack_version",
     "nodes.cman_version",

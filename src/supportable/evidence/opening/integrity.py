@@ -16,7 +16,7 @@ from supportable.evidence.layouts.expected_items import with_lost_item
 from supportable.evidence.opening.walking import LoadedFile
 from supportable.evidence.readers.reader import ReaderOutput, UnopenedFile
 from supportable.facts.fact import NodeReport, Observation, UnreadFile
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 
 FOLDERS = ("commands/", "files/")
 """The bundle folders that may contain only files written by `collect`."""
@@ -153,7 +153,7 @@ def _with_unrecorded_gaps(bundle: NodeReport, records: Sequence[ReaderOutput]) -
         return bundle
     observations = [entry for entry in records if type(entry) is Observation]
     service_facts = {(entry.field, entry.value) for entry in observations if entry.source.file == prefix + _SERVICES_ITEM}
-    if (SERVICE, "mscs") not in service_facts:
+    if (CLUSTER_SOFTWARE, "mscs") not in service_facts:
         return bundle
     return with_lost_item(bundle, _CLUSTER_ITEM, _REASON, _REMEDY)._replace(
         missing_items=(*bundle.missing_items, (prefix + _CLUSTER_ITEM, f"not collected: {_REASON}")),

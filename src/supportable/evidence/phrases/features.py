@@ -23,7 +23,7 @@ from supportable.evidence.phrases.idioms import replace_idioms, text_of
 from supportable.evidence.phrases.matching import Fields, Match, TokenName, TokenText
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import ORDINARY_PARTS, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, ORDINARY_PARTS
 from supportable.facts.scopes import ALWAYS
 from supportable.language.phrases import CLUSTER, NODE_COUNTS, OTHER_THING, Phrase
 from supportable.language.tokens import COMMA, STOP
@@ -117,7 +117,7 @@ def read_words(words: str, system: Fields, *, with_parts: bool = False) -> Words
 def _match_phrases(words: str, system: Fields) -> _MatchedText:
     """Choose the phrases for some words. The system's products are appended, because a phrase may ask for its product nearby."""
     extended = f"{words}. {product_names(system)}"
-    if system.get(SERVICE) is not ABSENT:
+    if system.get(CLUSTER_SOFTWARE) is not ABSENT:
         extended += " cluster"
     text = text_of(extended)
     text, _ = replace_idioms(extended, text, phrases_for("phrases", text.stems))

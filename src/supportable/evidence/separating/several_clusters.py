@@ -10,7 +10,7 @@ from collections.abc import Container
 
 from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import NameList, UnreadFile
-from supportable.facts.field_names import NODES, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES
 from supportable.facts.item_names import item_key
 
 # An IPv4 or IPv6 address in place of a node's name.
@@ -25,7 +25,7 @@ def detect_several_clusters(records: EvidenceRecords, *, written_files: Containe
     """
     output_records = records.where(lambda entry: entry.source.file not in written_files)
     lists = [node_list for node_list in output_records.member_lists() if len(node_list.names) > 1]
-    has_several_cluster_names = len(output_records.values_of("cluster.name")) > 1 and len(output_records.values_of(SERVICE)) == 1
+    has_several_cluster_names = len(output_records.values_of("cluster.name")) > 1 and len(output_records.values_of(CLUSTER_SOFTWARE)) == 1
     first_of_format: dict[str | None, NameList] = {}
     for node_list in lists:
         # The `place` of a list's source says which part of which output it is from.

@@ -25,7 +25,7 @@ from supportable.evidence.separating.stated_facts import StatedFacts
 from supportable.facts.attribution import list_path_and_parents
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, NodeReport, Observation, ParsedPhrase, UnclearInput
-from supportable.facts.field_names import NODES, OS_RELEASE, SERVICE, TOPOLOGY
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES, OS_RELEASE, TOPOLOGY
 from supportable.facts.item_names import is_placeholder_name, item_key
 from supportable.formatting.words import shortened
 
@@ -168,7 +168,7 @@ def _files_by_design(records: EvidenceRecords) -> list[set[str]]:
     """Return the files that state each cluster software or topology."""
     files: dict[object, set[str]] = {}
     for entry in records.of(Observation):
-        if entry.field in (SERVICE, TOPOLOGY) and entry.value is not ABSENT:
+        if entry.field in (CLUSTER_SOFTWARE, TOPOLOGY) and entry.value is not ABSENT:
             files.setdefault(entry.value, set()).add(entry.source.file)
     return list(files.values())
 

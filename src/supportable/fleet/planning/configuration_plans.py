@@ -19,7 +19,7 @@ from supportable.answer.groups import Group
 from supportable.answer.programs.main_instance import list_instances
 from supportable.answer.programs.main_program import with_named_programs
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.fleet.planning.impact import Change
 from supportable.fleet.planning.tasks import Task, is_end_of_hosts, list_tasks, list_work, make_plain_step
@@ -218,7 +218,7 @@ def _list_questions(summary: PlanSummary, *, skip_cluster_software: bool) -> tup
     for_vendor = [f"Ask the vendor: {question}" for question in summary.ask]
     for_user = list(summary.questions)
     if skip_cluster_software:
-        for_user = [question for question in for_user if question.fields != (SERVICE,)]
+        for_user = [question for question in for_user if question.fields != (CLUSTER_SOFTWARE,)]
     return (*for_vendor, *(printable(question.text) for question in for_user[:1]))
 
 

@@ -51,12 +51,12 @@ from supportable.facts.disputed_values import describe_dispute
 from supportable.facts.fact import DISAGREE, Absent, Fact, Known, ParsedPhrase, Source, Unknown, Value
 from supportable.facts.field_names import (
     CLOUD,
+    CLUSTER_SOFTWARE,
     EDITION,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     NODE_VERSION_FIELDS,
     OS_RELEASE,
-    SERVICE,
     VIRTUAL,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
@@ -74,7 +74,7 @@ DOUBTS = "|doubts"
 LABEL_SUFFIX = "|label"
 """Ends the name of a column that is only passed on, such as the customer. The first such column is the owner."""
 CONFIGURED_MARK = f"{OS_RELEASE}!configured"
-INFERRED_MARK = f"{SERVICE}!inferred"
+INFERRED_MARK = f"{CLUSTER_SOFTWARE}!inferred"
 _ASSUMED_PREFIX = f"{OS_RELEASE}!assumed:"
 _PROGRAM_PREFIX = "program:"
 _OLD_INSTANCE_PREFIX = f"{WORKLOAD_RELEASE}!instance:"
@@ -313,8 +313,8 @@ def _list_interpretations(marks: Sequence[str], deployment: Deployment, source: 
             yield from _warn_of_releases(deployment, _CONFIGURED_WARNING, source)
         elif assumption := assumption_in(mark):
             yield from _warn_of_releases(deployment, f"assumed: {assumption}", source)
-        elif mark == INFERRED_MARK and SERVICE in deployment.values:
-            yield explain_inference("a cluster in the inventory", {SERVICE: deployment.values[SERVICE]}, source)
+        elif mark == INFERRED_MARK and CLUSTER_SOFTWARE in deployment.values:
+            yield explain_inference("a cluster in the inventory", {CLUSTER_SOFTWARE: deployment.values[CLUSTER_SOFTWARE]}, source)
 
 
 def _warn_of_releases(deployment: Deployment, warning: str, source: Source) -> Iterator[ParsedPhrase]:

@@ -13,7 +13,15 @@ from supportable.evidence.names.release_names import read_release_name
 from supportable.evidence.names.written import Facts
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ParsedPhrase, Unknown, fact_for
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, VIRTUAL, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
+    HYPERVISOR,
+    HYPERVISOR_VERSION,
+    OS_RELEASE,
+    VIRTUAL,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence, Program
 
@@ -29,7 +37,7 @@ def with_row_programs(deployment: Deployment, programs: Sequence[Program]) -> De
     machine_programs = [program for program in programs if is_about_machine(program)]
     applications = [program for program in programs if program not in machine_programs and not _is_vaguer(program, programs)]
     deployment = with_likeliest_main(_name_unknown_application(deployment.with_programs(applications)))
-    if WORKLOAD_PRODUCT not in deployment.facts and (SERVICE in deployment.values or len(deployment.nodes) > 1):
+    if WORKLOAD_PRODUCT not in deployment.facts and (CLUSTER_SOFTWARE in deployment.values or len(deployment.nodes) > 1):
         deployment = _choose_installed_application(deployment)
     for program in machine_programs:
         deployment = _add_to_machines(program, machine_programs, deployment)

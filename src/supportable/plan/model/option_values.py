@@ -17,10 +17,10 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import (
     CLUSTER_FIELD_OF,
+    CLUSTER_SOFTWARE,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     OS_RELEASE,
-    SERVICE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -79,7 +79,7 @@ def parse_field_values(texts: Iterable[str], keep: Sequence[str], option: str, d
 def _with_wanted_products(known_facts: Mapping[str, Value], typed_by_field: Mapping[str, list[str]]) -> dict[str, Value]:
     """Return the known facts, with each product that the arguments replace by exactly one other. Its old versions are dropped."""
     owners = {}
-    for field in (WORKLOAD_PRODUCT, HYPERVISOR, SERVICE):
+    for field in (WORKLOAD_PRODUCT, HYPERVISOR, CLUSTER_SOFTWARE):
         if len(typed_by_field.get(field, ())) == 1:
             owner = _parse_value(FIELDS[field], typed_by_field[field][0], known_facts)
             if not isinstance(owner, Absence):

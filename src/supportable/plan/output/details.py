@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from supportable.evidence.output.formatting import format_fact, how_to_collect
 from supportable.facts.fact import Fact, Known, Unknown
-from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.formatting.levels import target_words
 from supportable.formatting.words import and_more, counted, day_in_words, printable
@@ -161,7 +161,7 @@ def build_details(planned: Planned) -> PlanDetails:
     )
 
 
-IDENTIFYING_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE, OS_RELEASE)
+IDENTIFYING_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, CLUSTER_SOFTWARE, OS_RELEASE)
 """The fields that identify a deployment. If one of them turns out differently, the whole plan is invalid."""
 
 

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
 from supportable.evidence.names import issuer_name
-from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, OS_RELEASE
 from supportable.formatting.words import day_in_words, joined, printable
 from supportable.plan.output.path_words import NUMBERS, describe_task, list_step_deadlines
 from supportable.plan.output.words import list_real_names, lower_first
@@ -21,7 +21,7 @@ from supportable.plan.schedule.phases import MIGRATION_FIELDS
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.upgrades.parts import PrerequisiteState
 
-MACHINE_FIELDS = frozenset((OS_RELEASE, HYPERVISOR, SERVICE))
+MACHINE_FIELDS = frozenset((OS_RELEASE, HYPERVISOR, CLUSTER_SOFTWARE))
 """Fields that are usually changed by building new machines."""
 
 

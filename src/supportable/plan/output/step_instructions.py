@@ -9,7 +9,7 @@ from supportable.answer.status import OPEN, SUPPORTED
 from supportable.evidence.names import issuer_name, name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.builds import VERSION
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.formatting.words import joined, printable
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.output.impact import moves_services
@@ -35,7 +35,7 @@ _FIND_CURRENT_DATA = (
 )
 _STORAGE = "storage"
 """The kind of work in which data moves."""
-_PRODUCT_OF = {VERSION: WORKLOAD_PRODUCT, "cluster.version": SERVICE, HYPERVISOR_VERSION: HYPERVISOR}
+_PRODUCT_OF = {VERSION: WORKLOAD_PRODUCT, "cluster.version": CLUSTER_SOFTWARE, HYPERVISOR_VERSION: HYPERVISOR}
 
 
 def join_checklists(*checklists: Checklist) -> Checklist:

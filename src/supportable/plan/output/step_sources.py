@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from supportable.answer.answer import Answer
 from supportable.answer.stack_row import Layer
 from supportable.evidence.names import issuer_name
-from supportable.facts.field_names import HYPERVISOR, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR
 from supportable.formatting.words import printable
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.schedule.minimums import Minimum
@@ -27,7 +27,7 @@ def ask_for_confirmation(
 ) -> Checklist:
     """Return the one note on what no public document of the vendor confirms: the procedure, or else the upgrade path."""
     move = model.moves.get(scheduled.step.field)
-    is_upgrade = scheduled.program or scheduled.step.field == SERVICE or (move is not None and move.work in _UPGRADES)
+    is_upgrade = scheduled.program or scheduled.step.field == CLUSTER_SOFTWARE or (move is not None and move.work in _UPGRADES)
     if is_upgrade and not (procedure is not None and procedure.source.vendor):
         request = "Confirm this procedure with" if has_instructions else "Get the procedure from"
     elif scheduled.path is not None and not scheduled.path.source.vendor:

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.evidence.names.keys import label
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, VIRTUAL, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_MINOR_RELEASE, OS_RELEASE, TOPOLOGY, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.single_server import UNNAMED_NODES
@@ -92,7 +92,7 @@ def _name_new_cluster_work(scheduled: ScheduledStep, phase: Sequence[ScheduledSt
         return title if has_migration_step else f"{title}, and migrate"
     if field == ROLE:
         return f"Make the new {'machine a member server' if machines.is_single else 'machines member servers'} of the domain"
-    if field == SERVICE:
+    if field == CLUSTER_SOFTWARE:
         return f"On the new {new}, use {value}"
     if field == WORKLOAD_RELEASE:
         return f"Migrate to {value}"

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from supportable.answer.life_cycle.general_fixes import dated_field
 from supportable.facts.dates import add_days
-from supportable.facts.field_names import OS_RELEASE, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE
 from supportable.facts.single_server import is_single_server
 from supportable.plan.schedule.carrying_out import carry_out, fork_after
 from supportable.plan.schedule.due_dates import end_of_replaced
@@ -40,7 +40,7 @@ def alternative_in_place(at_start: Schedule, due: DueWork, planned: Sequence[Sch
 
 def _find_upgrades_in_place(at_start: Schedule, due: DueWork, planned: Sequence[ScheduledStep]) -> tuple[ScheduledStep, ...]:
     rebuilt_fields = {scheduled.step.field for scheduled in planned if scheduled.builds}
-    if not rebuilt_fields or SERVICE in rebuilt_fields:
+    if not rebuilt_fields or CLUSTER_SOFTWARE in rebuilt_fields:
         return ()
     route = at_start.route._replace(rebuilds=False)
     after_others = _fork_after_other_steps(at_start.fork(route), due, planned, without=rebuilt_fields)

@@ -9,7 +9,7 @@ from collections.abc import Collection
 
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.conditions import Always, Same
-from supportable.facts.field_names import HYPERVISOR, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR
 from supportable.facts.fields import FIELDS
 from supportable.plan.schedule.migration import ARCHITECTURE, MIGRATION_FIELDS
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
@@ -42,7 +42,7 @@ def _only_escapes(field: str, result: TargetResult) -> bool:
     is_software_at_fault = any(field in fault or not fault for fault in faults)
     if not faults or is_software_at_fault:
         return False
-    if field == SERVICE:
+    if field == CLUSTER_SOFTWARE:
         return True
     # No release makes machines with different processors alike.
     if any(isinstance(rule.clause.requires, Same) and rule.clause.requires.field == ARCHITECTURE for rule in rules):

@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from itertools import dropwhile
 
-from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan.schedule.partial_work import unmet_today
 from supportable.plan.search.search import Planner
 from supportable.plan.search.steps import PlanStep
 
 ROLE, VALIDATION, CLUSTER_VERSION = "nodes.domain_role", "cluster.validation", "cluster.version"
 ARCHITECTURE = "nodes.os.architecture"
-MIGRATION_FIELDS = (OS_RELEASE, SERVICE, WORKLOAD_RELEASE)
+MIGRATION_FIELDS = (OS_RELEASE, CLUSTER_SOFTWARE, WORKLOAD_RELEASE)
 """The fields whose change is a migration, lowest layer first."""
 
 

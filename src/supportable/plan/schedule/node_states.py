@@ -13,9 +13,9 @@ from supportable.answer.assuming.defaults import is_assumed
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import ABSENT, Absence, Value, fact_for
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     NODE_LEVEL_FIELDS,
     RELEASES_OF_A_NODE,
-    SERVICE,
     WORKLOAD_RELEASE,
 )
 from supportable.facts.scopes import KnownValues
@@ -95,7 +95,7 @@ def states_before_plan(deployment: Deployment, known: Deployment) -> NodeStates:
     if not views:
         views = {"": _stated_values(deployment)}
     if is_machine(known):
-        views = {name: {SERVICE: ABSENT, **view} for name, view in views.items()}
+        views = {name: {CLUSTER_SOFTWARE: ABSENT, **view} for name, view in views.items()}
     owners: list[Deployment | Item] = [deployment, *nodes]
     assumed_fields: set[str] = set()
     for owner in owners:

@@ -12,7 +12,7 @@ from supportable.facts.builds import NODE_BUILD
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.derived import derivation_rules
 from supportable.facts.fact import ABSENT, INFERRED, fact_for
-from supportable.facts.field_names import EXTENDED_RELEASES, OS_RELEASE, ROLLING_UPGRADE, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, EXTENDED_RELEASES, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.fields import LISTINGS, topics_in
 from supportable.facts.scopes import fits
 from supportable.facts.unclear_inputs import list_unread_values
@@ -69,15 +69,15 @@ def deployment_after(deployment: Deployment, planner: Planner, choice: Choice, s
 
 def _keep_cluster_software(result: Deployment, before: Deployment) -> Deployment:
     """Keep the cluster software where it only followed from a fact that the work changes, such as a node's role in a domain."""
-    if SERVICE in before.facts or SERVICE in result.facts:
+    if CLUSTER_SOFTWARE in before.facts or CLUSTER_SOFTWARE in result.facts:
         return result
-    if any(record.field == SERVICE for record in list_unread_values(before)):
+    if any(record.field == CLUSTER_SOFTWARE for record in list_unread_values(before)):
         # What was derived must not replace a name that was written and not recognised.
         return result
-    service = derive(before, for_answer=True).values.get(SERVICE)
-    if service is None or SERVICE in derive(result, for_answer=True).facts:
+    service = derive(before, for_answer=True).values.get(CLUSTER_SOFTWARE)
+    if service is None or CLUSTER_SOFTWARE in derive(result, for_answer=True).facts:
         return result
-    return result.with_facts({SERVICE: fact_for(service, INFERRED)})
+    return result.with_facts({CLUSTER_SOFTWARE: fact_for(service, INFERRED)})
 
 
 def _outdated_by_upgrades(chosen: Choice, space: SearchSpace) -> list[FactRef]:

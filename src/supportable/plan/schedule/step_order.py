@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from enum import IntEnum, auto
 
-from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan.schedule.migration import (
     VALIDATION,
     has_step_for,
@@ -64,7 +64,7 @@ def order_steps(planner: Planner, choice: Choice, steps: Sequence[PlanStep], *, 
 def _rank_fields(steps: Sequence[PlanStep], less_urgent: Sequence[PlanStep], *, application_first: bool) -> dict[str, _Rank]:
     ranks = {
         OS_RELEASE: _Rank.NEW_OS,
-        SERVICE: _Rank.CLUSTER_SOFTWARE,
+        CLUSTER_SOFTWARE: _Rank.CLUSTER_SOFTWARE,
         VALIDATION: _Rank.CLUSTER_VALIDATION,
         WORKLOAD_RELEASE: _Rank.APPLICATION,
     }

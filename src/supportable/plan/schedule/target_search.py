@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE, TOPOLOGY, WORKLOAD_RELEASE
 from supportable.plan.model.chosen_values import with_chosen_values
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.future_rules import is_future_pack, later_packs
@@ -33,7 +33,7 @@ from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.pairs import PairStatus, look_up_pair
 from supportable.verdict.deciding import FactRef
 
-PLATFORMS = (HYPERVISOR, SERVICE)
+PLATFORMS = (HYPERVISOR, CLUSTER_SOFTWARE)
 """Fields that a plan changes only to a value that the documents cover."""
 
 _TOPOLOGY_REF = (TOPOLOGY, None)

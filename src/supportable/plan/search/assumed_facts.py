@@ -15,8 +15,8 @@ from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.derived import derivation_rules, is_derived
 from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     OS_RELEASE,
-    SERVICE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -52,8 +52,8 @@ class _Owner(NamedTuple):
 
 def find_defaults_by_field(deployment: Deployment) -> DefaultsByField:
     """Return the facts whose value is missing, assumed or derived, with the defaults that may apply to each."""
-    service = cluster_service(deployment.values.get(SERVICE))
-    changing_fields = RELEASES if service.kept_by_plans else (*RELEASES, SERVICE)
+    service = cluster_service(deployment.values.get(CLUSTER_SOFTWARE))
+    changing_fields = RELEASES if service.kept_by_plans else (*RELEASES, CLUSTER_SOFTWARE)
     nodes = [_Owner(node.name, kind_of_node(node), node.facts, {**deployment.values, **node.values}) for node in deployment.nodes]
     whole_deployment = _Owner(name=None, kind=None, facts=deployment.facts, view=deployment.values)
     defaults_by_field: DefaultsByField = {}
@@ -104,7 +104,7 @@ def _derived_fields() -> frozenset[str]:
 
     Other derived facts are fixed: a machine on a hypervisor stays virtual, even if that breaks a rule.
     """
-    changing_fields = (*RELEASES, SERVICE)
+    changing_fields = (*RELEASES, CLUSTER_SOFTWARE)
     fields = set()
     for rule in derivation_rules():
         tests = [test for field, test in rule.when if field in changing_fields]

@@ -26,13 +26,13 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.facts.derived import derivation_rules
 from supportable.facts.fact import ABSENT, INFERRED, Absence, Value, fact_for
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     NODE_WORKLOAD_RELEASE,
     OS_EXTENDED_SUPPORT,
     OS_LAYER,
     OS_RELEASE,
     OS_SERVICE_PACK,
     ROLLING_UPGRADE,
-    SERVICE,
     WORKLOAD_LAYER,
     WORKLOAD_RELEASE,
 )
@@ -174,7 +174,7 @@ def _find_derived_faults(assessment: RuleEvaluation) -> Iterator[str]:
             continue
         follows_switch = any(FIELDS[field].kind == "boolean" for field, _ in rule.when if field in FIELDS)
         for node in nodes:
-            follows_absence = any(node.get(field) is ABSENT for field, _ in rule.when if field not in (SERVICE, OS_RELEASE))
+            follows_absence = any(node.get(field) is ABSENT for field, _ in rule.when if field not in (CLUSTER_SOFTWARE, OS_RELEASE))
             if not (follows_switch or follows_absence):
                 continue
             if all(fits(test, node) for _, test in rule.when):

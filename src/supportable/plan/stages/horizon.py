@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from supportable.answer.next_step import NOTICE_DAYS
 from supportable.facts.dates import add_days
-from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan.schedule.advice import WorkOrder
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.stages.request import Request
@@ -50,6 +50,6 @@ def _builds_avoidable_machines(order: WorkOrder, *, by: str) -> bool:
     for phase in order.phases:
         if phase.by is None or phase.by <= by:  # A phase without a deadline is due now.
             due_steps.extend(phase.steps)
-    if any(scheduled.step.field == SERVICE for scheduled in due_steps):
+    if any(scheduled.step.field == CLUSTER_SOFTWARE for scheduled in due_steps):
         return False  # Other cluster software needs new machines anyway.
     return any(scheduled.builds and scheduled.step.field in _GUEST_FIELDS for scheduled in due_steps)

@@ -7,10 +7,10 @@ from supportable.evidence.exported_values import values_from
 from supportable.evidence.names.main_application import can_be_main
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import NOT_UNDERSTOOD, USER_INPUT, Source, UnclearInput
-from supportable.facts.field_names import SERVICE, TOPOLOGY, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, TOPOLOGY, WORKLOAD_RELEASE
 from supportable.facts.fields import SOFTWARE
 
-_NO_SOFTWARE = UnclearInput((SERVICE,), NOT_UNDERSTOOD, Source(USER_INPUT), typed="cluster software not named")
+_NO_SOFTWARE = UnclearInput((CLUSTER_SOFTWARE,), NOT_UNDERSTOOD, Source(USER_INPUT), typed="cluster software not named")
 
 
 def export_facts(deployment: Deployment) -> dict[str, object]:
@@ -18,7 +18,7 @@ def export_facts(deployment: Deployment) -> dict[str, object]:
     if deployment.unattributed:
         # Plain values have no other place for the facts of files that name no machine.
         deployment = fill_missing_nodes(deployment).deployment
-    if SERVICE not in deployment.facts and any(field.startswith(("cluster.", TOPOLOGY)) for field in deployment.values):
+    if CLUSTER_SOFTWARE not in deployment.facts and any(field.startswith(("cluster.", TOPOLOGY)) for field in deployment.values):
         # The cluster software is unknown, and the answer asks for it. From plain values it would be inferred, so mark it as open.
         deployment = deployment._replace(unclear_inputs=(*deployment.unclear_inputs, _NO_SOFTWARE))
     values = values_from(deployment)

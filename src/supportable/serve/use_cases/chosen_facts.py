@@ -4,7 +4,7 @@ Choosing "SQL Server 2022", "Windows Server 2022" and 2 nodes gives the same fac
 read as words beside that file. Neither replaces a fact of the other: if the files or the text contradict a choice, the form is
 refused.
 
-The field `SERVICE` is the cluster software. Its value "none" means a single server.
+The field `CLUSTER_SOFTWARE` is the cluster software. Its value "none" means a single server.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment, deployment_of, derive
 from supportable.facts.fact import INFERRED, Absence, Value
-from supportable.facts.field_names import NODES, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.scopes import atoms_of, fits
 from supportable.facts.single_server import has_uncounted_nodes
 from supportable.formatting.words import counted, joined
@@ -29,7 +29,7 @@ from supportable.policy.tables.products import impossible_combinations
 from supportable.serve.refusals import Refusal, with_problems
 from supportable.serve.storage.knowledge import StoredEvidence, without_assumed
 from supportable.serve.use_cases.intake import SentEvidence, with_sent_words
-from supportable.serve.use_cases.listed_products import CLUSTER_SOFTWARE, NODE_COUNT, PRODUCT_LISTS, list_choices
+from supportable.serve.use_cases.listed_products import CLUSTER_SOFTWARE_INPUT, NODE_COUNT, PRODUCT_LISTS, list_choices
 from supportable.serve.use_cases.merging import apply_answers
 from supportable.serve.web.inputs import Input
 from supportable.serve.work import tasks
@@ -59,8 +59,8 @@ def read_chosen(given: Mapping[str, Any], today: str) -> list[ListChoice]:
 
 def _refuse_impossible(chosen: Sequence[ListChoice]) -> None:
     facts = _join_facts(chosen)
-    if facts.get(SERVICE) == "none" and facts.get(NODES, 1) != 1:
-        raise _make_refusal(CLUSTER_SOFTWARE, f"a single server cannot have {facts[NODES]} nodes", "change one of the two")
+    if facts.get(CLUSTER_SOFTWARE) == "none" and facts.get(NODES, 1) != 1:
+        raise _make_refusal(CLUSTER_SOFTWARE_INPUT, f"a single server cannot have {facts[NODES]} nodes", "change one of the two")
     for impossible in impossible_combinations():
         if fits(impossible, facts):
             # The message names only the choices without which the rest would be possible.
@@ -86,11 +86,11 @@ def join_chosen(chosen: Sequence[ListChoice], sent: SentEvidence | None) -> Stor
     _refuse_contradiction(chosen, evidence.reading.deployment, "the text says")
     # The text may have added nodes.
     evidence = _add_missing(evidence, facts)
-    if NODES not in facts or SERVICE in evidence.reading.deployment.facts:
+    if NODES not in facts or CLUSTER_SOFTWARE in evidence.reading.deployment.facts:
         return evidence
     # A number of nodes was chosen, and nothing names the cluster software.
     if facts[NODES] == 1:
-        return apply_answers(evidence, {SERVICE: "none"})
+        return apply_answers(evidence, {CLUSTER_SOFTWARE: "none"})
     return evidence._replace(reading=evidence.reading._replace(deployment=_infer_software(evidence.reading.deployment)))
 
 

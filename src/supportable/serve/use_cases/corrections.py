@@ -12,7 +12,7 @@ from supportable.evidence.plain_values import Answers, with_answers
 from supportable.facts.assembly import merge_observations
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
 from supportable.facts.fact import USER_INPUT, Fact, Observation, Source
-from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.restating import OWNER_FIELDS, list_details
 from supportable.facts.updating import remaining_phrases, update_deployment
@@ -58,7 +58,7 @@ def correct_fact(evidence: StoredEvidence, field: str, answers: Answers, *, item
 def _without_fact(old: Deployment, field: str, items: list[str]) -> Deployment:
     """Clear a fact. A product or release takes its details along, or they would become those of the next one."""
     details = list_details(field) if field in (*OWNER_FIELDS, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE) else ()
-    is_of_all_nodes = field in (WORKLOAD_PRODUCT, SERVICE)
+    is_of_all_nodes = field in (WORKLOAD_PRODUCT, CLUSTER_SOFTWARE)
     return old.without([field], on=items).without(details, on=None if is_of_all_nodes else items)
 
 

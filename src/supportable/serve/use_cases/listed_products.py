@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from supportable.ask.follow_up.choices import choices_for
 from supportable.evidence.names import name_of
-from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
 from supportable.policy.tables.choices import Choice, choices_of
@@ -23,9 +23,9 @@ from supportable.serve.web.inputs import Input
 APPLICATION = Input("application", "Application")
 OPERATING_SYSTEM = Input("os", "Operating system")
 PLATFORM = Input("platform", "Platform")
-CLUSTER_SOFTWARE = Input("cluster", "Cluster software", help="Leave it out if it is the usual one.")
+CLUSTER_SOFTWARE_INPUT = Input("cluster", "Cluster software", help="Leave it out if it is the usual one.")
 NODE_COUNT = Input("nodes", "Number of nodes", "number", default=None, maximum=ITEMS_MAX, help="1 for a single server.")
-PRODUCT_LISTS = (APPLICATION, OPERATING_SYSTEM, PLATFORM, CLUSTER_SOFTWARE)
+PRODUCT_LISTS = (APPLICATION, OPERATING_SYSTEM, PLATFORM, CLUSTER_SOFTWARE_INPUT)
 
 
 class _Option(NamedTuple):
@@ -82,10 +82,10 @@ def _list_platforms(today: str) -> Iterator[_Option]:
 
 def _list_cluster_software(_today: str) -> Iterator[_Option]:
     # Some applications bring their own clustering. Such a choice sets the application's topology, and no cluster service.
-    options = [choice for entry in choices_of(SERVICE) for choice in entry.options]
-    of_applications = [choice for choice in options if SERVICE not in choice.facts]
-    choices = [*choices_for(SERVICE, {}), *of_applications]
-    return map(_Option, sorted(choices, key=lambda choice: choice.facts.get(SERVICE) in ("other", "none")))
+    options = [choice for entry in choices_of(CLUSTER_SOFTWARE) for choice in entry.options]
+    of_applications = [choice for choice in options if CLUSTER_SOFTWARE not in choice.facts]
+    choices = [*choices_for(CLUSTER_SOFTWARE, {}), *of_applications]
+    return map(_Option, sorted(choices, key=lambda choice: choice.facts.get(CLUSTER_SOFTWARE) in ("other", "none")))
 
 
 def _is_current(field: str, release: str, family: tuple[str, ...], today: str) -> bool:
@@ -113,5 +113,5 @@ _OPTIONS: Mapping[str, Callable[[str], Iterator[_Option]]] = {
     APPLICATION.name: _list_applications,
     OPERATING_SYSTEM.name: _list_operating_systems,
     PLATFORM.name: _list_platforms,
-    CLUSTER_SOFTWARE.name: _list_cluster_software,
+    CLUSTER_SOFTWARE_INPUT.name: _list_cluster_software,
 }

@@ -11,7 +11,7 @@ from supportable.ask.deployments.reading import deployment_of_words
 from supportable.errors import MappingError
 from supportable.evidence.names.written import read_value
 from supportable.facts.deployment import derive
-from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.mapping.load import read_mapping
@@ -40,9 +40,9 @@ def test_a_cluster_has_the_software_that_a_question_infers(tmp_path):
     rows = [f"{node}{number},c{number},{os},{application}\n" for number, (os, application) in enumerate(kinds) for node in "ab"]
     systems = read(tmp_path, "Server,Cluster,OS,Application\n" + "".join(rows) + "alone,,RHEL 9,\n")
 
-    asked = [derive(deployment_of_words(f"{application} cluster on {os}")).values.get(SERVICE) for os, application in kinds]
-    assert [systems[f"c{number}"].values.get(SERVICE) for number in range(len(kinds))] == asked
-    assert {"mscs", "pacemaker", None} <= set(asked) and SERVICE not in systems["alone"].values
+    asked = [derive(deployment_of_words(f"{application} cluster on {os}")).values.get(CLUSTER_SOFTWARE) for os, application in kinds]
+    assert [systems[f"c{number}"].values.get(CLUSTER_SOFTWARE) for number in range(len(kinds))] == asked
+    assert {"mscs", "pacemaker", None} <= set(asked) and CLUSTER_SOFTWARE not in systems["alone"].values
 
 
 def test_only_silence_is_filled(tmp_path):
@@ -50,7 +50,7 @@ def test_only_silence_is_filled(tmp_path):
     rows = [f"{key}{number},{key},RHEL 9,{cell}\n" for key, both in cells.items() for number, cell in enumerate(both)]
     systems = read(tmp_path, "Server,Cluster,OS,Cluster software\n" + "".join(rows) + "g1,g,RHEL 9,\ng2,g,Win 2022,\n")
 
-    software = {key: system.values[SERVICE] for key, system in systems.items() if SERVICE in system.values}
+    software = {key: system.values[CLUSTER_SOFTWARE] for key, system in systems.items() if CLUSTER_SOFTWARE in system.values}
     assert software == {"a": "pacemaker", "b": "veritas-cluster-server", "f": "pacemaker"}
 
 
@@ -60,7 +60,7 @@ def test_only_silence_is_filled(tmp_path):
 )
 def test_nothing_is_inferred_from_a_cluster_of_hosts(tmp_path, header, cells):
     systems = read(tmp_path, f"{header},OS\na,{cells},Windows Server 2022\nb,{cells},Windows Server 2022\n")
-    assert systems and not any(SERVICE in system.values for system in systems.values())
+    assert systems and not any(CLUSTER_SOFTWARE in system.values for system in systems.values())
 
 
 def test_a_saved_mapping_infers_no_more_and_no_less_than_it_did():

@@ -39,12 +39,12 @@ from supportable.evidence.readers.written.deployment_values import DESCRIPTION, 
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ParsedPhrase, Source
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     NODES,
     OS_RELEASE,
     SERVES,
-    SERVICE,
     VIRTUAL,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
@@ -55,7 +55,7 @@ from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlSc
 
 _VERSION_FIELD_BY_NAME_FIELD = {
     WORKLOAD_PRODUCT: "workload.version",
-    SERVICE: "cluster.version",
+    CLUSTER_SOFTWARE: "cluster.version",
     OS_RELEASE: OS_RELEASE,
     HYPERVISOR: HYPERVISOR_VERSION,
 }
@@ -171,21 +171,23 @@ class FileRewriter:
 
     def _read_names(self, lines: Sequence[KeyLine]) -> Iterator[KeyLine]:
         """Tell the names that the user gave from the names of products, where a key takes both."""
-        services = [line for line in lines if line.field == SERVICE]
-        has_service = any(choose_field(line.text, (SERVICE,)) for line in services)
+        services = [line for line in lines if line.field == CLUSTER_SOFTWARE]
+        has_service = any(choose_field(line.text, (CLUSTER_SOFTWARE,)) for line in services)
         # Of several names for the deployment, the one under `deployment:` wins, or else the first.
         names = [line for line in lines if line.field == NAME]
         names.sort(key=lambda line: line.key.text != NAME)
         for line in lines:
             if line.field == NAME and line is not names[0]:
                 yield line.rename(DESCRIPTION)
-            elif line.field == SERVICE and line.key.text.casefold() == "cluster" and _is_cluster_name(line, has_service=has_service):
+            elif (
+                line.field == CLUSTER_SOFTWARE and line.key.text.casefold() == "cluster" and _is_cluster_name(line, has_service=has_service)
+            ):
                 yield line.rewrite("cluster.name")
             else:
                 yield line
             # A name may also state a product that no other line gives: `cluster: {name: Pacemaker}`.
-            if line.field == "cluster.name" and not services and _states_field_exactly(line, SERVICE):
-                yield line.rewrite(SERVICE)
+            if line.field == "cluster.name" and not services and _states_field_exactly(line, CLUSTER_SOFTWARE):
+                yield line.rewrite(CLUSTER_SOFTWARE)
             is_guessed_name = line.field == NAME and line.key.text != NAME
             if is_guessed_name and not self.has_application and _states_field_exactly(line, WORKLOAD_RELEASE):
                 yield line.rewrite(WORKLOAD_PRODUCT)
@@ -346,7 +348,7 @@ def _is_cluster_name(line: KeyLine, *, has_service: bool) -> bool:
     """Whether `cluster: WORD` is the cluster's name. Unless another line names the cluster software, an unknown word may be that."""
     if not has_service and not _NUMBERED_NAME.fullmatch(line.text):
         return False
-    return bool(line.text) and " " not in line.text and not is_read_whole(line.text, SERVICE)
+    return bool(line.text) and " " not in line.text and not is_read_whole(line.text, CLUSTER_SOFTWARE)
 
 
 def _product_of(line: KeyLine) -> object:

@@ -31,7 +31,7 @@ from supportable.evidence.readers.written.deployment_recognition import recognis
 from supportable.evidence.readers.written.deployment_walk import DeploymentWalk
 from supportable.facts.extras import KeyNotes
 from supportable.facts.fact import NameList, Observation, ParsedPhrase, SourceKind, UnclearInput
-from supportable.facts.field_names import NODES, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES
 from supportable.facts.vocabulary import per_catalogue
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.redaction.text import SECRET, names_secret
@@ -63,10 +63,10 @@ def infer_unstated(rewritten: RewrittenFile, entries: Sequence[FileEntry]) -> li
 
 def _rules_out_inference(entry: FileEntry) -> bool:
     if type(entry) is Observation:
-        return entry.field in (SERVICE, "nodes.hypervisor_host") and bool(entry.value)
+        return entry.field in (CLUSTER_SOFTWARE, "nodes.hypervisor_host") and bool(entry.value)
     if type(entry) is UnclearInput:
         # The file has the cluster software under `leaves_open`.
-        return entry.source.kind is SourceKind.UNCLEAR_WORDS and SERVICE in entry.fields and not entry.possible_values
+        return entry.source.kind is SourceKind.UNCLEAR_WORDS and CLUSTER_SOFTWARE in entry.fields and not entry.possible_values
     return False
 
 

@@ -13,7 +13,7 @@ from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_keys import NOTE_KEYS
 from supportable.evidence.readers.written.deployment_lines import read_lines, read_lines_of_nodes
-from supportable.facts.field_names import NODES, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 
@@ -46,7 +46,7 @@ def is_guessed_file(evidence: Evidence, *, has_data_suffix: bool) -> bool:
     if is_broken_json:
         # That is often a program's damaged output, so its name counts only beside several keys that are all known.
         has_data_suffix = len(lines) > 1 and not unknown_lines
-    has_cluster_key = any(line.field in (NODES, SERVICE) for line in lines)
+    has_cluster_key = any(line.field in (NODES, CLUSTER_SOFTWARE) for line in lines)
     return has_data_suffix or has_cluster_key or not near_misses.isdisjoint(_CLUSTER_KEYS)
 
 

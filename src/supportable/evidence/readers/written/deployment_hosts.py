@@ -11,7 +11,15 @@ from supportable.evidence.names.aliases import letters_of
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_keys import COMMON_HOST_FEATURES
-from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
+    NODE_WORKLOAD_RELEASE,
+    NODES,
+    OS_RELEASE,
+    TOPOLOGY,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 
 APPLICATION_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
 _HOST_KEYS = ("hosts", "hostcount", "numberofhosts")
@@ -24,7 +32,7 @@ def shows_hosts(line: KeyLine) -> bool:
     """Whether a line calls the nodes hosts, or names a hypervisor as what they run or as what clusters them."""
     if line.field == NODES:
         return letters_of(line.key.text) in _HOST_KEYS
-    is_product = line.field in (SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, OS_RELEASE) and bool(line.text)
+    is_product = line.field in (CLUSTER_SOFTWARE, TOPOLOGY, WORKLOAD_PRODUCT, OS_RELEASE) and bool(line.text)
     return is_product and not _HOST_FIELDS.isdisjoint(read_value(line.text, line.field).facts)
 
 
@@ -49,12 +57,12 @@ def counts_vms(line: KeyLine) -> bool:
 
 def is_part_of_hosts(line: KeyLine) -> bool:
     """Whether a line only names something that hosts have anyway, such as `cluster: corosync`."""
-    return line.field in (SERVICE, WORKLOAD_PRODUCT) and COMMON_HOST_FEATURES.fullmatch(line.text) is not None
+    return line.field in (CLUSTER_SOFTWARE, WORKLOAD_PRODUCT) and COMMON_HOST_FEATURES.fullmatch(line.text) is not None
 
 
 def shows_a_guest(line: KeyLine) -> bool:
     """Whether a line names something that does not run on a hypervisor host itself."""
-    if line.field not in (OS_RELEASE, SERVICE, TOPOLOGY, *APPLICATION_FIELDS) or is_part_of_hosts(line):
+    if line.field not in (OS_RELEASE, CLUSTER_SOFTWARE, TOPOLOGY, *APPLICATION_FIELDS) or is_part_of_hosts(line):
         return False
     if not line.text:
         return True

@@ -15,14 +15,14 @@ from supportable.evidence.names.descriptions import describe_values
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, INFERRED, Absence, Observation, ParsedPhrase, Source, Value
-from supportable.facts.field_names import OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT
 
 if TYPE_CHECKING:
     from supportable.evidence.phrases.matching import Fields
     from supportable.evidence.readers.written.deployment_facts import FileEntry
     from supportable.language.phrases import Phrase
 
-_INFERABLE_FIELDS = frozenset({SERVICE, WORKLOAD_PRODUCT, "workload.replicas"})
+_INFERABLE_FIELDS = frozenset({CLUSTER_SOFTWARE, WORKLOAD_PRODUCT, "workload.replicas"})
 _DEFAULT_NODE_COUNT = 2
 """The defaults already describe a cluster of this size, so only a larger one says more."""
 
@@ -41,7 +41,7 @@ def infer(entries: Sequence[FileEntry], *, counts_nodes: bool) -> Iterator[Obser
 
 def infer_software(cluster: Deployment) -> Value | Absence | None:
     """Return the cluster software of a system that is known to be a cluster and names none, if the packs infer one."""
-    return next((facts[SERVICE] for _, facts in _infer_for_cluster(cluster) if SERVICE in facts), None)
+    return next((facts[CLUSTER_SOFTWARE] for _, facts in _infer_for_cluster(cluster) if CLUSTER_SOFTWARE in facts), None)
 
 
 def explain_inference(reason: str, facts: Fields, source: Source) -> ParsedPhrase:
@@ -52,7 +52,7 @@ def explain_inference(reason: str, facts: Fields, source: Source) -> ParsedPhras
 
 def _infer_for_cluster(cluster: Deployment) -> list[tuple[str, Fields]]:
     """Return the facts that follow for every node alike, each with its reason."""
-    if SERVICE in cluster.facts or _may_name_the_software(cluster) or cluster.values.get(TOPOLOGY) is ABSENT:
+    if CLUSTER_SOFTWARE in cluster.facts or _may_name_the_software(cluster) or cluster.values.get(TOPOLOGY) is ABSENT:
         return []
     # Without an operating system, these may be a few facts that are added to others.
     if not any(OS_RELEASE in view for view in cluster.node_views()):
@@ -66,18 +66,18 @@ def _infer_for_cluster(cluster: Deployment) -> list[tuple[str, Fields]]:
 
 def add_usual_software(known_facts: Fields) -> Fields:
     """Return the facts so far with the cluster software that will be inferred, for words that only that software has."""
-    if SERVICE in known_facts or OS_RELEASE not in known_facts:
+    if CLUSTER_SOFTWARE in known_facts or OS_RELEASE not in known_facts:
         return known_facts
     for _, facts in _infer_from_names(known_facts, None):
-        if SERVICE in facts:
-            return {**known_facts, SERVICE: facts[SERVICE]}
+        if CLUSTER_SOFTWARE in facts:
+            return {**known_facts, CLUSTER_SOFTWARE: facts[CLUSTER_SOFTWARE]}
     return known_facts
 
 
 def _may_name_the_software(deployment: Deployment) -> bool:
     """Whether a key that takes cluster software has only words that were not understood."""
     unread_fields = {phrase.field for phrase in deployment.parsed_phrases if not phrase.values}
-    return any(field in unread_fields and field not in deployment.values for field in (SERVICE, TOPOLOGY, WORKLOAD_PRODUCT))
+    return any(field in unread_fields and field not in deployment.values for field in (CLUSTER_SOFTWARE, TOPOLOGY, WORKLOAD_PRODUCT))
 
 
 def _infer_from_names(known_facts: Fields, node_count: int | None) -> list[tuple[str, Fields]]:

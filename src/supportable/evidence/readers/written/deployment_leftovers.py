@@ -33,7 +33,7 @@ from supportable.evidence.readers.written.deployment_words import (
     record_remark,
     record_unread_words,
 )
-from supportable.facts.field_names import SERVICE, TOPOLOGY
+from supportable.facts.field_names import CLUSTER_SOFTWARE, TOPOLOGY
 from supportable.facts.fields import TOPIC_LIST
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
@@ -83,7 +83,7 @@ def _read_with_phrases(leftovers: Leftovers, facts: WrittenFacts, *, in_pack: bo
     """Record the lines that the phrases read completely, and return the others."""
     unread = leftovers._replace(values=[], features=[], keys=[])
     # The kind of cluster decides what other words mean.
-    for value in sorted(leftovers.values, key=lambda value: value.line.key not in (SERVICE, TOPOLOGY)):
+    for value in sorted(leftovers.values, key=lambda value: value.line.key not in (CLUSTER_SOFTWARE, TOPOLOGY)):
         if not _record_value(value, facts):
             unread.values.append(value)
     for name, node in leftovers.features:

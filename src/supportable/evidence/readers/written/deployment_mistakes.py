@@ -20,7 +20,7 @@ from supportable.evidence.readers.written.deployment_keys import (
     is_null,
 )
 from supportable.facts.fact import ParsedPhrase
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, TOPIC_LIST, TOPIC_PREFIX, TOPICS, UNKNOWN_KEY, Field
 from supportable.facts.written_dates import is_ambiguous
 from supportable.files.yaml_nodes import YamlScalar
@@ -71,7 +71,7 @@ def report_key(leftover: LeftoverKey, facts: WrittenFacts) -> None:
     is_empty = is_null(node) or (isinstance(node, YamlScalar) and not node.text)
     # `pacemaker: no` must be an error. If it were only left unread, that very software could be inferred.
     product = product_key(key.text)
-    is_cluster_software = product is not None and product.field == SERVICE
+    is_cluster_software = product is not None and product.field == CLUSTER_SOFTWARE
     denies_software = is_cluster_software and isinstance(node, YamlScalar) and truth_of(node.text) is False
     if suggestion or denies_software or facts.is_strict:
         facts.problems.append(error)

@@ -30,7 +30,7 @@ from supportable.evidence.readers.written.deployment_facts import FactLocation, 
 from supportable.evidence.readers.written.deployment_inference import add_usual_software
 from supportable.evidence.readers.written.deployment_words import list_values, record_meaning, record_unread_words
 from supportable.facts.component_tables import products_in
-from supportable.facts.field_names import ORDINARY_PARTS, REPLICATION, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, ORDINARY_PARTS, REPLICATION, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_LIST, TOPICS
 from supportable.files.yaml_nodes import YamlNode, YamlScalar
 from supportable.language.phrases import AFTER_FENCING, AFTER_STORAGE, AFTER_WITNESS, AMOUNT_KEY, FEATURE_KEY, NAME_KEY, NAMES_KEY
@@ -38,7 +38,15 @@ from supportable.language.words import word_list
 
 _SHARED_STORAGE = ("cluster.shared_storage", "cluster.shared_storage_system")
 _STORAGE = ("cluster.storage", "nodes.data_storage", *_SHARED_STORAGE)
-_FIELDS_WITH_PARTS = (WORKLOAD_PRODUCT, SERVICE, TOPOLOGY, REPLICATION, "replication.timing", "workload.file_system", "nodes.cloud")
+_FIELDS_WITH_PARTS = (
+    WORKLOAD_PRODUCT,
+    CLUSTER_SOFTWARE,
+    TOPOLOGY,
+    REPLICATION,
+    "replication.timing",
+    "workload.file_system",
+    "nodes.cloud",
+)
 """Parts may stand beside a value of these fields. Beside a witness or a fence agent, they would be that device's."""
 _WITNESS = ("cluster.witness.kind", "cluster.quorum_devices")
 _FENCING = ("cluster.fencing_enabled", "cluster.fence_agent")
@@ -129,7 +137,7 @@ def _fits_key(meaning: WordsMeaning, field: str, name_facts: Fields, system: Fie
         # `topology: PgBouncer`
         return False
     # `cluster: DRS` beside `os: ESXi 8`: the cluster software of hosts is a feature of their hypervisor.
-    is_software_of_hosts = field == SERVICE and system.get("nodes.hypervisor_host") is True
+    is_software_of_hosts = field == CLUSTER_SOFTWARE and system.get("nodes.hypervisor_host") is True
     # `topology: HAProxy` fits beside `cluster: Patroni`, where it states a feature as well.
     return field == TOPOLOGY or is_software_of_hosts
 

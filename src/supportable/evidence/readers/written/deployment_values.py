@@ -28,7 +28,15 @@ from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import VERSION, KeyLine
 from supportable.evidence.readers.written.deployment_keys import full_name
 from supportable.facts.component_tables import products_in
-from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT
+from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
+    HYPERVISOR,
+    NODE_WORKLOAD_RELEASE,
+    OS_RELEASE,
+    TOPOLOGY,
+    VIRTUAL,
+    WORKLOAD_PRODUCT,
+)
 from supportable.facts.fields import FIELDS, THIRD_PARTY, topic_called
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar
 
@@ -114,8 +122,8 @@ def _choose_meaning(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
             value=YamlMapping([(line.key._replace(text="server"), line.value)], line.value.place)
         )
     truth = truth_of(line.text)
-    if truth is False and meanings[0] in (SERVICE, TOPOLOGY) and not line.is_understood:
-        return line.rewrite(SERVICE, "none")
+    if truth is False and meanings[0] in (CLUSTER_SOFTWARE, TOPOLOGY) and not line.is_understood:
+        return line.rewrite(CLUSTER_SOFTWARE, "none")
     if truth is not None and fallback != HYPERVISOR:
         # Only under a key about virtualisation does a bare yes or no say whether the machines are virtual.
         meanings = tuple(field for field in meanings if field != VIRTUAL)
@@ -150,7 +158,7 @@ def _read_detail(line: KeyLine) -> KeyLine | None:
         return line._replace(detail=kinds[0], product_fields=tuple(field for field in meanings if field in PRODUCT_KINDS))
     product = product_key(subject)
     # `cluster service version` is a field's label, although "Cluster Service" is also a product.
-    if product is None or full_name(line.prefix, subject) == SERVICE:
+    if product is None or full_name(line.prefix, subject) == CLUSTER_SOFTWARE:
         return None
     # A field's own name, such as a node's `cman_version`, means that field.
     if line.prefix + line.key.text in FIELDS:
@@ -165,7 +173,7 @@ def _read_product(line: KeyLine, product: ProductKey) -> KeyLine:
     truth = truth_of(line.text)
     if truth is False:
         # `postgresql: no` does not say what runs instead. `pacemaker: no` stays an error, or that very software could be inferred.
-        return line if product.field == SERVICE else line.rewrite("notes")
+        return line if product.field == CLUSTER_SOFTWARE else line.rewrite("notes")
     if truth:
         return line.rewrite(product.field, product.name)
     text = f"{product.name} {line.text}"

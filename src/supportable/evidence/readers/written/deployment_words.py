@@ -33,7 +33,7 @@ from supportable.evidence.readers.written.deployment_facts import FactLocation, 
 from supportable.evidence.readers.written.deployment_keys import NOTE_KEYS, is_null
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, ParsedPhrase, SourceKind, UnclearInput
-from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, SERVICE, TOPOLOGY, VIRTUAL
+from supportable.facts.field_names import CLUSTER_SOFTWARE, EXTENDED_RELEASES, HYPERVISOR, TOPOLOGY, VIRTUAL
 from supportable.facts.fields import FIELDS, THIRD_PARTY, TOPIC_PREFIX, TOPICS, topic_called, topics_in
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.language.words import word_list
@@ -97,9 +97,9 @@ def _list_facts_of_key(key: str, text: str, system: Fields) -> Collection[tuple[
 
 def _answers_field(meaning: WordsMeaning, field: str) -> bool:
     """Return whether a meaning answers the field that it was written for. If not, the field would silently get its default."""
-    if field in (SERVICE, TOPOLOGY):
+    if field in (CLUSTER_SOFTWARE, TOPOLOGY):
         # Either answers the other's key too. `topology: performance optimized` states neither.
-        return not meaning.stated.keys().isdisjoint((SERVICE, TOPOLOGY))
+        return not meaning.stated.keys().isdisjoint((CLUSTER_SOFTWARE, TOPOLOGY))
     if field in meaning.stated:
         # `fencing: turned off`
         return True

@@ -23,11 +23,11 @@ from supportable.evidence.names.written import WrittenValue, read_value
 from supportable.evidence.readers.naming.windows_releases import WINDOWS_EVALUATION, server_builds
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import (
+    CLUSTER_SOFTWARE,
     DISTRIBUTION_PACKAGE,
     EXTENDED_RELEASES,
     HYPERVISOR,
     OS_RELEASE,
-    SERVICE,
     VIRTUAL,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
@@ -58,7 +58,7 @@ _BUILD = "nodes.os.build"
 _IDENTIFYING = ("nodes.os.release", "workload.product")
 IS_HOST = "nodes.hypervisor_host"
 _HOST_FIELDS = (HYPERVISOR, "nodes.hypervisor_version", IS_HOST)
-_SHARES_COLUMN_WITH = {SERVICE: "workload.topology", HYPERVISOR: VIRTUAL}
+_SHARES_COLUMN_WITH = {CLUSTER_SOFTWARE: "workload.topology", HYPERVISOR: VIRTUAL}
 """For a field, another one whose values people put in the same column: `AG` below `WSFC`, and `VM` below `VMware`."""
 
 

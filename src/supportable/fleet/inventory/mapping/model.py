@@ -22,7 +22,7 @@ from supportable.evidence.names.applications import name_application, read_appli
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.derived import topics_from
 from supportable.facts.fact import ABSENT, Absence, Source, Value
-from supportable.facts.field_names import NODE_FIELD_OF, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODE_FIELD_OF, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, Field, fold_name, topics_in
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.mapping.cell_values import (
@@ -413,7 +413,7 @@ class InventoryMapping(NamedTuple):
         settable = (field for column in self.all_columns for field in column.settable)
         fields = {field for field in settable if listing_of(field) == listing}
         if listing is None and self.infer_cluster_software:
-            fields.add(SERVICE)
+            fields.add(CLUSTER_SOFTWARE)
         return sort_fields(fields | {field for field in self.everywhere if listing_of(field) == listing})
 
     def item_fields_of(self, listing: str) -> tuple[str, ...]:

@@ -17,7 +17,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.facts.field_names import HYPERVISOR_VERSION, SERVICE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR_VERSION, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, fold_name
 from supportable.files.yaml_text import key_text, quoted
 from supportable.fleet.inventory.columns.field_columns import KNOWN_SHARE_MIN, ColumnProfile, FieldProposal, rate_field
@@ -239,7 +239,7 @@ def _line_of_proposal(profile: ColumnProfile, proposal: FieldProposal, row_kind:
         return ColumnLine(f"{{names: hypervisors, others: ignored{options}}}")
     if "notes" in guess_roles([profile.name]):
         # A note counts only if it is nothing but a value of the field.
-        field = SERVICE if proposal.table == TABLE_BY_ROLE["service"] else proposal.field
+        field = CLUSTER_SOFTWARE if proposal.table == TABLE_BY_ROLE["service"] else proposal.field
         return ColumnLine(f"{{field: {field}, others: ignored{options}}}")
     if proposal.table is not None:
         if proposal.table != TABLE_BY_ROLE["service"]:

@@ -14,7 +14,7 @@ from typing import Any
 from supportable.evidence.readers.written.deployment_inference import infer_software
 from supportable.facts.deployment import derive
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import NODE_FIELD_OF, NODES, OS_RELEASE, SERVICE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODE_FIELD_OF, NODES, OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import FieldCells, FieldCoder, unknown_cells
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
@@ -45,7 +45,7 @@ class BatchBuilder:
         columns |= dict(listings)
         self._everywhere.fill(columns, cells, None)
         if self._mapping.infer_cluster_software:
-            self._inference.fill(columns, find_unstated_rows(SERVICE, columns, cells))
+            self._inference.fill(columns, find_unstated_rows(CLUSTER_SOFTWARE, columns, cells))
         return pyarrow.RecordBatch.from_pydict(columns)
 
     def build_listing(self, listing: str, cells: dict[str, FieldCells], offsets: Any, complete: Any) -> list[tuple[str, Any]]:
@@ -118,7 +118,7 @@ class SoftwareInference:
         if not needs_software.true_count:
             return
         software = pyarrow.array(self._infer_each(columns, needs_software), pyarrow.string())
-        columns[SERVICE] = pc.replace_with_mask(columns[SERVICE], needs_software, software)
+        columns[CLUSTER_SOFTWARE] = pc.replace_with_mask(columns[CLUSTER_SOFTWARE], needs_software, software)
         self._tally.add_marks([INFERRED_MARK], columns[KEY].filter(needs_software).filter(software.is_valid()).to_pylist())
 
     def _infer_each(self, columns: Mapping[str, Any], row_mask: Any) -> Iterator[str | None]:

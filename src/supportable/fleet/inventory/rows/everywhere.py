@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Any
 
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE, VIRTUAL
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, OS_RELEASE, VIRTUAL
 from supportable.fleet.inventory.cells import FieldCells, encoded_column, format_as_texts
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import CellFacts
@@ -28,7 +28,7 @@ class FleetWideFacts:
 
     def __init__(self, mapping: InventoryMapping) -> None:
         self._facts = mapping.everywhere
-        self._marked_fields = list(dict.fromkeys([*self._facts, SERVICE]) if mapping.infer_cluster_software else self._facts)
+        self._marked_fields = list(dict.fromkeys([*self._facts, CLUSTER_SOFTWARE]) if mapping.infer_cluster_software else self._facts)
         self._meanings: dict[object, Any] = {}
 
     def marks(self, listing: str | None) -> list[str]:
