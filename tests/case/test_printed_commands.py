@@ -62,6 +62,6 @@ def test_every_report_and_error_names_the_case_and_its_store(typed, systems):
 
 def test_no_other_code_fills_in_a_case_command():
     source = Path(supportable.__file__).parent
-    files = [*source.glob("case/**/*.py"), *source.glob("case/pages/*"), *source.glob("cli/case*.py")]
+    files = [*source.glob("case/**/*.py"), *source.glob("case/pages/*"), *source.glob("cli/case/*.py")]
 
     assert [file.name for file in files if re.search(r"supportable case (\w+ )?\{", file.read_text("utf-8"))] == []

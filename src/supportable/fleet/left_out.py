@@ -14,7 +14,6 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.evidence.opening.stray_inventories import fleet_command
-from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
 from supportable.formatting.numbers import many, number
 from supportable.formatting.words import joined
 
@@ -110,11 +109,12 @@ def write_left_out(parts: Sequence[LeftOut]) -> dict[str, str]:
 
 def read_left_out(files: Iterable[str]) -> list[LeftOut]:
     """Return what was left out of some normalised files."""
+    import pyarrow.parquet
 
     parts = []
     for file in files:
         with suppress(pyarrow.ArrowException, OSError, ValueError, TypeError):  # Reading its rows reports a damaged file.
-            metadata = parquet.read_metadata(file).metadata or {}
+            metadata = pyarrow.parquet.read_metadata(file).metadata or {}
             stored_parts = json.loads(metadata.get(_METADATA_KEY.encode(), "[]"))
             parts += [LeftOut(kind, tuple(names), text) for kind, names, text in stored_parts]
     return parts

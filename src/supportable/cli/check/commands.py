@@ -113,7 +113,7 @@ def _check_together(options: argparse.Namespace, query: PolicyQuery, outputs: Se
 
     reading = read_for_gate(options.paths) if options.fail_on else read_evidence(options.paths)
     if options.fail_on and reading.systems:
-        from supportable.cli.check import each as check_each
+        from supportable.cli.check import each
 
         return each.run_on_reading(reading, options, query, outputs)
     return one.run(options.paths, reading, options, query, outputs)
